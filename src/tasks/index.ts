@@ -46,6 +46,7 @@ import { k8sCordon, k8sUncordon } from './kubernetes/k8s_cordon.ts';
 import { k8sDrain } from './kubernetes/k8s_drain.ts';
 import { k8sInfo } from './kubernetes/k8s_info.ts';
 import { k8sLabel } from './kubernetes/k8s_label.ts';
+import { k8sSet } from './kubernetes/k8s_set.ts';
 import { k8sTaint } from './kubernetes/k8s_taint.ts';
 import { keyPair } from './certificates/key_pair.ts';
 import { knownHosts } from './ssh/known_hosts.ts';
@@ -128,6 +129,7 @@ const modules: readonly (AnyModule | AnyApiModule | Action)[] = [
   k8sDrain,
   k8sInfo,
   k8sLabel,
+  k8sSet,
   k8sTaint,
   k8sUncordon,
   keyPair,

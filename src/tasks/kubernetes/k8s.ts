@@ -1,16 +1,13 @@
 import * as z from 'zod';
 import { Kubernetes, type Manifest } from '../../kubernetes/client.ts';
-import { diffTexts, definedFields, withoutSecrets } from '../../kubernetes/diff-text.ts';
-import { isReady } from '../../kubernetes/ready.ts';
-import { pollUntil } from '../../kubernetes/poll.ts';
-import { KplayError } from '../../model/errors.ts';
-import type { Change, Fields } from '../../model/module.ts';
-import { MAX_DIFF_BYTES } from '../../probes/content.ts';
+import { withoutSecrets } from '../../kubernetes/diff-text.ts';
+import type { Fields } from '../../model/module.ts';
 import { any, bool, choice, dict, optional, path, str } from '../arguments/args.ts';
 import { defineApi } from '../arguments/define.ts';
 import { accessArgs, collections, conditionOf, patienceOf, waitArgs } from './arguments.ts';
 import { type Definition, definitionsOf } from './definitions.ts';
-import { apply, explainConflict, resolveRef, diffApply, diffRemoval, type ObjectDiff } from './objects.ts';
+import { apply, changeOf, explainConflict, resolveRef, diffApply, diffRemoval, type ObjectDiff } from './objects.ts';
+import { untilGone, untilReady } from './waiting.ts';
 
 const args = z
   .strictObject({
@@ -52,35 +49,15 @@ const managerOf = ({ field_manager, force_conflicts, server_side_apply: said }: 
   force: said?.force_conflicts ?? force_conflicts,
 });
 
-/** Until the objects are ready or gone; E_TIMEOUT names the one that is not. */
 const waitForAll = async ({ params, definitions }: Prepared, api: Kubernetes): Promise<readonly (Manifest | undefined)[]> => {
   const all: (Manifest | undefined)[] = [];
-  for (const definition of definitions) {
-    const { kind, name } = definition;
-    if (params.state === 'absent' && (await api.resource(definition.apiVersion, kind)) === undefined) {
-      all.push(undefined);
-      continue;
-    }
-    const ref = await resolveRef(api, definition);
-    api.tunnel.waiting(`waits for ${kind} ${name}`);
-    const found = await pollUntil(api, patienceOf(params), async limited => {
-      const object = await limited.get(ref);
-      if (params.state === 'absent') return object === undefined ? { object } : undefined;
-      return object !== undefined && isReady(object, conditionOf(params)) ? { object } : undefined;
-    });
-    if (found === undefined) throw new KplayError('E_TIMEOUT', `"${kind}" "${name}": Timed out waiting on resource`);
-    all.push(found.object);
-  }
+  for (const definition of definitions)
+    all.push(
+      await (params.state === 'absent'
+        ? untilGone(api, definition, patienceOf(params))
+        : untilReady(api, definition, patienceOf(params), conditionOf(params))),
+    );
   return all;
-};
-
-const changeOf = ({ title, before, after }: ObjectDiff, definition: Definition): Change => {
-  const [old = '', now = ''] = diffTexts(
-    before && definedFields(before, definition.manifest),
-    after && definedFields(after, definition.manifest),
-  );
-  if (Math.max(old.length, now.length) <= MAX_DIFF_BYTES) return { path: title, key: 'content', before: old, after: now };
-  return { path: title, key: 'state', before: before ? 'present' : 'absent', after: after ? 'applied' : 'absent' };
 };
 
 /** kubernetes.core.k8s, by server-side apply: the server says what would differ before anything is done. */

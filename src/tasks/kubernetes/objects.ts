@@ -1,10 +1,11 @@
 import { isDeepStrictEqual } from 'node:util';
 import { type ApplyOptions, type Kubernetes, type Manifest, type ObjectRef, type Resource, objectTitle } from '../../kubernetes/client.ts';
 import { ApiError } from '../../kubernetes/api-error.ts';
-import { definedFields } from '../../kubernetes/diff-text.ts';
+import { definedFields, diffTexts } from '../../kubernetes/diff-text.ts';
 import { pollUntil } from '../../kubernetes/poll.ts';
 import { extendError, KplayError } from '../../model/errors.ts';
-import type { Plain } from '../../model/module.ts';
+import type { Change, Plain } from '../../model/module.ts';
+import { MAX_DIFF_BYTES } from '../../probes/content.ts';
 import type { Definition } from './definitions.ts';
 
 /** What is, and what would be. */
@@ -15,6 +16,15 @@ export interface ObjectDiff {
   readonly after: Manifest | undefined;
   readonly differs: boolean;
 }
+
+export const changeOf = ({ title, before, after }: ObjectDiff, definition: Definition): Change => {
+  const [old = '', now = ''] = diffTexts(
+    before && definedFields(before, definition.manifest),
+    after && definedFields(after, definition.manifest),
+  );
+  if (Math.max(old.length, now.length) <= MAX_DIFF_BYTES) return { path: title, key: 'content', before: old, after: now };
+  return { path: title, key: 'state', before: before ? 'present' : 'absent', after: after ? 'applied' : 'absent' };
+};
 
 /** Where the API serves an object. E_STATE where it serves no such kind. */
 export const resolveRef = async (api: Kubernetes, { apiVersion, kind, name, namespace }: Definition): Promise<ObjectRef> => {

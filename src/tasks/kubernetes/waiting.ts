@@ -1,0 +1,37 @@
+import type { Kubernetes, Manifest } from '../../kubernetes/client.ts';
+import { type PollLimits, pollUntil } from '../../kubernetes/poll.ts';
+import { type Condition, isReady } from '../../kubernetes/ready.ts';
+import { troublesOf } from '../../kubernetes/troubles.ts';
+import { KplayError } from '../../model/errors.ts';
+import type { Definition } from './definitions.ts';
+import { resolveRef } from './objects.ts';
+
+const timedOut = ({ kind, name }: Definition): string => `"${kind}" "${name}": Timed out waiting on resource`;
+
+/** The object when it is ready. E_TIMEOUT tells what holds its pods up. */
+export const untilReady = async (
+  api: Kubernetes,
+  definition: Definition,
+  patience: PollLimits,
+  condition?: Condition,
+): Promise<Manifest> => {
+  const ref = await resolveRef(api, definition);
+  api.tunnel.waiting(`waits for ${definition.kind} ${definition.name}`);
+  let last: Manifest | undefined;
+  const ready = await pollUntil(api, patience, async limited => {
+    last = await limited.get(ref);
+    return last !== undefined && isReady(last, condition) ? last : undefined;
+  });
+  if (ready !== undefined) return ready;
+  const troubles = last === undefined ? [] : await troublesOf(api, last);
+  throw new KplayError('E_TIMEOUT', timedOut(definition), troubles.length > 0 ? { hint: troubles.join('; ') } : {});
+};
+
+/** E_TIMEOUT if it stays. */
+export const untilGone = async (api: Kubernetes, definition: Definition, patience: PollLimits): Promise<undefined> => {
+  if ((await api.resource(definition.apiVersion, definition.kind)) === undefined) return;
+  const ref = await resolveRef(api, definition);
+  api.tunnel.waiting(`waits for ${definition.kind} ${definition.name}`);
+  const isGone = await pollUntil(api, patience, async limited => ((await limited.get(ref)) === undefined ? true : undefined));
+  if (!isGone) throw new KplayError('E_TIMEOUT', timedOut(definition));
+};
