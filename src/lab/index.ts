@@ -4,7 +4,7 @@ import { KplayError } from '../model/errors.ts';
 import { baseSystem } from './base.ts';
 import { raiseBridge, removeBridge, requireBehind } from './bridge.ts';
 import { introduce, prepareHost } from './host.ts';
-import type { ImageSet } from './images/images.ts';
+import type { ImageSet } from './images/sets.ts';
 import { images as buildImages } from './images/images.ts';
 import { inventoryIni, writeInventory } from './inventory.ts';
 import { makeKey } from './keys.ts';
@@ -19,7 +19,7 @@ import { stopServing } from './service.ts';
 import { sshTo, untilReady } from './ssh.ts';
 import { isRunning, startHost, stopHost } from './supervisor.ts';
 
-export type { ImageSet } from './images/images.ts';
+export type { ImageSet } from './images/sets.ts';
 export type { Host, Lab } from './lab.ts';
 export { inventoryOf, labHere, registryOf } from './lab.ts';
 

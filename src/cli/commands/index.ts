@@ -1,5 +1,5 @@
 import { Argument } from 'commander';
-import type { ImageSet } from '../../lab/index.ts';
+import { IMAGE_SETS, type ImageSet } from '../../lab/images/sets.ts';
 import * as command from '../options/definitions/commands.ts';
 import * as galaxy from '../options/definitions/galaxy.ts';
 import { becoming, connection, hosts, vaultPasswords } from '../options/definitions/hosts.ts';
@@ -112,8 +112,8 @@ const LAB_COMMANDS: readonly CommandDefinition[] = [
   {
     usage: 'images',
     summary: 'build images and push them to the registry',
-    argument: new Argument('[set]', 'what for: to try etcd, to run a cluster, or Nodes without hosts')
-      .choices(['etcd', 'kubernetes', 'kubeadm', 'kwok'])
+    argument: new Argument('[set]', 'what for: to try etcd, to run a cluster, Nodes without hosts, or a part of the platform')
+      .choices(IMAGE_SETS)
       .default('etcd'),
     run: async (system, set: ImageSet) => (await lab()).labImages(set, system),
   },

@@ -14,6 +14,19 @@ export const unpackPackages = async (lab: Lab, suite: string, packages: readonly
   const apt = await freshApt(lab, suite);
   // A package that is installed here would count as a version to choose, and may be in no archive.
   await run('apt-get', [...apt, ...optionWords({ 'Dir::State::Status': '/dev/null' }), 'download', ...packages], debs);
+  await extractAll(debs, into);
+};
+
+/** The same with all that they depend on. */
+export const unpackWithDependencies: typeof unpackPackages = async (lab, suite, packages, into) => {
+  const [debs, empty] = [`${into}.debs`, `${into}.empty`];
+  for (const folder of [into, debs, join(empty, 'var/lib/dpkg')]) await mkdir(folder, { recursive: true });
+  await writeFile(join(empty, 'var/lib/dpkg/status'), '');
+  await downloadPackages(lab, suite, packages, empty, debs);
+  await extractAll(debs, into);
+};
+
+const extractAll = async (debs: string, into: string): Promise<void> => {
   for (const deb of await readdir(debs)) await run('dpkg-deb', ['--extract', join(debs, deb), into]);
 };
 

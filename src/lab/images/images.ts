@@ -6,6 +6,14 @@ import type { Lab } from '../lab.ts';
 import { registryOf } from '../lab.ts';
 import { withLock } from '../lock.ts';
 import { requireMachine } from '../machine.ts';
+import { ADDONS } from '../platform/addons.ts';
+import { DELIVERY } from '../platform/delivery.ts';
+import { INGRESS } from '../platform/ingress.ts';
+import { LOGS } from '../platform/logs.ts';
+import { METRICS } from '../platform/metrics.ts';
+import { REGISTRY } from '../platform/registry.ts';
+import { STORAGE } from '../platform/storage.ts';
+import type { ImageSet } from './sets.ts';
 import { pushImage } from './push.ts';
 import type { Recipe } from './recipe.ts';
 import { BUSYBOX, imageOf } from './recipe.ts';
@@ -36,14 +44,18 @@ const ETCD: readonly Recipe[] = [
   },
 ];
 
-/** What images are made for: to try etcd's operations, in seconds; to run a cluster, one that kubeadm makes, or Nodes without hosts, in minutes the first time. */
-export type ImageSet = 'etcd' | 'kubernetes' | 'kubeadm' | 'kwok';
-
 const RECIPES: Readonly<Record<ImageSet, () => Promise<readonly Recipe[]>>> = {
   etcd: async () => ETCD,
   kubernetes: kubernetesRecipes,
   kubeadm: kubeadmRecipes,
   kwok: kwokRecipes,
+  registry: async () => REGISTRY,
+  storage: async () => STORAGE,
+  ingress: async () => INGRESS,
+  addons: async () => ADDONS,
+  metrics: async () => METRICS,
+  logs: async () => LOGS,
+  delivery: async () => DELIVERY,
 };
 
 /** Builds what the cache lacks, without a container engine, and pushes what the lab's registry lacks. Gives the images' full names. */

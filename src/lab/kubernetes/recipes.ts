@@ -1,9 +1,8 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { CondaPackage } from '../images/conda.ts';
-import type { GoPrograms } from '../images/go.ts';
 import type { Recipe } from '../images/recipe.ts';
-import { BUSYBOX } from '../images/recipe.ts';
+import { BIN, BUSYBOX, goImage } from '../images/recipe.ts';
 
 // Versions: what conda-forge and the module proxy offer and Debian 12 has. flannel after 0.26.7 needs a module that the proxy lacks.
 const ETCD = ['3.5.35', '3.6.16'] as const;
@@ -62,16 +61,6 @@ export const kwokRecipes = async (): Promise<readonly Recipe[]> => [kwok];
 
 /** Text of a Go program of our own; the build copies them to where it puts this. */
 const sourceOf = (name: string): Promise<string> => readFile(join(import.meta.dirname, name), 'utf8');
-
-const BIN = '/usr/local/bin';
-
-const goImage = (name: string, tag: string, go: GoPrograms): Recipe => ({
-  ...BUSYBOX,
-  repository: `root/${name}`,
-  tag,
-  go,
-  command: [join(BIN, Object.keys(go.packages)[0] ?? name)],
-});
 
 const etcd = (version: string): Recipe =>
   goImage('etcd', version, {

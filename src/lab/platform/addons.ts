@@ -1,0 +1,3 @@
+import type { Recipe } from '../images/recipe.ts';
+
+export const ADDONS: readonly Recipe[] = [];
