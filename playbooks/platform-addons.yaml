@@ -1,0 +1,3 @@
+- name: addons
+  hosts: masters
+  gather_facts: false

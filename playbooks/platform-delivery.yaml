@@ -1,0 +1,3 @@
+- name: delivery
+  hosts: masters
+  gather_facts: false

@@ -1,0 +1,3 @@
+- name: ingress
+  hosts: masters
+  gather_facts: false

@@ -1,0 +1,3 @@
+- name: logs
+  hosts: masters
+  gather_facts: false

@@ -1,0 +1,3 @@
+- name: metrics
+  hosts: masters
+  gather_facts: false

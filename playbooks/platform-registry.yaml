@@ -1,0 +1,3 @@
+- name: registry
+  hosts: masters
+  gather_facts: false

@@ -1,0 +1,3 @@
+- name: storage
+  hosts: masters
+  gather_facts: false
