@@ -13,11 +13,12 @@
         name: platform
         tasks_from: wanted
 
-- import_playbook: platform-registry.yaml
-  tags: registry
-
+# First: the registry's volume may be on it.
 - import_playbook: platform-storage.yaml
   tags: storage
+
+- import_playbook: platform-registry.yaml
+  tags: registry
 
 - import_playbook: platform-ingress.yaml
   tags: ingress
