@@ -21,6 +21,8 @@ export interface GoPrograms {
   readonly main?: string;
   /** Values of string variables, by import path and name. */
   readonly variables?: Readonly<Record<string, string>>;
+  /** Build tags, by which some programs leave out what takes long to compile. */
+  readonly tags?: readonly string[];
   /** Parts of it are written in C. */
   readonly cgo?: boolean;
 }
@@ -56,10 +58,10 @@ export const goPrograms = (lab: Lab, programs: GoPrograms, progress: (line: stri
 export const goModOf = ({ module, version, siblings = [] }: GoPrograms, { Go }: GoMod): string =>
   ['module programs', `go ${Go}`, ...[module, ...siblings].map(path => `require ${path} ${version}`), ''].join('\n');
 
-const flagsOf = ({ variables = {}, cgo }: GoPrograms): readonly string[] => {
+const flagsOf = ({ variables = {}, tags = [], cgo }: GoPrograms): readonly string[] => {
   const values = Object.entries(variables).map(([name, value]) => `-X ${name}=${value}`);
   const linker = ['-s -w', ...values, ...(cgo ? ['-extldflags -static'] : [])].join(' ');
-  return ['-trimpath', `-ldflags=${linker}`, ...(cgo ? ['-tags=netgo,osusergo'] : [])];
+  return ['-trimpath', `-ldflags=${linker}`, `-tags=${[...tags, ...(cgo ? ['netgo', 'osusergo'] : [])].join(',')}`];
 };
 
 // Where modules come from is the machine's affair (GOPROXY, GOSUMDB and their like); where they are kept, and that no other compiler is
