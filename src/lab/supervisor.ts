@@ -52,6 +52,8 @@ const nspawn = async (lab: Lab, host: Host): Promise<readonly string[]> => [
   '--system-call-filter=@keyring bpf',
   ...DATA.map(name => `--bind=${join(host.dir, name)}:/var/lib/${name}`),
   '--bind=/dev/kmsg',
+  // CephFS is mounted through it. A machine without it still has a lab for all else.
+  ...((await exists('/dev/fuse')) ? ['--bind=/dev/fuse'] : []),
   '--resolv-conf=off',
   '--console=pipe',
 ];

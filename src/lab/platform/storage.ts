@@ -1,3 +1,25 @@
 import type { Recipe } from '../images/recipe.ts';
+import { BUSYBOX, goImage } from '../images/recipe.ts';
 
-export const STORAGE: readonly Recipe[] = [];
+const PROVISIONER = 'v0.0.37';
+
+/** All daemons and clients of Ceph; a container's command says which. */
+const ceph = (suite: string, version: string): Recipe => ({
+  ...BUSYBOX,
+  repository: 'root/ceph',
+  tag: `v${version}`,
+  suite,
+  // ceph-fuse calls mount with options that busybox's does not know.
+  packages: [...BUSYBOX.packages, 'mount', ...['mon', 'mgr', 'mds', 'osd', 'fuse'].map(name => `ceph-${name}=${version}*`)],
+  isWhole: true,
+});
+
+export const STORAGE: readonly Recipe[] = [
+  ceph('bookworm', '16.2.15'),
+  ceph('trixie', '18.2.7'),
+  goImage('local-path-provisioner', PROVISIONER, {
+    module: 'github.com/rancher/local-path-provisioner',
+    version: PROVISIONER,
+    packages: { 'local-path-provisioner': 'github.com/rancher/local-path-provisioner' },
+  }),
+];
