@@ -58,3 +58,9 @@ kube_etcd_scheme: "{{ 'https' if etcd_tls | default(false) | bool else 'http' }}
 
 # Where balancers of applications have what they read (role traffic). They may run beside the cluster's own.
 traffic_dir: /etc/kplay-traffic
+
+# The platform's registry (role registry): the address that its hosts share, and what the names of its images begin with. `registry` may be this one.
+registry_address: ''
+registry_name: "{{ registry_address }}"
+registry_port: 10500
+registry_endpoint: "{{ registry_name }}:{{ registry_port }}"

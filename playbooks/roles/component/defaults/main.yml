@@ -10,6 +10,8 @@ component_env: {}
 # Of root's powers these beside the usual ones, or all.
 component_capabilities: []
 component_privileged: false
+# Docker runs its command as a unit would: as root and by itself, whatever user and entrypoint its image has.
+component_as_root: false
 # It acts on the host itself: on processes, mounts and control groups that are not its own. Its command is an absolute path.
 component_host: false
 # The API is reached through it, so it cannot be one of the API's objects.
@@ -22,7 +24,7 @@ component_stop_seconds: 10
 component_pulls_at_once: 0
 # Text that stands for the files the component read at its start: another text is a restart.
 component_config: ''
-# Of several haproxys the one that reads this file (tasks_from: reload); unset, all of them.
+# Of several haproxys the one that reads this file (tasks_from: reload); unset, the cluster's own.
 component_file: ''
 
 # Started anew though nothing differs, with nothing left of what it was.

@@ -1,5 +1,7 @@
 - name: end what is left of {{ component_name }}
-  shell: kill -KILL $(pidof {{ component_name }} {{ component_name }}d)
+  shell: |
+    {{ lookup('template', 'own.j2') }}
+    kill -KILL $(own {{ component_name }} {{ component_name }}d)
   failed_when: false
   changed_when: false
 

@@ -3,8 +3,7 @@
   shell: |
     since() { awk -v pid="$1" '{ up = $1; getline line <("/proc/" pid "/stat"); sub(/.*[)] /, "", line); split(line, is, " "); print int(up - is[20] / 100) }' /proc/uptime; }
     now=$(date +%s)
-    # A haproxy of applications (role traffic) reads none of them.
-    own() { for pid in $(pidof "$1"); do grep -qF {{ traffic_dir | quote }} "/proc/$pid/cmdline" || echo "$pid"; done; }
+    {{ lookup('template', 'own.j2') }}
     {% for name, files in kube_read_at_start.items() %}
     for pid in $(own {{ name }} | sort -n | tail -n 1); do
       for file in {{ files | join(' ') }}; do

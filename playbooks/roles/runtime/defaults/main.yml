@@ -14,7 +14,7 @@ runtime_repository_suites: [./]
 runtime_hold: true
 
 # `http`: Docker is told that the registry has no TLS.
-runtime_registry_scheme: http
+runtime_registry_scheme: "{{ 'https' if registry == registry_endpoint else 'http' }}"
 runtime_pause_image: "{{ registry }}/root/pause:3.10"
 runtime_cni_image: "{{ registry }}/root/cni-plugins:1.1.1"
 runtime_cni_dir: /opt/cni/bin

@@ -1,17 +1,6 @@
 # containerd is both Docker's and the kubelet's. Restarting it leaves containers running: each has a shim of its own.
-- name: make a folder for what containerd knows of the registry
-  file:
-    path: /etc/containerd/certs.d/{{ registry }}
-    state: directory
-    mode: '0755'
-
-- name: let containerd pull from the registry
-  copy:
-    dest: /etc/containerd/certs.d/{{ registry }}/hosts.toml
-    content: |
-      [host."{{ runtime_registry_scheme }}://{{ registry }}"]
-        capabilities = ["pull", "resolve"]
-    mode: '0644'
+- name: know the registry
+  import_tasks: registry.yml
 
 - name: configure containerd
   template:

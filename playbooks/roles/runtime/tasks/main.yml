@@ -9,6 +9,13 @@
   import_tasks: held.yml
   when: runtime_hold | bool
 
+# A host that joins pulls from it before platform.yaml comes by.
+- name: trust the platform's registry
+  include_role:
+    name: registry
+    tasks_from: trust
+  when: "'registry' in platform_parts | default([]) and registry_address != ''"
+
 # Members of etcd that are no nodes need no more than that.
 - name: run containerd for a kubelet
   import_tasks: containerd.yml

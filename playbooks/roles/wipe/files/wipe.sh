@@ -17,7 +17,7 @@ for name; do
 done
 
 # What balances over several clusters (role traffic) is no part of this one.
-containers=$(docker ps -a --format '{{.Names}} {{.Label "kplay.config"}}' | awk '/-traffic/ { next } NF > 1 || /^etcd( |$)|^etcd[.]kplay-old/ { print $1 }')
+containers=$(docker ps -a --format '{{.Names}} {{.Label "kplay.config"}}' | awk '/-traffic|-registry/ { next } NF > 1 || /^etcd( |$)|^etcd[.]kplay-old/ { print $1 }')
 for name in $containers; do echo "container $name"; done
 if wiping && [ -n "$containers" ]; then
   docker stop -t 5 $containers >/dev/null

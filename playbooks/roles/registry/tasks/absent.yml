@@ -1,0 +1,59 @@
+- name: have all hosts
+  import_tasks: whole.yml
+
+- name: look
+  import_tasks: look.yml
+
+- name: make sure that nobody needs it
+  when: registry_stores_before | length > 0
+  block:
+    - name: refuse to remove what the inventory does not describe
+      assert:
+        that: registry_stores_before == [registry_store] and registry_seen_by_all | select('match', 'endpoint ') | unique | list == ['endpoint ' ~ registry_endpoint]
+        fail_msg: the inventory must say the registry's address and its store, {{ registry_stores_before | join(', ') }}, until it is removed. Nothing was changed
+        quiet: true
+      run_once: true
+
+    - name: see what is in use
+      include_tasks: used.yml
+
+    - name: refuse to remove the only copy of an image that runs
+      assert:
+        that: registry_only | length == 0
+        fail_msg: >-
+          the registry holds the only copy that these can be pulled from: {{ registry_only | join(', ') }}. Copy them elsewhere (images.yaml) and run
+          them from there first. Nothing was changed
+        quiet: true
+      vars:
+        registry_names: "{{ ([registry_name, registry_address] + registry_addresses.values() | list) | map('regex_escape') | join('|') }}"
+        registry_only: "{{ (registry_running + ([kube_image] if registry_has_cluster else [])) | select('match', '(' ~ registry_names ~ '):' ~ registry_port ~ '/') | unique | list }}"
+      run_once: true
+
+# Before the hosts forget that it is theirs.
+- name: empty the store
+  when: registry_stores_before | length > 0 and inventory_hostname == registry_keepers | first
+  block:
+    - name: empty the volume
+      file:
+        path: "{{ item }}"
+        state: absent
+      loop: ["{{ registry_volume_mark }}", "{{ registry_volume }}/docker/registry"]
+      when: registry_volume != ''
+
+    - name: remove its folders, unless others use them
+      shell: cd / && for folder in {{ registry_volume | quote }}/docker {{ registry_volume | quote }}; do [ ! -d "$folder" ] || mountpoint -q "$folder" || rmdir --ignore-fail-on-non-empty "$folder"; done
+      when: registry_volume != ''
+
+    - name: empty the bucket
+      command:
+        argv: [sh, -c, "{{ lookup('file', 'empty-bucket.sh') }}", empty-bucket.sh, "{{ registry_store }}", "{{ registry_s3.region | default('us-east-1') }}"]
+        stdin: user = {{ (registry_s3.access_key ~ ':' ~ registry_s3.secret_key) | to_json }}
+      when: registry_volume == ''
+
+- name: stop
+  import_tasks: leave.yml
+
+- name: trust it no more
+  include_tasks: distrust.yml
+  vars:
+    registry_trust: []

@@ -1,0 +1,14 @@
+# Docker has registry_needed afterwards: out of the bundle registry_source, or else pulled.
+- name: see which images are missing
+  shell: for image in {{ registry_needed | map('quote') | join(' ') }}; do docker image inspect "$image" >/dev/null 2>&1 || echo "$image"; done
+  register: registry_missing
+  changed_when: false
+  check_mode: false
+
+- name: get them
+  include_tasks: image.yml
+  loop: "{{ registry_missing.stdout_lines }}"
+  loop_control:
+    loop_var: registry_lacked
+  vars:
+    registry_archive: "{{ registry_source }}/{{ registry_lacked | regex_replace('^[^/]*[.:][^/]*/', '') | replace('/', '+') | replace(':', '=') }}.tar"

@@ -1,0 +1,27 @@
+# haproxy itself tells what it has read, so a run that was cut off after writing is made good.
+- name: see whether haproxy has read its files
+  shell: &unread |
+    read=$(curl --silent --show-error --noproxy '*' --max-time 10 --retry 20 --retry-delay 1 --retry-connrefused {{ registry_status }}/read) || exit
+    if [ -s {{ registry_dir }}/refused ]; then due=closed; else due=$(cat {{ registry_dir }}/mark); fi
+    [ "$read" = "$due" ] || echo unread
+  register: registry_unread
+  changed_when: registry_unread.stdout != ''
+  check_mode: false
+
+- name: reload it
+  when: registry_unread is changed and not ansible_check_mode
+  block:
+    - name: tell haproxy
+      include_role:
+        name: component
+        tasks_from: reload
+      vars:
+        component_file: "{{ registry_dir }}/haproxy.cfg"
+
+    - name: wait until it has read them
+      shell: *unread
+      register: registry_answer
+      until: registry_answer is succeeded and registry_answer.stdout == ''
+      retries: 20
+      delay: 1
+      changed_when: false

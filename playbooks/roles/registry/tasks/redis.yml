@@ -1,0 +1,17 @@
+- name: write what Redis reads
+  template:
+    src: redis.conf.j2
+    dest: "{{ registry_dir }}/redis.conf"
+    mode: '0600'
+  diff: false
+  register: registry_written
+
+- name: run Redis
+  include_tasks: run.yml
+  vars:
+    component_name: redis-registry
+    component_image: "{{ registry_redis_image }}"
+    component_reads: ["{{ registry_dir }}/redis.conf"]
+    component_command: [redis-server, "{{ registry_dir }}/redis.conf"]
+    component_config: "{{ registry_written.checksum }}"
+    registry_anew: "{{ registry_moved | default(false) | bool }}"

@@ -1,0 +1,8 @@
+- name: run {{ component_name }}
+  include_role:
+    name: component
+  vars:
+    component_pattern: "{{ registry_server_pattern if component_name == 'kplay-registry' else registry_pattern }}"
+    component_unpacked: "{{ registry_unpacked }}"
+    component_again: "{{ 'works ' ~ component_name not in registry_seen or registry_anew | default(false) }}"
+    component_as_root: true

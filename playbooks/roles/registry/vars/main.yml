@@ -1,0 +1,45 @@
+# Not where a cluster has its own, which its end takes away. The scripts know these, too.
+registry_dir: /etc/kplay-registry
+registry_state: /var/lib/kplay-registry
+registry_unpacked: /opt/kplay-registry
+# Registries ask for no password, so only root and haproxy reach them.
+registry_sockets: "{{ registry_state }}/sockets"
+registry_status: http://127.0.0.1:{{ registry_status_port }}
+
+registry_hosts: "{{ groups['registries'] | default([]) }}"
+registry_addresses: "{{ dict(registry_hosts | zip(registry_address_words.split())) }}"
+registry_address_words: "{% for host in registry_hosts %}{{ hostvars[host].node_address | default(hostvars[host].ansible_host | default(host)) }} {% endfor %}"
+registry_pattern: "{{ kube_pattern if kube_pattern in ['docker', 'systemd-docker'] else 'systemd' }}"
+# Docker gives up a container whose volume is not there when it starts; a unit tries again.
+registry_server_pattern: "{{ 'systemd-docker' if registry_pattern == 'docker' and registry_volume else registry_pattern }}"
+registry_own_images: ["{{ registry_image }}", "{{ registry_redis_image }}", "{{ loadbalancer_haproxy_image }}", "{{ loadbalancer_keepalived_image }}"]
+
+registry_store: "{{ registry_volume or (registry_s3.endpoint | default('')).rstrip('/') ~ '/' ~ registry_s3.bucket | default('') }}"
+# Tells the volume from the empty folder that it is mounted over.
+registry_volume_mark: "{{ registry_volume }}/.kplay-registry"
+registry_redis_password: "{{ ('registry redis:' ~ platform_secret) | hash('sha256') }}"
+# What a mirrored registry is called in the names of images, where no colon may be.
+registry_prefixes: "{{ dict(registry_mirrors | zip(registry_mirrors | map('replace', ':', '-'))) }}"
+registry_mirror_components: "{{ registry_prefixes.values() | map('regex_replace', '^(.+)$', 'mirror-\\1-registry') | list }}"
+registry_ca_file: /etc/docker/certs.d/{{ registry_endpoint }}/kplay-registry.crt
+# Version 3 sends traces unless it is told not to.
+registry_env: { OTEL_TRACES_EXPORTER: none }
+registry_owns_docker: "{{ kube_pattern != 'adopted' or group_names | intersect(['etcds', 'masters', 'nodes']) | length == 0 }}"
+registry_source: "{{ registry_bundle }}"
+
+# The lines of look.sh: of this host, and of all that were asked.
+registry_seen: "{{ registry_look.stdout_lines }}"
+registry_seen_by_all: "{{ ansible_play_hosts | map('extract', hostvars, ['registry_look', 'stdout_lines']) | flatten + registry_seen_elsewhere }}"
+registry_seen_elsewhere: "{{ registry_look_elsewhere.results | map(attribute='stdout_lines', default=[]) | flatten }}"
+registry_stores_before: "{{ registry_seen_by_all | select('match', 'store ') | map('regex_replace', '^store ', '') | unique | list }}"
+registry_keepers: "{{ ansible_play_hosts | map('extract', hostvars) | selectattr('registry_look.stdout', 'search', '(?m)^store ') | map(attribute='inventory_hostname') | list }}"
+
+# Who uses images (used.yml).
+registry_on_hosts: "{{ ansible_play_hosts | map('extract', hostvars, ['registry_host_uses', 'stdout_lines']) | flatten }}"
+registry_has_cluster: "{{ 'has a cluster' in registry_on_hosts }}"
+registry_workloads: [v1/Pod, v1/ReplicationController, apps/v1/Deployment, apps/v1/StatefulSet, apps/v1/DaemonSet, batch/v1/Job, batch/v1/CronJob]
+registry_revisions: [apps/v1/ReplicaSet, apps/v1/ControllerRevision]
+
+# Shell text of collect.yml. A collector outlives the run that started it.
+registry_is_mine: grep -qxF {{ registry_claim | quote }} {{ registry_dir }}/refused
+registry_await_collector: while running=$(docker ps --quiet --filter 'name=^collector-registry$') || exit; [ -n "$running" ]; do sleep 1; done

@@ -1,0 +1,15 @@
+- name: make a folder for what containerd knows of the registry
+  file:
+    path: /etc/containerd/certs.d/{{ registry }}
+    state: directory
+    mode: '0755'
+
+- name: let containerd pull from the registry
+  copy:
+    dest: /etc/containerd/certs.d/{{ registry }}/hosts.toml
+    content: |
+      [host."{{ runtime_registry_scheme }}://{{ registry }}"]
+        capabilities = ["pull", "resolve"]
+    mode: '0644'
+    # Of the platform's registry, and of those that it mirrors, role registry has more to say.
+    force: "{{ registry not in [registry_endpoint] + registry_mirrors | default({}) | list }}"
