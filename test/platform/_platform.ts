@@ -12,14 +12,14 @@ interface Declared {
   readonly vars: Readonly<Record<string, unknown>>;
 }
 
-const VARS = {
+export const VARS = {
   platform_secret: 'known to all who read the tests',
   platform_timeout: 600,
   // With one master there is nobody to elect, and on a busy machine a lease is soon lost.
   kube_flags: { 'kube-controller-manager': { 'leader-elect': 'false' }, 'kube-scheduler': { 'leader-elect': 'false' } },
 };
 /** One master has no quorum to lose. */
-const ALONE = ['--override', 'etcd_quorum@h1', '--override', 'apiserver@h1'];
+export const ALONE = ['--override', 'etcd_quorum@h1', '--override', 'apiserver@h1'];
 
 /**
  * The least that a part can be drilled on: the master h1 and the nodes h4 and h5, for the tests of the suite that calls this. Gives `kplay run` with their inventory.

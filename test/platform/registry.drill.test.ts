@@ -2,7 +2,21 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
-import { changedBy, everywhere, type Host, kplayWith, kubectl, LAB, lab, NETWORK, OLD, on, type Run, SCRATCH, told } from '../cluster/_cluster.ts';
+import {
+  changedBy,
+  everywhere,
+  type Host,
+  kplayWith,
+  kubectl,
+  LAB,
+  lab,
+  NETWORK,
+  OLD,
+  on,
+  type Run,
+  SCRATCH,
+  told,
+} from '../cluster/_cluster.ts';
 import { ALONE, expectRefusal, MINUTES, twice, VARS, withVars } from './_platform.ts';
 
 /** h1 is the master, too. h5 is a client, and has the object store. */
@@ -14,7 +28,7 @@ const OUTSIDE = `${NETWORK}.1:10500`;
 const BUNDLE = join(LAB, 'bundle');
 const PASSWORD = 'no $one "reads" this: #hush';
 const S3 = { endpoint: `http://${NETWORK}.15:8333`, bucket: 'images', access_key: 'registry', secret_key: 'hush/of+the/store' };
-const IMAGES = `registry redis crane haproxy keepalived pause cni-plugins flannel coredns web etcd:3.5.35 hyperkube:v${OLD}`.split(' ');
+const IMAGES = 'registry redis crane haproxy keepalived pause web'.split(' ');
 const DECLARED = {
   ...VARS,
   platform_parts: ['registry'],
@@ -66,7 +80,10 @@ const failedPulls = async (what: string, act: () => Promise<unknown>): Promise<s
   const counted = async (): Promise<number> => Number(await on('h5', 'grep -c ^ok /run/pulls || true'));
   await on('h5', ': >/run/pulls; touch /run/pulling');
   const loops = pulls.map(pull =>
-    on('h5', `while [ -e /run/pulling ]; do said=$({ ${pull}; } 2>&1) && echo ok || echo "$said" | tail -n 1; sleep 0.3; done >>/run/pulls`),
+    on(
+      'h5',
+      `while [ -e /run/pulling ]; do said=$({ ${pull}; } 2>&1) && echo ok || echo "$said" | tail -n 1; sleep 0.3; done >>/run/pulls`,
+    ),
   );
   try {
     await soon(async () => expect(await counted()).toBeGreaterThan(1));
@@ -136,8 +153,6 @@ describe.runIf(process.env['KPLAY_LAB'])('the registry', { timeout: 20 * MINUTES
       await twice('out of a bundle', () => kplay('images.yaml', '-e', `from=${BUNDLE}`));
       const run = await kplay('images.yaml', '-e', `from=http://${OUTSIDE} images=root/web`);
       expect([told(run), changedBy(run)]).toEqual(['', []]);
-      await twice('between registries', () => kplay('images.yaml', '-e', `from=http://${OUTSIDE}/root to=${HERE}/base images=web`));
-      expect(await tags('base/web')).toEqual(['1']);
     });
 
     test('only users push', async () => {
@@ -148,7 +163,12 @@ describe.runIf(process.env['KPLAY_LAB'])('the registry', { timeout: 20 * MINUTES
       await push('shop/cart:1');
       await on('h5', `docker logout ${HERE}`);
       await on('h4', `docker pull ${HERE}/shop/cart:1`);
-      expect(await on(await holder(), `{ sed -n 's/^requirepass/AUTH/p' /etc/kplay-registry/redis.conf; echo RANDOMKEY; } | docker exec -i redis-registry redis-cli -p 10503`)).toContain('blobs');
+      expect(
+        await on(
+          await holder(),
+          `{ sed -n 's/^requirepass/AUTH/p' /etc/kplay-registry/redis.conf; echo RANDOMKEY; } | docker exec -i redis-registry redis-cli -p 10503`,
+        ),
+      ).toContain('blobs');
     });
 
     test('an upgrade fails no pull', async () => {
@@ -181,6 +201,10 @@ describe.runIf(process.env['KPLAY_LAB'])('the registry', { timeout: 20 * MINUTES
 
   describe('with a cluster', () => {
     test('that is founded from it; pods pull from it and through it', async () => {
+      const images = `cni-plugins,flannel,coredns,etcd:3.5.35,hyperkube:v${OLD}`;
+      await twice('between registries', () =>
+        kplay('images.yaml', ...withVars({ from: `http://${OUTSIDE}/root`, to: `${HERE}/root`, images })),
+      );
       await twice('cluster', () => kplay('site.yaml', ...ALONE));
       await kubectl(`run cart --image=${HERE}/shop/cart:1`);
       await kubectl('run far --image=far.invalid/root/web:1');
@@ -207,7 +231,8 @@ describe.runIf(process.env['KPLAY_LAB'])('the registry', { timeout: 20 * MINUTES
     });
 
     test('pushes are refused as long as a collector is at work', async () => {
-      const upload = (): Promise<string> => on('h5', `${CURL} -u 'ci:${PASSWORD}' -X POST -w '%{http_code}' https://${HERE}/v2/shop/cart/blobs/uploads/`);
+      const upload = (): Promise<string> =>
+        on('h5', `${CURL} -u 'ci:${PASSWORD}' -X POST -w '%{http_code}' https://${HERE}/v2/shop/cart/blobs/uploads/`);
       // As a run leaves it that was cut off.
       await on('h1', `docker run -d --name collector-registry ${HERE}/root/web:1 sleep 1d`);
       const collecting = kplay('registry-gc.yaml');
@@ -221,6 +246,7 @@ describe.runIf(process.env['KPLAY_LAB'])('the registry', { timeout: 20 * MINUTES
     test('is neither removed nor given another store, and outlives the cluster', async () => {
       expectRefusal(await platform(...REMOVE), /only copy.*shop\/cart:1/);
       expectRefusal(await platform(...withVars({ registry_s3: { ...S3, bucket: 'other' } })), 'the images are in');
+      expectRefusal(await platform(...withVars({ registry_s3: { ...S3, secret_key: 'mistyped' } })), 'cannot list the bucket');
       expect(told(await kplay('teardown.yaml', '-e', 'cluster=hosts backup=none'))).toBe('');
       expect(await tags('root/web')).toEqual(['1']);
     });

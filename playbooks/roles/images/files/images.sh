@@ -1,6 +1,6 @@
 #!/bin/sh
 # images.sh CRANE_IMAGE FROM TO ACT ...: works in its own folder, with the host's crane if CRANE_IMAGE is empty. FROM and TO are registries, or
-# a path for the bundle. Reads a line of Docker's config.json, and then NAME DIGEST of what the bundle has.
+# a path for the bundle. Reads `logins` with Docker's config.json in one line, and then NAME DIGEST of what the bundle has.
 #   due [NAME...]                   prints NAME DIGEST of what TO lacks
 #   copy|pack|unpack NAME DIGEST    from one registry to the other, into image.tar, out of it
 set -efu
@@ -10,7 +10,7 @@ shift 3
 cd "${0%/*}"
 trap 'rm -rf config.json layout' EXIT
 trap 'exit 1' HUP INT TERM PIPE
-read -r logins
+read -r _ logins
 printf '%s\n' "$logins" >config.json
 cat >bundled
 
@@ -19,15 +19,13 @@ for place in /etc/ssl/certs/ca-certificates.crt "/etc/docker/certs.d/${from%%/*}
   [ ! -e "$place" ] || find -L "$place" -maxdepth 1 -name '*.crt' -exec awk 1 {} +
 done >trusted.pem
 
-crane() {
-  set -- "--insecure=$insecure" "$@"
-  if [ -z "$image" ]; then
-    env DOCKER_CONFIG=. "SSL_CERT_FILE=${SSL_CERT_FILE:-trusted.pem}" crane "$@"
-  else
-    docker run --rm --net=host --user "$(id -u)" --volume "$PWD:/images" --workdir /images --env DOCKER_CONFIG=. --env SSL_CERT_FILE=trusted.pem \
-      --env HTTPS_PROXY --env NO_PROXY --entrypoint crane "$image" "$@"
-  fi
-}
+# Taken out of its image once: a container for each question costs more than the question. The second place is that of its makers' image.
+if [ -n "$image" ] && [ ! -e crane ]; then
+  container=$(docker create "$image")
+  docker cp "$container:/usr/local/bin/crane" . 2>/dev/null || docker cp "$container:/ko-app/crane" .
+  docker rm "$container" >/dev/null
+fi
+crane() { env DOCKER_CONFIG=. "SSL_CERT_FILE=${SSL_CERT_FILE:-trusted.pem}" "${image:+./}crane" "--insecure=$insecure" "$@"; }
 fail() { echo "$*" >&2 && exit 1; }
 
 repositories() {

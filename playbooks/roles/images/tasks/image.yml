@@ -8,7 +8,7 @@
 - name: copy {{ images_name }}
   command:
     argv: "{{ images_command + ['unpack' if images_unpacks else 'pack' if images_packs else 'copy', images_name, images_digest] }}"
-    stdin: "{{ images_config | to_json }}"
+    stdin: "logins {{ images_config | to_json }}"
 
 - name: put it into the bundle
   fetch:

@@ -29,7 +29,7 @@
 - name: make a folder to work in
   tempfile:
     state: directory
-    path: /var/tmp
+    path: "{{ images_scratch }}"
     prefix: kplay-images.
   register: images_work
   changed_when: false
@@ -48,7 +48,7 @@
     - name: see which images are missing or differ
       command:
         argv: "{{ images_command + ['due'] + images_asked }}"
-        stdin: "{{ images_config | to_json }}\n{{ images_bundled if images_packs or images_unpacks else '' }}"
+        stdin: "logins {{ images_config | to_json }}\n{{ images_bundled if images_packs or images_unpacks else '' }}"
       register: images_due
       changed_when: images_due.stdout != ''
       check_mode: false

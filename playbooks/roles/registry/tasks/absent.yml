@@ -45,9 +45,9 @@
       when: registry_volume != ''
 
     - name: empty the bucket
-      command:
-        argv: [sh, -c, "{{ lookup('file', 'empty-bucket.sh') }}", empty-bucket.sh, "{{ registry_store }}", "{{ registry_s3.region | default('us-east-1') }}"]
-        stdin: user = {{ (registry_s3.access_key ~ ':' ~ registry_s3.secret_key) | to_json }}
+      include_tasks: bucket.yml
+      vars:
+        registry_act: empty
       when: registry_volume == ''
 
 - name: stop

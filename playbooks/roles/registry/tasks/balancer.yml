@@ -28,7 +28,7 @@
     mode: '0644'
 
 - name: sum up what haproxy is to have read
-  shell: cat {{ registry_dir }}/*.cfg {{ registry_dir }}/*.crt {{ registry_dir }}/*.pem 2>/dev/null | sha256sum | cut -c 1-16
+  shell: cat {{ registry_dir }}/*.cfg {{ registry_dir }}/*.crt {{ registry_dir ~ '/given.pem' if registry_tls else '' }} 2>/dev/null | sha256sum | cut -c 1-16
   register: registry_sum
   changed_when: false
   check_mode: false
@@ -50,6 +50,12 @@
 - name: have haproxy read it
   include_tasks: read.yml
   when: not ansible_check_mode or 'works haproxy-registry' in registry_seen
+
+- name: forget a certificate that clients see no more
+  file:
+    path: "{{ registry_dir }}/given.pem"
+    state: absent
+  when: registry_tls | length == 0
 
 - name: hold the address
   include_role:

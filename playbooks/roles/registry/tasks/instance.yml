@@ -6,6 +6,10 @@
 - name: cache
   import_tasks: redis.yml
 
+- name: take requests
+  import_tasks: balancer.yml
+
+# Last: a mirror starts only while its origin answers.
 - name: mirror
   include_tasks: mirror.yml
   loop: "{{ registry_mirrors | list }}"
@@ -13,9 +17,6 @@
     loop_var: registry_mirrored
   vars:
     registry_component: mirror-{{ registry_prefixes[registry_mirrored] }}-registry
-
-- name: take requests
-  import_tasks: balancer.yml
 
 - name: give up mirrors that are wanted no more
   include_tasks: leave.yml

@@ -20,6 +20,12 @@
     tasks_from: docker
   when: registry_owns_docker
 
+- name: refuse keys that do not open the bucket
+  include_tasks: bucket.yml
+  vars:
+    registry_act: try
+  when: registry_volume == ''
+
 - name: make folders for the registry
   file:
     path: "{{ item }}"

@@ -1,0 +1,5 @@
+- name: "{{ registry_act }} the bucket"
+  command:
+    argv: [sh, -c, "{{ lookup('file', 'bucket.sh') }}", bucket.sh, "{{ registry_act }}", "{{ registry_store }}", "{{ registry_s3.region | default('us-east-1') }}"]
+    stdin: user = {{ (registry_s3.access_key ~ ':' ~ registry_s3.secret_key) | to_json }}
+  changed_when: registry_act == 'empty'
