@@ -1,3 +1,41 @@
 import type { Recipe } from '../images/recipe.ts';
+import { BIN, BUSYBOX, goImage } from '../images/recipe.ts';
 
-export const METRICS: readonly Recipe[] = [];
+const STATE = 'v2.20.0';
+
+const debian = (name: string, suite: string, version: string, packages: readonly string[]): Recipe => ({
+  ...BUSYBOX,
+  repository: `root/${name}`,
+  tag: `v${version}`,
+  suite,
+  packages: [...BUSYBOX.packages, 'libc6', ...packages.map(one => `${one}=${version}*`)],
+});
+
+const prometheus = (suite: string, version: string): Recipe => debian('prometheus', suite, version, ['prometheus', 'promtool']);
+
+// Debian renames these two; the links are where their makers' images have them.
+const alertmanager = (suite: string, version: string): Recipe => ({
+  ...debian('alertmanager', suite, version, ['prometheus-alertmanager']),
+  links: { '/bin/alertmanager': '/usr/bin/prometheus-alertmanager' },
+});
+const nodeExporter = (suite: string, version: string): Recipe => ({
+  ...debian('node-exporter', suite, version, ['prometheus-node-exporter']),
+  links: { '/bin/node_exporter': '/usr/bin/prometheus-node-exporter' },
+});
+
+export const METRICS: readonly Recipe[] = [
+  prometheus('bookworm', '2.42.0'),
+  prometheus('trixie', '2.53.3'),
+  alertmanager('bookworm', '0.25.0'),
+  alertmanager('trixie', '0.28.1'),
+  nodeExporter('bookworm', '1.5.0'),
+  nodeExporter('trixie', '1.9.0'),
+  {
+    ...goImage('kube-state-metrics', STATE, {
+      module: 'k8s.io/kube-state-metrics/v2',
+      version: STATE,
+      packages: { 'kube-state-metrics': 'k8s.io/kube-state-metrics/v2' },
+    }),
+    links: { '/kube-state-metrics': `${BIN}/kube-state-metrics` },
+  },
+];
