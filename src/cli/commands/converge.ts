@@ -5,7 +5,7 @@ import { loadConfig } from '../options/config.ts';
 import type { Options } from '../options/definitions/index.ts';
 import type { job } from '../options/definitions/run.ts';
 import type { ValuesOf } from '../options/option.ts';
-import { runSettings } from '../options/settings.ts';
+import { playbookPath, runSettings } from '../options/settings.ts';
 import { refuseWorldReadable } from '../vault/password.ts';
 import type { ConvergeSettings } from '../run/converge.ts';
 import { withReports } from '../run/reports.ts';
@@ -24,7 +24,12 @@ export const convergePlaybooks = async (names: readonly string[], flags: Converg
     refuseWorldReadable(resolve(system.cwd, file));
   // Nobody reads the warnings of a job: with half an inventory it does nothing.
   const run = { ...(await runSettings(names, flags, config, system)), anyUnparsedFails: true };
-  const settings: ConvergeSettings = { run, maxChanged: flags.maxChanged ?? { percent: 10 }, jitterMs: flags.jitterMs ?? 0 };
+  const settings: ConvergeSettings = {
+    run,
+    maxChanged: flags.maxChanged ?? { percent: 10 },
+    jitterMs: flags.jitterMs ?? 0,
+    ...(flags.afterwards !== undefined && { afterwards: playbookPath(flags.afterwards, flags, config, system) }),
+  };
   return await withReports(run, 'changes', system, async io => {
     const [{ runPlaybooks }, { converge }, { runLog, removeOldLogs }] = await Promise.all([
       import('../run/app.ts'),

@@ -48,11 +48,15 @@ export interface RunSettings extends Settings {
 /** Asks for passwords last, once all else is known to be right. */
 export const runSettings = async (names: readonly string[], flags: Options, config: Config, system: System): Promise<RunSettings> => {
   const isListing = [flags.listHosts, flags.listTasks, flags.listTags, flags.syntaxCheck].includes(true);
-  const { collectionsPath } = galaxyPaths(merge(flags, config));
-  const places = { cwd: system.cwd, home: system.home, collectionsPath, ...(config.dir !== undefined && { configDir: config.dir }) };
-  const playbooks = names.map(name => findPlaybook(name, places));
+  const playbooks = names.map(name => playbookPath(name, flags, config, system));
   const settings = await hostSettings(flags, config, system, { readsPasswords: !isListing, folder: dirname(playbooks[0]!) });
   return { playbooks, playbookNames: names, isListing, ...settings };
+};
+
+export const playbookPath = (name: string, flags: Options, config: Config, system: System): string => {
+  const { collectionsPath } = galaxyPaths(merge(flags, config));
+  const places = { cwd: system.cwd, home: system.home, collectionsPath, ...(config.dir !== undefined && { configDir: config.dir }) };
+  return findPlaybook(name, places);
 };
 
 /** For every command that reaches hosts. Login passwords are read unless nothing will be run. `folder`: of the project. */

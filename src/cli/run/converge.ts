@@ -13,6 +13,8 @@ export interface ConvergeSettings {
   readonly maxChanged: MaxChanged;
   /** It starts after a random part of this. */
   readonly jitterMs: number;
+  /** Path of a playbook that is told how it ended. */
+  readonly afterwards?: string;
 }
 
 interface ConvergeDependencies {
@@ -32,24 +34,59 @@ interface ConvergeDependencies {
 export const converge = async (settings: ConvergeSettings, io: Io, dependencies: ConvergeDependencies): Promise<number> => {
   await dependencies.clock.wait(dependencies.random(settings.jitterMs), io.signal);
   return await withInventoryLock(settings.run.inventory, 'converge', async () => {
-    const checked = await checkForDrift(settings, io, dependencies);
-    if (checked.exitCode !== 0 || checked.changed.size === 0) return checked.exitCode;
-    const repair = await runOnce(settings.run, io, dependencies, io.emit);
-    if (repair.exitCode === EXIT.refused) warn('a guard stopped the repair', io, dependencies);
-    return repair.exitCode === 0 && repair.changed.size > 0 ? EXIT.repaired : repair.exitCode;
+    const exitCode = await repairDrift(settings, io, dependencies);
+    await runAfterwards(settings, exitCode, io, dependencies);
+    return exitCode;
   });
 };
+
+const repairDrift = async (settings: ConvergeSettings, io: Io, dependencies: ConvergeDependencies): Promise<number> => {
+  const checked = await checkForDrift(settings, io, dependencies);
+  if (checked.exitCode !== 0 || checked.changed.size === 0) return checked.exitCode;
+  const repair = await runOnce(settings.run, io, dependencies, io.emit);
+  if (repair.exitCode === EXIT.refused) warn('a guard stopped the repair', io, dependencies);
+  return repair.exitCode === 0 && repair.changed.size > 0 ? EXIT.repaired : repair.exitCode;
+};
+
+/** What it changes is no drift: it is shown only if it fails, and has no say in the exit code. */
+const runAfterwards = async (
+  { run, afterwards }: ConvergeSettings,
+  exitCode: number,
+  io: Io,
+  dependencies: ConvergeDependencies,
+): Promise<void> => {
+  if (afterwards === undefined || io.signal.aborted) return;
+  const { limit: _limit, ...unlimited } = run;
+  const extraVars = [...run.extraVars, JSON.stringify({ converge_exit_code: exitCode })];
+  const settings = { ...unlimited, playbooks: [afterwards], playbookNames: [afterwards], tags: [], skipTags: [], extraVars };
+  const events: Event[] = [];
+  const ran = await runOnce(
+    settings,
+    withoutWarnings(io),
+    dependencies,
+    changesOnly(event => events.push(event)),
+  );
+  if (ran.exitCode === 0) return;
+  events.forEach(io.emit);
+  warn(`--afterwards ${afterwards} failed`, io, dependencies);
+};
+
+const withoutWarnings = (io: Io): Io => ({
+  ...io,
+  diagnose: found => found.some(({ severity }) => severity === 'error') && io.diagnose(found),
+});
 
 /** Runs a check. Its output is shown only if nothing follows it, because it failed or too much has drifted. */
 const checkForDrift = async ({ run, maxChanged }: ConvergeSettings, io: Io, dependencies: ConvergeDependencies): Promise<RunSummary> => {
   const checkEvents: Event[] = [];
-  const checkIo: Io = { ...io, diagnose: found => found.some(({ severity }) => severity === 'error') && io.diagnose(found) };
   const show = (): void => checkEvents.forEach(io.emit);
   const keep = changesOnly(event => checkEvents.push(event));
-  const checked = await runOnce({ ...run, check: true, asksGuards: true }, checkIo, dependencies, keep).catch((error: unknown) => {
-    show();
-    throw error;
-  });
+  const checked = await runOnce({ ...run, check: true, asksGuards: true }, withoutWarnings(io), dependencies, keep).catch(
+    (error: unknown) => {
+      show();
+      throw error;
+    },
+  );
   const reason = checked.exitCode === 0 ? tooManyChanges(checked, maxChanged) : REASONS[checked.exitCode];
   if (checked.exitCode === 0 && reason === undefined) return checked;
   show();

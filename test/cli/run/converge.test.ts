@@ -309,3 +309,31 @@ test('it begins at some time within the jitter, and can be interrupted until the
   await expect(converge(settings, io, { run, clock, random: most => most })).rejects.toThrow('stop');
   expect(began).toHaveLength(1);
 });
+
+describe('--afterwards', () => {
+  const after = (drifted: readonly string[], action: string): string => {
+    const dir = site(drifted);
+    writeFileSync(join(dir, 'after.yml'), `- {hosts: a, gather_facts: false, tasks: [{tags: late, ${action}}]}`);
+    return dir;
+  };
+
+  test.for([
+    [0, []],
+    [3, ['b']],
+    [6, ['b', 'c']],
+  ] as const)('is told the exit code %i in silence, whatever hosts and tags the job is for', async ([code, drifted]) => {
+    const dir = after(drifted, 'copy: {content: "code {{ converge_exit_code }}", dest: "{{ playbook_dir }}/told"}');
+    const ran = await nightly(dir, '--afterwards', 'after.yml', '--limit', 'b,c', '--tags', 'untagged', '--skip-tags', 'late');
+    expect([ran.code, readFileSync(join(dir, 'told'), 'utf8')]).toEqual([code, `code ${code}`]);
+    expect(ran.stdout).not.toContain('[a]');
+  });
+
+  test('that fails is shown, and leaves the exit code alone', async () => {
+    const { code, stdout, stderr } = await nightly(after([], 'fail: {msg: unheard}'), '--afterwards', 'after.yml');
+    expect([code, stdout, stderr]).toEqual([0, expect.stringContaining('unheard'), expect.stringContaining('--afterwards')]);
+  });
+
+  test('converged.yaml has nothing to say without a cluster', async () => {
+    expect(await nightly(site(), '--afterwards', 'converged.yaml')).toEqual({ code: 0, stdout: '', stderr: '' });
+  });
+});

@@ -13,6 +13,8 @@ converge_inventory: ''
 converge_limit: ''
 converge_max_changed_hosts: 10%
 converge_become_password_file: ''
+# Is told how each run ended. This one tells Prometheus, where the inventory has metrics.
+converge_afterwards: converged.yaml
 # More of what `kplay converge --help` lists, each word an item.
 converge_options: []
 converge_log_dir: /var/log/kplay
@@ -29,4 +31,5 @@ converge_words: >-
      + (['--limit', converge_limit] if converge_limit else [])
      + (['--become-password-file', converge_become_password_file] if converge_become_password_file else [])
      + ['--max-changed-hosts', converge_max_changed_hosts, '--log-dir', converge_log_dir, '--keep', converge_keep]
+     + (['--afterwards', converge_afterwards] if converge_afterwards else [])
      + converge_options }}

@@ -184,6 +184,7 @@ export const job = group(
       help: 'refuse when more hosts have drifted: a number, or a percentage (default: 10%)',
     },
     jitterMs: { type: type.duration, flag: '--jitter <time>', help: 'begin at some time within this: 90s, 10m, 2h' },
+    afterwards: { type: type.text, flag: '--afterwards <playbook>', help: 'run this at the end, with converge_exit_code' },
     logDir: { type: type.path, flag: '--log-dir <folder>', help: 'keep the events and lines of every run there' },
     keepLogs: { type: type.retention, flag: '--keep <time>', help: 'how long, such as 30d, or how many runs (default: 30d)' },
   },
