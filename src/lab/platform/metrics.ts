@@ -11,16 +11,22 @@ const debian = (name: string, suite: string, version: string, packages: readonly
   packages: [...BUSYBOX.packages, 'libc6', ...packages.map(one => `${one}=${version}*`)],
 });
 
-const prometheus = (suite: string, version: string): Recipe => debian('prometheus', suite, version, ['prometheus', 'promtool']);
+// Pages and templates of messages are in /usr/share.
+const prometheus = (suite: string, version: string): Recipe => ({
+  ...debian('prometheus', suite, version, suite === 'bookworm' ? ['prometheus'] : ['prometheus', 'promtool']),
+  isWhole: true,
+});
 
 // Debian renames these two; the links are where their makers' images have them.
 const alertmanager = (suite: string, version: string): Recipe => ({
   ...debian('alertmanager', suite, version, ['prometheus-alertmanager']),
+  isWhole: true,
   links: { '/bin/alertmanager': '/usr/bin/prometheus-alertmanager' },
 });
 const nodeExporter = (suite: string, version: string): Recipe => ({
   ...debian('node-exporter', suite, version, ['prometheus-node-exporter']),
-  links: { '/bin/node_exporter': '/usr/bin/prometheus-node-exporter' },
+  // Relative: it is started from outside of its image. Since Debian 13 /bin is /usr/bin.
+  links: { '/bin/node_exporter': `${suite === 'bookworm' ? '../usr/bin' : '.'}/prometheus-node-exporter` },
 });
 
 export const METRICS: readonly Recipe[] = [

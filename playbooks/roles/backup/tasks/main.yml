@@ -76,6 +76,15 @@
   loop_control:
     loop_var: backup_host
 
+- name: let Prometheus know
+  include_role:
+    name: metrics
+    tasks_from: job
+  vars:
+    metrics_job: backup
+    metrics_exit_code: 0
+  when: "'metrics' in platform_parts | default([])"
+
 - name: say where it is
   debug:
     msg: "{{ backup_file }}: in {{ backup_to }} on the controller{{ ', in ' ~ backup_dir ~ ' on ' ~ [backup_on] | flatten | join(', ') if backup_on else ', and nowhere else: a group [backups] names hosts that keep copies' }}"

@@ -20,6 +20,8 @@ component_before_api: false
 component_makes_objects: "{{ component_name in ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'] }}"
 # Seconds it gets to end before it is killed.
 component_stop_seconds: 10
+# More lines of its unit in pattern `systemd`: User=, MemoryMax=.
+component_directives: []
 # Hosts that pull side by side; 0: as many as there are forks.
 component_pulls_at_once: 0
 # Text that stands for the files the component read at its start: another text is a restart.

@@ -1,0 +1,16 @@
+- name: give up the units
+  include_role:
+    name: component
+    tasks_from: leave
+  loop: "{{ metrics_units }}"
+  loop_control:
+    loop_var: metrics_name
+  vars:
+    component_name: kplay-{{ metrics_name }}
+    component_pattern: none
+
+- name: remove their files
+  file:
+    path: "{{ item }}"
+    state: absent
+  loop: "{{ metrics_units | map('regex_replace', '^', '/run/kplay.kplay-') | list + metrics_paths }}"

@@ -1,0 +1,41 @@
+# Prometheus or Alertmanager. Other files are no restart, which would forget what alerts are waiting.
+- name: write what {{ metrics_name }} reads
+  copy:
+    content: "{{ metrics_texts[item] }}"
+    dest: "{{ metrics_own_dir }}/{{ item }}"
+    mode: '0644'
+  loop: "{{ metrics_texts | list }}"
+  register: metrics_written
+
+- name: write the configuration of {{ metrics_name }}, which has secrets
+  copy:
+    content: "{{ metrics_configs[metrics_name] if item == 'config.yml' else metrics_web | to_nice_yaml }}"
+    dest: "{{ metrics_own_dir }}/{{ item }}"
+    owner: "{{ metrics_user }}"
+    mode: '0600'
+  loop: [config.yml, web.yml]
+  register: metrics_configured
+  no_log: true
+
+- name: run it
+  include_tasks: unit.yml
+  vars:
+    component_reads: ["{{ metrics_own_dir }}", /etc/ssl/certs]
+    component_writes: ["{{ metrics_data }}/{{ metrics_name }}"]
+    component_directives: ["User={{ metrics_user }}", NoNewPrivileges=yes, "MemoryMax={{ metrics_memory_max }}"]
+    component_stop_seconds: 60
+    component_command: "{{ lookup('template', metrics_name ~ '.j2').split() }}"
+
+- name: see whether {{ metrics_name }} has taken these files
+  command: diff -rq {{ metrics_own_dir }} {{ metrics_own_dir }}.taken
+  register: metrics_taken
+  changed_when: metrics_taken.rc != 0
+  failed_when: false
+  check_mode: false
+
+- name: wait until {{ metrics_name }} works with them
+  script: take.sh {{ metrics_name }} {{ metrics_listen | quote }} {{ platform_timeout | int }} {{ 'new' if metrics_differs else 'same' }}
+  vars:
+    metrics_differs: "{{ metrics_written is changed or metrics_configured is changed or metrics_taken is changed }}"
+  changed_when: metrics_differs
+  when: not ansible_check_mode

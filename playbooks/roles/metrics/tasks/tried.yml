@@ -1,0 +1,54 @@
+# By the tools of the versions that are to read them. A check unpacks no image, so it tries only with versions that the host has.
+- name: have the programs
+  include_role:
+    name: component
+    tasks_from: pull
+  loop: [prometheus, alertmanager]
+  loop_control:
+    loop_var: metrics_name
+  vars:
+    component_name: kplay-{{ metrics_name }}
+    component_image: "{{ metrics_programs[metrics_name].image }}"
+    component_pattern: systemd
+    component_unpacked: "{{ metrics_unpacked }}"
+
+- name: know the rules
+  set_fact:
+    metrics_rule_texts:
+      rules.yml: "{{ lookup('template', 'rules.yml.j2') }}"
+      own-rules.yml: "{{ metrics_own_rules | to_nice_yaml(indent=2) }}"
+
+- name: know the configuration
+  set_fact:
+    metrics_configs:
+      prometheus: "{{ lookup('template', 'prometheus.yml.j2') | from_yaml | combine(metrics_prometheus_config, recursive=true, list_merge='append') | to_nice_yaml(indent=2) }}"
+      alertmanager: "{{ lookup('template', 'alertmanager.yml.j2') | from_yaml | combine(metrics_alertmanager_config, recursive=true) | to_nice_yaml(indent=2) }}"
+  no_log: true
+
+- name: have their tools read it
+  shell:
+    cmd: |
+      cd {{ (metrics_unpacked ~ '/' ~ metrics_programs[item.of].image | basename) | quote }} || exit 0
+      file=$(mktemp {{ item.name }}.XXXXXX) || exit
+      trap 'rm "$file"' EXIT
+      cat >"$file" && PATH=$PATH:/usr/sbin:/bin chroot . {{ item.tool }} "/$file" 2>&1
+    stdin: "{{ metrics_rule_texts[item.name ~ '.yml'] | default(metrics_configs[item.of]) }}"
+  loop:
+    - { name: rules, of: prometheus, tool: promtool check rules }
+    - { name: own-rules, of: prometheus, tool: promtool check rules }
+    - { name: prometheus, of: prometheus, tool: promtool check config --syntax-only }
+    - { name: alertmanager, of: alertmanager, tool: amtool check-config }
+  register: metrics_tried
+  changed_when: false
+  failed_when: false
+  check_mode: false
+  no_log: true
+
+# The URL of a receiver is often its secret.
+- name: refuse what they would not take
+  assert:
+    that: metrics_faults == []
+    fail_msg: "{{ metrics_faults | join(' ') | regex_replace('://[^\"]+', '://…') | regex_replace('\\s+', ' ') }}. Rules and configuration stay as they were"
+    quiet: true
+  vars:
+    metrics_faults: "{{ metrics_tried.results | rejectattr('rc', 'eq', 0) | map(attribute='stdout') | list }}"

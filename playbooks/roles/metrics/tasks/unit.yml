@@ -1,0 +1,10 @@
+# Under a unit in every pattern: what watches Docker, containerd and the kubelet must outlive them.
+- name: run {{ metrics_name }}
+  include_role:
+    name: component
+  vars:
+    component_name: kplay-{{ metrics_name }}
+    component_image: "{{ metrics_programs[metrics_name].image }}"
+    component_pattern: systemd
+    component_unpacked: "{{ metrics_unpacked }}"
+    component_again: "{{ 'silent ' ~ metrics_name in metrics_found.stdout_lines }}"
