@@ -24,6 +24,13 @@
           name: node
           tasks_from: healthy
         when: patch_has_node
+      - name: Ceph has recovered
+        include_role:
+          name: ceph
+          tasks_from: host
+        vars:
+          ceph_state: recovered
+        when: "'cephs' in group_names"
   tasks:
     - name: see what there is to upgrade
       include_role:
@@ -45,6 +52,14 @@
     - name: patch the host
       when: patch_is_due
       block:
+        - name: wait until Ceph can spare it
+          include_role:
+            name: ceph
+            tasks_from: host
+          vars:
+            ceph_state: spare
+          when: "'cephs' in group_names"
+
         - name: drain it
           include_role:
             name: cordon

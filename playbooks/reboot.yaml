@@ -16,11 +16,26 @@
           name: node
           tasks_from: healthy
         when: inventory_hostname in groups['masters'] + groups['nodes'] | default([])
+      - name: Ceph has recovered
+        include_role:
+          name: ceph
+          tasks_from: host
+        vars:
+          ceph_state: recovered
+        when: "'cephs' in group_names"
   tasks:
     - name: find the API
       include_role:
         name: cluster
         tasks_from: api
+
+    - name: wait until Ceph can spare it
+      include_role:
+        name: ceph
+        tasks_from: host
+      vars:
+        ceph_state: spare
+      when: "'cephs' in group_names"
 
     - name: drain it
       include_role:

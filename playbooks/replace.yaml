@@ -72,6 +72,15 @@
   gather_facts: false
   vars: *vars
   tasks:
+    # With the Node go its pods, and others get their volumes.
+    - name: see that it writes to no volume
+      include_role:
+        name: storage
+        tasks_from: fence
+      vars:
+        storage_lost: "{{ lost }}"
+      when: replace_moves and 'storage' in platform_parts | default([])
+
     - name: delete it
       k8s:
         state: absent

@@ -94,3 +94,9 @@
       when: scale_node
     - role: smoke
       when: scale_node
+  tasks:
+    - name: give it the cluster's volumes
+      include_role:
+        name: storage
+        tasks_from: joined
+      when: scale_node and kube_storage

@@ -34,6 +34,7 @@ test.for([
   ['upkeep.yaml', 'lab-cluster'],
   ['machine-roles.yaml', 'lab-cluster'],
   ['patch.yaml', 'lab-cluster'],
+  ['fence.yaml', 'lab-cluster'],
   ['traffic.yaml', 'lab-cluster'],
   ['test-cluster.yaml', 'lab-cluster'],
 ])('%s has no mistake that can be known, with inventories/%s', async ([playbook = '', inventory = '']) => {

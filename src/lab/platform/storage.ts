@@ -17,9 +17,13 @@ const ceph = (suite: string, version: string): Recipe => ({
 export const STORAGE: readonly Recipe[] = [
   ceph('bookworm', '16.2.15'),
   ceph('trixie', '18.2.7'),
-  goImage('local-path-provisioner', PROVISIONER, {
-    module: 'github.com/rancher/local-path-provisioner',
-    version: PROVISIONER,
-    packages: { 'local-path-provisioner': 'github.com/rancher/local-path-provisioner' },
-  }),
+  {
+    ...goImage('local-path-provisioner', PROVISIONER, {
+      module: 'github.com/rancher/local-path-provisioner',
+      version: PROVISIONER,
+      packages: { 'local-path-provisioner': 'github.com/rancher/local-path-provisioner' },
+    }),
+    // setfattr gives a volume its quota.
+    packages: [...BUSYBOX.packages, 'attr', 'libattr1', 'libc6'],
+  },
 ];

@@ -43,6 +43,13 @@ kube_read_at_start:
 # Who did not work when a run asked (role component, tasks_from: ask).
 component_ill: "{{ (component_answers | default({})).stdout_lines | default([]) | map('split', ' ') | map('last') | list }}"
 
+# Where the platform has storage (role storage): CephFS on masters and nodes, and what its client reads.
+kube_storage: "{{ 'storage' in platform_parts | default([]) }}"
+kube_cephfs: /mnt/cephfs
+kube_cephfs_dir: /etc/kplay-cephfs
+# Of tasks_from: modprobe. What kubelet and controller manager see of their host then, for volumes that are block devices.
+kube_storage_reads: "{{ (['/sbin/modprobe'] if cluster_modprobe.stat.exists else []) + ['/lib/modules', '/dev'] if kube_storage else [] }}"
+
 # Of what API servers run (tasks_from: running) and of what is wanted.
 kube_wanted_minor: "{{ kube_version.split('.')[1] }}"
 cluster_oldest_minor: "{{ cluster_running.values() | map('split', '.') | map(attribute=1) | map('int') | min }}"

@@ -1,3 +1,9 @@
+- name: know the volumes of storage
+  include_role:
+    name: cluster
+    tasks_from: modprobe
+  when: kube_storage
+
 - name: run the kubelet
   include_role:
     name: component
@@ -7,9 +13,10 @@
     component_host: true
     component_privileged: true
     component_env: "{{ kube_client_env }}"
-    component_reads: [/etc/machine-id, /etc/os-release, /etc/cni, "{{ kube_dir }}"]
+    component_reads: "{{ ['/etc/machine-id', '/etc/os-release', '/etc/cni', kube_dir] + kube_storage_reads | difference(component_writes) }}"
     component_writes: [/sys, /dev, /run, /var/lib/containerd, /var/log/pods, /var/log/containers]
-    component_shares: [/var/lib/kubelet]
+    # A subPath is bound by the kubelet itself. It has the folder above CephFS, to see each new mount.
+    component_shares: "{{ ['/var/lib/kubelet'] + ([kube_cephfs | dirname] if kube_storage else []) }}"
     component_command:
       - /usr/local/bin/kubelet
       - --config={{ kube_dir }}/kubelet.yaml

@@ -14,6 +14,13 @@
         dest: "{{ kube_dir }}/kubelet.yaml"
         mode: '0644'
 
+# A new node may get pods before it has CephFS.
+- name: have a place for CephFS
+  include_role:
+    name: storage
+    tasks_from: place
+  when: kube_storage
+
 # It does not start with a state that it cannot read, and makes a new one where there is none.
 - name: give up what it knew, where a power cut has left that empty
   command: find /var/lib/kubelet -maxdepth 2 -type f ( -name *_state -o -name *_checkpoint ) -size 0 -delete

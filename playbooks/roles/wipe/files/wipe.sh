@@ -16,8 +16,8 @@ for name; do
   systemctl daemon-reload
 done
 
-# What balances over several clusters (role traffic) is no part of this one.
-containers=$(docker ps -a --format '{{.Names}} {{.Label "kplay.config"}}' | awk '/-traffic|-registry/ { next } NF > 1 || /^etcd( |$)|^etcd[.]kplay-old/ { print $1 }')
+# What balances over several clusters (role traffic) is no part of this one, and Ceph keeps its data.
+containers=$(docker ps -a --format '{{.Names}} {{.Label "kplay.config"}}' | awk '/-traffic|-registry|^ceph-/ { next } NF > 1 || /^etcd( |$)|^etcd[.]kplay-old/ { print $1 }')
 for name in $containers; do echo "container $name"; done
 if wiping && [ -n "$containers" ]; then
   docker stop -t 5 $containers >/dev/null
@@ -54,7 +54,7 @@ for place in $volumes; do
 done
 
 for place in /etc/kubernetes /etc/kube-flannel /etc/cni/net.d/10-flannel.conflist /opt/kplay /run/flannel /var/etcd/data /var/lib/cni /var/lib/kubelet \
-  /var/log/containers /var/log/pods; do
+  /var/log/containers /var/log/pods /etc/kplay-cephfs; do
   [ -e "$place" ] || continue
   echo "path $place"
   if wiping; then rm -rf "$place"; fi

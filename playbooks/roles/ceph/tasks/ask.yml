@@ -1,0 +1,19 @@
+- name: ask Ceph for its pools and users
+  command:
+    cmd: "{{ ceph_shell }}"
+    stdin: for question in 'osd dump' 'osd versions' 'fs ls' 'auth ls'; do ceph $question --format json; echo; done
+  register: ceph_told
+  changed_when: false
+  failed_when: false
+  check_mode: false
+  no_log: true
+
+- name: stop where Ceph does not answer
+  fail:
+    msg: "Ceph does not answer on {{ ceph_speaker }}: {{ ceph_told.stderr }}"
+  when: ceph_told.rc != 0
+
+- name: know them
+  set_fact:
+    ceph_has: "{{ dict(['map', 'versions', 'filesystems', 'auth'] | zip(ceph_told.stdout_lines | select | map('from_json'))) }}"
+  no_log: true

@@ -1,0 +1,5 @@
+- name: see what is on the disks
+  script: disks.sh look {{ ceph_data }} {{ ceph_fsids | first | default('none') }} {{ ceph_paths | map('quote') | join(' ') }}
+  register: ceph_disks_seen
+  changed_when: false
+  check_mode: false

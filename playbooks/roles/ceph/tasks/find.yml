@@ -1,0 +1,17 @@
+# ceph_seen: what each host has of Ceph, whatever --limit says; those that do not answer are left out. Masters know which Ceph they mount.
+- name: see what hosts have of Ceph
+  script: look.sh {{ ceph_data }} {{ ceph_dir }}/ceph.conf {{ kube_cephfs_dir }}/ceph.conf
+  delegate_to: "{{ item }}"
+  loop: "{{ (ceph_hosts + groups['masters']) | unique | difference(ceph_unasked | default([])) }}"
+  run_once: true
+  register: ceph_looks
+  changed_when: false
+  ignore_unreachable: true
+  check_mode: false
+
+- name: know it
+  set_fact:
+    ceph_seen: "{{ dict(ceph_answers | map(attribute='item') | zip(ceph_answers | map(attribute='stdout') | map('from_yaml'))) }}"
+  vars:
+    ceph_answers: "{{ ceph_looks.results | selectattr('rc', 'defined') }}"
+  run_once: true

@@ -1,0 +1,25 @@
+- name: name the disks that become OSDs
+  debug:
+    msg: "{{ ceph_paths | difference(ceph_osds.values() | list) | join(', ') }}"
+  changed_when: ansible_check_mode
+
+- name: claim the disks
+  script: disks.sh claim {{ ceph_data }} {{ ceph_fsids | first | default('none') }} {{ item | quote }} {{ ceph_files[item] | default('') }}
+  loop: "{{ ceph_paths | difference(ceph_osds.values() | list) }}"
+  register: ceph_claims
+
+- name: make an OSD on each
+  command:
+    cmd: env DISK={{ item.item | quote }} {{ ceph_shell }} osd {{ item.stdout | trim | quote }}
+    stdin: "{{ lookup('file', 'make.sh') }}"
+  loop: "{{ ceph_claims.results }}"
+  loop_control:
+    label: "{{ item.item }}"
+  when: not ansible_check_mode
+
+- name: look again
+  import_tasks: disks.yml
+
+- name: know which are new
+  set_fact:
+    ceph_new: "{{ ceph_osds | list | difference(ceph_had) }}"

@@ -1,0 +1,39 @@
+- name: refuse a Ceph that cannot be
+  assert:
+    that: ceph_objections | trim == ''
+    fail_msg: "{{ ceph_objections.strip().splitlines() | map('trim') | join('. ') }}. Nothing was changed"
+    quiet: true
+  vars:
+    ceph_objections: "{{ lookup('template', 'objections.j2') }}"
+  run_once: true
+
+- name: refuse disks that are not told right
+  assert:
+    that:
+      - ceph_devices is not string and ceph_devices is not mapping and ceph_files is mapping
+      - ceph_devices | reject('match', '/dev/[\\w/.:+@-]+$') | list == []
+      - ceph_files | reject('match', '/(?!dev/)[\\w/.-]+$') | list == []
+      - ceph_files.values() | map('string') | reject('match', '[1-9][0-9]*[GT]$') | list == []
+    fail_msg: "ceph_devices is a list such as [/dev/sdb], and ceph_files has paths with sizes in G or T, {/srv/osd: 20G}. Nothing was changed"
+    quiet: true
+
+- name: refuse what the host has too little memory for
+  assert:
+    that: ceph_needs | int <= ceph_here.memory_kib * 1024
+    fail_msg: >-
+      too little memory: {{ ceph_paths | length }} OSDs of {{ ceph_osd_memory }} (ceph_osd_memory) and 1G for the other daemons are more than the
+      {{ ceph_here.memory_kib // 1024 }}M of {{ inventory_hostname }}. Nothing was changed
+    quiet: true
+  vars:
+    ceph_needs: "{{ ceph_paths | length * (ceph_osd_memory | human_to_bytes) + '1G' | human_to_bytes }}"
+
+- name: look at the disks
+  import_tasks: disks.yml
+
+- name: refuse disks that have anything on them
+  assert:
+    that: ceph_taken == []
+    fail_msg: "{{ ceph_taken | join(', ') }}. Only empty devices and new files become OSDs. Nothing was changed"
+    quiet: true
+  vars:
+    ceph_taken: "{{ ceph_disks | selectattr('objection', 'defined') | map(attribute='objection') | list }}"

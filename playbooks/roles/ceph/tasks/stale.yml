@@ -1,0 +1,10 @@
+- name: only look
+  check_mode: true
+  block:
+    - name: check ceph-{{ ceph_daemon }}; what the next tasks call changed waits for its turn
+      include_tasks: daemon.yml
+
+- name: remember it for its turn
+  set_fact:
+    ceph_stale: "{{ ceph_stale + [ceph_daemon] }}"
+  when: component_run is changed

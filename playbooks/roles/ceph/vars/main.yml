@@ -1,0 +1,36 @@
+ceph_hosts: "{{ groups['cephs'] | default([]) }}"
+# Not Ceph's usual places: those may be another Ceph's.
+ceph_dir: /etc/kplay-ceph
+ceph_data: /var/lib/kplay-ceph
+ceph_unpacked: /opt/kplay-ceph
+ceph_tool: /usr/local/sbin/kplay-ceph
+# Runs its standard input where Ceph's programs are.
+ceph_shell: "{{ ceph_tool }} sh -es --"
+ceph_pattern: "{{ kube_pattern if kube_pattern in ['docker', 'systemd-docker'] else 'systemd' }}"
+# That of a metadata server must not begin with a digit.
+ceph_name: "{{ node_name | regex_replace('^(?=[0-9])', 'host-') }}"
+
+# Of find.yml.
+ceph_here: "{{ ceph_seen[inventory_hostname] }}"
+ceph_fsids: "{{ ceph_seen.values() | map(attribute='fsids') | flatten | unique | list }}"
+ceph_founded: "{{ ceph_seen | dict2items | selectattr('value.made', 'contains', 'mon') | map(attribute='key') | list }}"
+ceph_speaker: "{{ ceph_seen | dict2items | selectattr('value.has_key') | selectattr('value.made') | map(attribute='key') | first | default('') }}"
+ceph_release: "{{ ceph_seen.values() | map(attribute='release') | max }}"
+ceph_addresses: >-
+  {% for host in ceph_hosts if host in ceph_monitors + ceph_founded -%}
+  {{ '' if loop.first else ',' }}{{ hostvars[host].node_address | default(hostvars[host].ansible_host | default(host)) }}
+  {%- endfor %}
+
+# Of disks.sh: what is on each disk of this host.
+ceph_paths: "{{ ceph_devices + ceph_files | list }}"
+ceph_disks: "{{ ceph_disks_seen.stdout_lines | map('from_yaml') | list }}"
+ceph_osds: "{{ ceph_disks | selectattr('osd', 'defined') | items2dict(key_name='osd', value_name='path') }}"
+
+ceph_settings: "{{ ceph_usual | combine(ceph_config) }}"
+ceph_usual:
+  auth_allow_insecure_global_id_reclaim: false
+  log_to_file: false
+  mon_cluster_log_to_file: false
+  mon_allow_pool_size_one: true
+  mgr_initial_modules: iostat
+  osd_memory_target: "{{ ceph_osd_memory | human_to_bytes }}"

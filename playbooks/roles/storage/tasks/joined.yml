@@ -1,0 +1,13 @@
+# For a new node. Where platform.yaml has not run yet, there is nothing to mount.
+- name: see which classes are served
+  import_tasks: served.yml
+
+- name: have CephFS
+  guard: none
+  when: storage_served != []
+  block:
+    - name: look first
+      include_tasks: wanted.yml
+
+    - name: mount it
+      include_tasks: node.yml

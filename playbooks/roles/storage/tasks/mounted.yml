@@ -1,0 +1,21 @@
+# Who asks a mount that hangs cannot be killed, so nobody waits for that process.
+- name: wait until CephFS answers
+  shell: |
+    end=$(($(date +%s) + {{ platform_timeout | int }}))
+    in_time() { [ "$(date +%s)" -lt $end ]; }
+    while in_time; do
+      { grep -q ' {{ kube_cephfs }} fuse.ceph-fuse ' /proc/mounts && ls {{ kube_cephfs }}; } </dev/null >/dev/null 2>&1 &
+      while kill -0 $! 2>/dev/null && in_time; do sleep 0.2; done
+      in_time && wait $! && exit
+      sleep 1
+    done
+    journalctl --unit cephfs --identifier docker --lines 5 --output cat
+    exit 1
+  register: storage_answers
+  changed_when: false
+  failed_when: false
+
+- name: stop where it does not
+  fail:
+    msg: "CephFS does not answer at {{ kube_cephfs }} (journalctl -u cephfs there): {{ storage_answers.stdout_lines | join('; ') }}"
+  when: storage_answers is not skipped and storage_answers.rc != 0

@@ -1,0 +1,32 @@
+- name: see what its Node says
+  k8s_info:
+    kind: Node
+    name: "{{ node_name }}"
+  delegate_to: "{{ cluster_master }}"
+  register: storage_node
+
+# A kubelet that is ready again has heard that its pods are elsewhere.
+- name: know whether it is let in
+  set_fact:
+    storage_is_fenced: "{{ storage_is_tainted }}"
+    storage_login: "{{ storage_user if storage_is_ready or not storage_is_tainted else '' }}"
+  vars:
+    storage_is_tainted: "{{ storage_taint.value in storage_node.resources[0].spec.taints | default([]) | selectattr('key', 'eq', storage_taint.key) | map(attribute='value', default='') }}"
+    storage_is_ready: "{{ 'True' in storage_node.resources[0].status.conditions | default([]) | selectattr('type', 'eq', 'Ready') | map(attribute='status') }}"
+
+- name: refuse to mount what is not there
+  assert:
+    that: not storage_is_own or ceph_speaker != '' or ansible_check_mode
+    fail_msg: no host of [cephs] that answers has Ceph. Run platform.yaml with all of them
+    quiet: true
+  run_once: true
+
+- name: have pools and users
+  include_role:
+    name: ceph
+    tasks_from: contents
+  vars:
+    storage_logins: "{{ ansible_play_hosts | map('extract', hostvars, 'storage_login') | select('defined') | select | list }}"
+    ceph_own_pools: "{{ {storage_rbd_pool: {} } if storage_rbd_images else {} }}"
+    ceph_own_users: "{{ dict(storage_logins | product([storage_node_caps])) | combine({'csi': storage_rbd_caps} if storage_rbd_images else {}) }}"
+  when: storage_is_own and ceph_speaker != ''

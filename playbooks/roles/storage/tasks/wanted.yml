@@ -1,0 +1,34 @@
+- name: see what there is of Ceph
+  include_role:
+    name: ceph
+    tasks_from: find
+    public: true
+
+- name: refuse storage that is not told right
+  run_once: true
+  block:
+    - name: refuse to guess which Ceph
+      assert:
+        that: storage_is_own != (storage_monitors | length > 0)
+        fail_msg: storage needs either hosts in [cephs], or storage_monitors and storage_keyring of a Ceph that is there. Nothing was changed
+        quiet: true
+
+    - name: refuse a Ceph that cannot be logged in to
+      assert:
+        that: storage_monitors is not string and storage_given_users | length == 1 and storage_given_keys | length == 1
+        fail_msg: storage_monitors is a list of addresses, and storage_keyring the text that `ceph auth get client.NAME` prints. Nothing was changed
+        quiet: true
+      when: kube_storage and not storage_is_own
+
+    - name: refuse a part of ceph-csi
+      assert:
+        that: storage_rbd_images is mapping and storage_rbd_images | sort in [[], storage_rbd_parts | sort]
+        fail_msg: storage_rbd_images names an image for each of {{ storage_rbd_parts | join(', ') }}. Nothing was changed
+        quiet: true
+
+- name: refuse to put another Ceph under the volumes
+  assert:
+    that: storage_is_own or ceph_fsids == []
+    fail_msg: the cluster's volumes are on its own Ceph, and [cephs] is empty. Put its hosts back, and remove it first (-e remove=storage). Nothing was changed
+    quiet: true
+  run_once: true

@@ -1,0 +1,25 @@
+storage_is_own: "{{ ceph_hosts != [] }}"
+storage_addresses: "{{ ceph_addresses.split(',') if storage_is_own else storage_monitors }}"
+storage_rbd_parts: [plugin, provisioner, attacher, resizer, registrar]
+
+storage_given_users: "{{ storage_keyring | regex_findall('(?m)^\\s*\\[client[.]([\\w.-]+)\\]') }}"
+storage_given_keys: "{{ storage_keyring | regex_findall('(?m)^\\s*key\\s*=\\s*(\\S+)') }}"
+# Each node is a user of its own, so that it can be shut out alone.
+storage_user: "{{ 'node.' ~ node_name if storage_is_own else storage_given_users[0] }}"
+storage_rbd_user: "{{ 'csi' if storage_is_own else storage_given_users[0] }}"
+# By user. With --check those of new users are not there.
+storage_keys: >-
+  {{ ceph_has.auth.auth_dump | default([]) | items2dict(key_name='entity', value_name='key') if storage_is_own
+  else {'client.' ~ storage_given_users[0]: storage_given_keys[0]} }}
+storage_key: "{{ storage_keys['client.' ~ storage_user] | default('') }}"
+# p: may set quotas.
+storage_node_caps: { mon: allow r fsname=cephfs, mds: allow rwp fsname=cephfs, osd: allow rw tag cephfs data=cephfs }
+storage_rbd_caps: { mon: profile rbd, mgr: "profile rbd pool={{ storage_rbd_pool }}", osd: "profile rbd pool={{ storage_rbd_pool }}" }
+
+# With it Kubernetes gives up a Node's pods without word from its kubelet.
+storage_taint: { key: node.kubernetes.io/out-of-service, value: fenced, effect: NoExecute }
+
+# Of served.yml.
+storage_served: "{{ storage_classes_found.resources | map(attribute='metadata.name') | list }}"
+# Of fence.yml. The inventory may not have the host any more.
+storage_lost_node: "{{ hostvars[storage_lost].node_name | default(storage_lost) }}"
