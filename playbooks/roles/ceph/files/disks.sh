@@ -6,7 +6,7 @@ set -eu
 EDGE_MIB=16
 
 # BlueStore's label: a line that says so, a line with the OSD's uuid, and further on the fsid of its Ceph.
-label() { if [ -b "$1" ] || [ -f "$1" ]; then head -c 4096 "$1" | tr -c 'a-z0-9 \n-' .; fi; }
+label() { if [ -b "$1" ] || [ -f "$1" ]; then head -c 4096 "$1" | tr -c 'a-z0-9_ \n-' .; fi; }
 uuid_on() { label "$1" | sed -n '1{/^bluestore block device$/!q;};2p'; }
 belongs() { [ -s "$2/fsid" ] && [ "$(uuid_on "$1")" = "$(cat "$2/fsid")" ]; }
 claim_of() { echo "$data/new$(echo "$1" | tr / +)"; }
