@@ -10,6 +10,9 @@ loadbalancer_alive_port: 8404
 loadbalancer_admin_port: 8405
 # A program of keepalived's image.
 loadbalancer_check: /bin/busybox wget -q -O /dev/null http://127.0.0.1:{{ loadbalancer_alive_port }}/alive
+# How long it may take, and how often the holder tells the others that it is there.
+loadbalancer_check_seconds: 1
+loadbalancer_advert_seconds: 0.5
 # A container that is started again has the process number of before, which keepalived takes for another keepalived. So its PID files are where nothing
 # outlives a start, and not where its image would have them.
 loadbalancer_pid_files: "{{ ['--pid=/run/keepalived.pid', '--vrrp_pid=/run/vrrp.pid'] if kube_pattern == 'docker' else [] }}"

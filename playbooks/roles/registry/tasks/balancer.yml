@@ -68,6 +68,9 @@
     loadbalancer_address: "{{ registry_address }}"
     loadbalancer_router_id: "{{ registry_router_id }}"
     loadbalancer_alive_port: "{{ registry_status_port }}"
+    # A move breaks the pulls of that moment, so a host that is only busy keeps the address.
+    loadbalancer_check_seconds: 10
+    loadbalancer_advert_seconds: 1
     loadbalancer_shares: "{{ registry_shares_address }}"
     component_pattern: "{{ registry_pattern }}"
     component_unpacked: "{{ registry_unpacked }}"
