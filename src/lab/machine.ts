@@ -17,6 +17,7 @@ const PACKAGES = {
   'dpkg-deb': 'dpkg',
   gcc: 'build-essential',
   python3: 'python3-venv',
+  mvn: 'maven',
 } as const;
 export type Program = keyof typeof PACKAGES;
 

@@ -1,4 +1,4 @@
-import { chmod, copyFile, mkdir, readdir, rename, rm, symlink, writeFile } from 'node:fs/promises';
+import { chmod, copyFile, cp, mkdir, readdir, rename, rm, symlink, writeFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import type { Package } from './archive.ts';
 import { unpackPackages, unpackWithDependencies } from './archive.ts';
@@ -11,6 +11,8 @@ import type { Image } from './image.ts';
 import { packImage, readImage, writeImage } from './image.ts';
 import type { Lab } from '../lab.ts';
 import { exists } from '../machine.ts';
+import type { Artifact } from './maven.ts';
+import { mavenJars } from './maven.ts';
 import { run } from '../run.ts';
 import type { WheelProgram } from './wheel.ts';
 import { wheelProgram } from './wheel.ts';
@@ -34,6 +36,10 @@ export interface Recipe {
   readonly conda?: Readonly<Record<string, CondaPackage>>;
   /** Wheel of each program that PyPI has, into /usr/local/bin. */
   readonly wheels?: Readonly<Record<string, WheelProgram>>;
+  /** Artifacts of Maven Central, by the folder that gets their jars and those that they need. */
+  readonly jars?: Readonly<Record<string, readonly Artifact[]>>;
+  /** Empty ones. */
+  readonly folders?: readonly string[];
   /** Targets of symbolic links, by path. */
   readonly links?: Readonly<Record<string, string>>;
   /** Text of further programs, by path. */
@@ -75,6 +81,8 @@ export const imageOf = async (lab: Lab, recipe: Recipe, progress: (line: string)
     await (recipe.isWhole ? unpackWithDependencies : unpackPackages)(lab, recipe.suite, recipe.packages, root);
     await layOut(root, recipe);
     for (const path of programs) await copyFile(path, join(root, 'usr/local/bin', basename(path)));
+    for (const [path, artifacts] of Object.entries(recipe.jars ?? {}))
+      await cp(await mavenJars(lab, artifacts, progress), join(root, path), { recursive: true });
     await writeImage(await packImage(root, recipe.command, scratch, recipe.entrypoint), folder);
   });
   return readImage(path);
@@ -95,13 +103,13 @@ const programsOf = async (
 
 /** Version of what `layOut` and `packImage` make. */
 const LAYOUT = 4;
-const layOut = async (root: string, { programs, links = {}, scripts, isWhole }: Recipe): Promise<void> => {
+const layOut = async (root: string, { programs, folders = [], links = {}, scripts, isWhole }: Recipe): Promise<void> => {
   // Packages since Debian 13 know no /bin and /lib of their own.
   for (const name of ['bin', 'lib', 'lib64']) if (!(await exists(join(root, name)))) await symlink(join('usr', name), join(root, name));
   const taken = new Set(await readdir(join(root, 'bin')));
   const applets = (await run(join(root, 'bin/busybox'), ['--list'])).split('\n').filter(name => name !== '' && !taken.has(name));
   for (const name of applets) await symlink('busybox', join(root, 'bin', name));
-  for (const folder of ['etc', 'run', 'tmp', 'usr/local/bin']) await mkdir(join(root, folder), { recursive: true });
+  for (const folder of ['etc', 'run', 'tmp', 'usr/local/bin', ...folders]) await mkdir(join(root, folder), { recursive: true });
   await chmod(join(root, 'tmp'), 0o1777);
   await writeFile(join(root, 'etc/passwd'), 'root:x:0:0:root:/:/bin/sh\n');
   await writeFile(join(root, 'etc/group'), 'root:x:0:\n');

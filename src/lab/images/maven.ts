@@ -1,0 +1,31 @@
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import type { Lab } from '../lab.ts';
+import { requireMachine } from '../machine.ts';
+import { run } from '../run.ts';
+import { cached, keyOf } from './cache.ts';
+
+/** `group:artifact:version` */
+export type Artifact = string;
+
+const COPY = 'org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies';
+
+/** The folder with the jars of these artifacts and of all that they need to run, fetched if the cache has none. */
+export const mavenJars = (lab: Lab, artifacts: readonly Artifact[], progress: (line: string) => void): Promise<string> =>
+  cached(join(lab.cacheDir, 'maven', keyOf(artifacts)), async (folder, scratch) => {
+    await requireMachine(['mvn']);
+    progress(`fetching ${artifacts[0]} (once)`);
+    await writeFile(join(scratch, 'pom.xml'), projectOf(artifacts));
+    const places = [`-Dmaven.repo.local=${join(lab.cacheDir, 'maven/repository')}`, `-DoutputDirectory=${folder}`];
+    await run('mvn', [COPY, '--batch-mode', '--quiet', '--strict-checksums', '-DincludeScope=runtime', ...places], scratch);
+  });
+
+const projectOf = (artifacts: readonly Artifact[]): string => {
+  const dependencies = artifacts.map(artifact => `<dependency>${coordinatesOf(artifact)}</dependency>`).join('');
+  return `<project><modelVersion>4.0.0</modelVersion>${coordinatesOf('lab:image:1')}<dependencies>${dependencies}</dependencies></project>`;
+};
+
+const coordinatesOf = (artifact: Artifact): string => {
+  const [group, name, version] = artifact.split(':');
+  return `<groupId>${group}</groupId><artifactId>${name}</artifactId><version>${version}</version>`;
+};
