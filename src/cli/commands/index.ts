@@ -166,6 +166,12 @@ export const COMMANDS: readonly CommandDefinition[] = [
     run: async (system, flags: Options) => (await import('./status.ts')).printStatus(flags, system),
   },
   {
+    usage: 'logs <name>',
+    summary: 'print the log of an application, a pod, a host or a component',
+    options: [command.logLines, vaultPasswords, hosts, connection, becoming],
+    run: async (system, name: string, flags: Options) => (await import('./logs.ts')).printLogs(name, flags, system),
+  },
+  {
     usage: 'exec <pattern>',
     summary: 'run one module on hosts',
     options: [adHoc, guardOverrides, ...reaching],

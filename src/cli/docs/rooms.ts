@@ -31,6 +31,7 @@ export const ROOMS: Readonly<Record<string, Room>> = {
     imports: ['model', 'value', 'vault', 'template', 'inventory', 'vars', 'playbook', 'shell', 'guard', 'http'],
   },
   operate: { holds: 'keeps clusters as objects of Kubernetes declare them', imports: ['model', 'kubernetes'] },
+  logs: { holds: 'log lines, from the store or from hosts', imports: ['model', 'shell', 'http', 'kubernetes'] },
   galaxy: { holds: 'roles and collections, fetched and installed', imports: ['model', 'value', 'yaml', 'template'] },
   report: { holds: 'events as text, JSON, a web page', imports: ['model'] },
   lab: { holds: 'throwaway hosts on this machine', imports: ['model', 'shell'] },
@@ -56,6 +57,7 @@ export const ROOMS: Readonly<Record<string, Room>> = {
       'shell',
       'kubernetes',
       'operate',
+      'logs',
     ],
   },
 };

@@ -126,6 +126,15 @@ export const duration: ValueType<number> = {
   ...inSeconds,
 };
 
+/** So long ago, or a time of ISO 8601; kept in milliseconds since 1970. */
+export const moment: ValueType<number> = {
+  fromArgument(value) {
+    const ms = /^\d{4}-\d\d-\d\d/.test(value) ? Date.parse(value) : Date.now() - (inMs(value) ?? Number.NaN);
+    if (Number.isNaN(ms)) throw new InvalidArgumentError('It must be a time such as 10m, 2h or 2026-05-01T03:00Z.');
+    return ms;
+  },
+};
+
 /** Kept as absolute paths, like all of the following. */
 export const path: ValueType<string> = {
   fromArgument: (value, _before, cwd) => resolve(cwd, value),

@@ -103,6 +103,21 @@ export const inventoryScript = group({
   list: { type: type.yesNo, flag: '--list', help: 'as Ansible asks inventory scripts; it is what is printed anyway' },
 });
 
+/** `kplay logs`. */
+export const logLines = group(
+  {
+    sinceMs: { type: type.moment, flag: '--since <time>', help: 'of the last 10m, 2h or 7d, or from 2026-05-01T03:00Z on' },
+    grep: { type: type.text, flag: '--grep <text>', help: 'that have this text, letter by letter' },
+    namespace: { type: type.text, flag: '-n, --namespace <name>', help: 'of pods in this namespace' },
+    tail: { type: type.atLeast(1), flag: '--tail <n>', help: 'so many of the newest (default: 100)' },
+    follow: { type: type.yesNo, flag: '--follow', help: 'then new ones as they come, until Ctrl-C' },
+    isApp: { type: type.yesNo, flag: '--app', help: 'of the application, where a host has the same name' },
+    fromHosts: { type: type.yesNo, flag: '--from-hosts', help: "from the hosts' own files, whatever the store has" },
+    asJson: { type: type.yesNo, flag: '--json', help: 'each as JSON' },
+  },
+  'Which lines:',
+);
+
 /** `kplay lab up`. */
 export const labHosts = group({
   docker: { type: type.yesNo, flag: '--docker', help: 'each with a Docker engine of its own, and a registry for all' },

@@ -1,0 +1,112 @@
+import * as z from 'zod';
+import { type Line, type Query, timeOf } from './line.ts';
+import type { StoreAccess } from './store-access.ts';
+
+const document = z.object({
+  '@timestamp': z.string(),
+  id: z.string(),
+  indexed: z.number(),
+  host: z.string().default('-'),
+  app: z.string().default('-'),
+  namespace: z.string().optional(),
+  pod: z.string().optional(),
+  container: z.string().optional(),
+  message: z.string(),
+});
+type Document = z.output<typeof document>;
+const hits = z.object({ hits: z.object({ hits: z.array(z.object({ _source: document })) }) });
+const pulses = z.object({
+  aggregations: z.object({ hosts: z.object({ buckets: z.array(z.object({ key: z.string() })) }) }).optional(),
+});
+
+const PAGE = 500;
+const PULSE = { term: { stream: 'pulse' } };
+/** By so much one indexer's lines may become visible after another's that were sent later. */
+const OVERTAKING_MS = 30_000;
+
+/** What the store has for one query. */
+export class StoredLines {
+  readonly #access: StoreAccess;
+  readonly #query: Query;
+  readonly #filters: readonly object[];
+  /** When each of those was indexed that were given lately. */
+  readonly #seen = new Map<string, number>();
+  #newestMs = 0;
+
+  /** Without `hosts`, also of those that the inventory no longer has. */
+  constructor(access: StoreAccess, query: Query, hosts?: readonly string[]) {
+    const { name, namespace, since, grep } = query;
+    this.#access = access;
+    this.#query = query;
+    this.#filters = [
+      { range: { '@timestamp': { gte: since } } },
+      // Finds those too that have the same letters in another order, which are left out here.
+      { match: { 'message.trigrams': { query: [...grep].slice(0, 200).join(''), operator: 'and', zero_terms_query: 'all' } } },
+      ...(name === undefined ? [] : [{ bool: { should: [{ term: { app: name } }, { term: { pod: name } }] } }]),
+      ...(namespace === undefined ? [] : [{ term: { namespace } }]),
+      ...(hosts ? [{ terms: { host: hosts } }] : []),
+    ];
+  }
+
+  history(): Promise<readonly Line[]> {
+    return this.#newest([], this.#query.tail);
+  }
+
+  /** Lines after that time that have arrived since it was last asked, however late. */
+  news(after: string): Promise<readonly Line[]> {
+    const fromMs = this.#newestMs - OVERTAKING_MS;
+    for (const [id, indexed] of this.#seen) if (indexed < fromMs) this.#seen.delete(id);
+    const filters = [
+      { range: { '@timestamp': { gt: after } } },
+      { range: { indexed: { gte: new Date(fromMs) } } },
+      { bool: { must_not: { ids: { values: [...this.#seen.keys()] } } } },
+    ];
+    return this.#newest(filters, Number.POSITIVE_INFINITY);
+  }
+
+  /** Those of the hosts of which nothing has arrived that is younger than a minute. */
+  async silent(hosts: readonly string[]): Promise<readonly string[]> {
+    if (!this.#access.hasPulse) return [];
+    const answer = await this.#access.search({
+      size: 0,
+      query: { bool: { filter: [PULSE, { range: { '@timestamp': { gte: 'now-1m' } } }] } },
+      aggs: { hosts: { terms: { field: 'host', size: 10_000 } } },
+    });
+    const heard = new Set(pulses.parse(answer).aggregations?.hosts.buckets.map(({ key }) => key));
+    return hosts.filter(host => !heard.has(host));
+  }
+
+  async #newest(filters: readonly object[], most: number): Promise<readonly Line[]> {
+    const lines: Line[] = [];
+    for await (const one of this.#backwards(filters)) {
+      this.#seen.set(one.id, one.indexed);
+      this.#newestMs = Math.max(this.#newestMs, one.indexed);
+      if (one.message.includes(this.#query.grep)) lines.push(lineOf(one));
+      if (lines.length >= most) break;
+    }
+    return lines.toReversed();
+  }
+
+  async *#backwards(filters: readonly object[]): AsyncGenerator<Document> {
+    let last: Document | undefined;
+    do {
+      const answer = await this.#access.search({
+        size: PAGE,
+        query: { bool: { filter: [...this.#filters, ...filters], must_not: PULSE } },
+        sort: [{ '@timestamp': 'desc' }, { id: 'desc' }],
+        // As text: nanoseconds are too many for a number.
+        ...(last && { search_after: [last['@timestamp'], last.id] }),
+      });
+      const page = hits.parse(answer).hits.hits.map(hit => hit['_source']);
+      yield* page;
+      last = page[PAGE - 1];
+    } while (last);
+  }
+}
+
+const lineOf = ({ '@timestamp': time, host, app, namespace, pod, container, message }: Document): Line => ({
+  time: timeOf(time),
+  host,
+  source: pod === undefined ? app : [namespace, pod, container].filter(Boolean).join('/'),
+  message,
+});
