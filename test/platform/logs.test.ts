@@ -1,0 +1,87 @@
+import { spawnSync } from 'node:child_process';
+import { readFileSync, symlinkSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { expect, test } from 'vitest';
+import { parseAllDocuments } from 'yaml';
+import { folder, kplay } from '../cli/_kplay.ts';
+
+const ROLE = resolve('playbooks/roles/logs');
+const FILES = {
+  hosts: '[masters]\na\n[nodes]\nb node_name=bee\nc\n[log_brokers]\nb\n[log_stores]\nc\n[all:vars]\nansible_connection=local\nregistry=r\n',
+  'render.yml': `- hosts: a
+  gather_facts: false
+  tasks:
+    - include_role: {name: logs, tasks_from: wanted, public: true}
+    - template: {src: logs.yaml.j2, dest: "{{ playbook_dir }}/objects"}
+`,
+};
+
+const run = async (vars: object) => {
+  const here = folder(FILES);
+  symlinkSync(join(ROLE, '..'), join(here, 'roles'));
+  for (const name of ['files', 'templates']) symlinkSync(join(ROLE, name), join(here, name));
+  return { here, ...(await kplay(here, ['run', '-i', 'hosts', 'render.yml', '-e', JSON.stringify(vars)])) };
+};
+/** By `Kind name`. */
+const objects = async (vars: object) => {
+  const { here, code, stdout } = await run(vars);
+  expect(code, stdout).toBe(0);
+  const all = parseAllDocuments(readFileSync(join(here, 'objects'), 'utf8')).map(document => document.toJS());
+  return Object.fromEntries(all.map(one => [`${one.kind} ${one.metadata.name}`, one]));
+};
+const decoded = (base64: string): string => Buffer.from(base64, 'base64').toString();
+
+test('collector and indexer pass their own tests', () => {
+  const { status, stderr } = spawnSync('/usr/bin/python3', ['-B', '-m', 'unittest', 'discover', '-s', 'test/platform/logs'], {
+    env: { PYTHONPATH: join(ROLE, 'files') },
+    encoding: 'utf8',
+  });
+  expect(status, stderr).toBe(0);
+  expect(stderr).toMatch(/^Ran [1-9]/m);
+});
+
+test('of three brokers two must have a line, and nothing stops a drain', async () => {
+  const all = await objects({ logs_brokers: ['a', 'b', 'c'], logs_broker_settings: { 'num.io.threads': 2 } });
+  expect(all['ConfigMap broker'].data['server.properties']).toMatch(/factor=3\nmin.insync.replicas=2\n.*\nnum.io.threads=2\n$/s);
+  expect(all).toHaveProperty('PersistentVolume logs-broker-bee');
+  expect(JSON.stringify(all)).not.toMatch(/emptyDir|PodDisruptionBudget|hostPort|hostNetwork/);
+});
+
+test("with a Kafka, an OpenSearch and a collector of the user's, their texts are in Secrets, as they are", async () => {
+  const password = 'hush "\'\\: #é\n---';
+  const all = await objects({
+    logs_brokers: [],
+    logs_stores: [],
+    logs_kafka: { 'bootstrap.servers': 'kafka:9092', 'sasl.password': password },
+    logs_opensearch: { url: 'https://search', user: 'logs', password },
+    logs_collector: { image: 'fluentd', env: [{ name: 'A', value: 'b' }] },
+    logs_collector_files: { 'fluent.conf': password },
+  });
+  expect(JSON.stringify(all)).not.toMatch(/hush|StatefulSet|PersistentVolume|collector\.py/);
+  expect(JSON.parse(decoded(all['Secret indexer'].data['kafka.json']))).toMatchObject({ 'sasl.password': password });
+  expect(JSON.parse(decoded(all['Secret reader'].data['store.json']))).toMatchObject({ password, inCluster: false, hasPulse: false });
+  expect(decoded(all['Secret collector'].data['fluent.conf'])).toBe(password);
+  expect(all['DaemonSet collector'].spec.template.spec.containers).toMatchObject([
+    { image: 'fluentd', env: [{ name: 'NODE_NAME' }, { name: 'A' }] },
+  ]);
+});
+
+test('all that cannot work is refused at once', async () => {
+  const { code, stdout } = await run({
+    logs_brokers: ['a', 'stranger'],
+    logs_opensearch: { url: 'https://me:hush@search' },
+    logs_days: 0,
+    logs_spool_size: 'much',
+    logs_store_memory: '100Mi',
+    logs_name: '*',
+    logs_under: '',
+    logs_collector: { args: [] },
+  });
+  expect([code, stdout.match(/Nothing was changed/g)?.length]).toEqual([2, 9]);
+  expect(stdout).not.toContain('hush');
+});
+
+test('it does nothing until it is asked for', async () => {
+  const ran = await kplay(folder({ hosts: 'a ansible_connection=local\n' }), ['run', '-i', 'hosts', 'platform-logs.yaml']);
+  expect(ran).toMatchObject({ code: 0, stderr: '', stdout: expect.stringContaining('ok=0') });
+});
