@@ -12,7 +12,7 @@ import { expectRefusal, MINUTES, smallCluster, twice, withVars } from './_platfo
 /** For how long broker and store are away. */
 const AWAY_SECONDS = Number(process.env['KPLAY_LOGS_AWAY'] ?? 70);
 const ALL = ['h1', 'h4', 'h5'] as const;
-const OLD = { logs_kafka_version: '4.3.0', logs_opensearch_version: '2.19.5' };
+const OLD = { logs_kafka_image: '{{ registry }}/other/kafka:4.4.0', logs_opensearch_image: '{{ registry }}/other/opensearch:2.19.6' };
 const THREE = { logs_brokers: ALL, logs_stores: ALL };
 const REMOVE = { platform_parts: [], remove: 'logs' };
 const VARS = {
@@ -121,7 +121,7 @@ describe('logs', { timeout: 30 * MINUTES }, () => {
   test('upgrade', () =>
     counted('upgrade', async () => {
       await twice('upgrade', platform);
-      expect(await kubectl('-n kplay-logs get pods -o jsonpath={..status..image}')).toMatch(/kafka:4\.4\.0.*opensearch:2\.19\.6/);
+      expect(await kubectl('-n kplay-logs get pods -o jsonpath={..spec..image}')).toMatch(/root\/kafka.*root\/opensearch/);
     }));
 
   test('store and hosts have the same lines: odd ones, components, the journal', async () => {

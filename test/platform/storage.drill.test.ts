@@ -28,7 +28,13 @@ const VARS = {
   ceph_files: { '/srv/osd': '4G' },
   ceph_osd_memory: '1G',
   // Few placement groups and modules, and no benchmark at an OSD's start: all hosts share the processors.
-  ceph_config: { osd_pool_default_pg_num: 8, osd_pool_default_pg_autoscale_mode: 'off', osd_op_queue: 'wpq', mgr_disabled_modules: 'prometheus,restful', mds_beacon_grace: 30 },
+  ceph_config: {
+    osd_pool_default_pg_num: 8,
+    osd_pool_default_pg_autoscale_mode: 'off',
+    osd_op_queue: 'wpq',
+    mgr_disabled_modules: 'prometheus,restful',
+    mds_beacon_grace: 30,
+  },
 };
 
 /** Appends its node's name and the time to its volume each second, and goes on trying when that fails. */
@@ -83,7 +89,8 @@ const writersThrough = async (what: string, fault: (node: Host) => Promise<unkno
   console.log(`${what}: no write for ${Math.max(...since.slice(1).map((line, i) => secondOf(line) - secondOf(since[i])))} s`);
   return since.map(line => line.slice(0, 2)).filter((name, i, names) => name !== names[i - 1]);
 };
-const pullPlug = (name: Host): Promise<void> => stopHost(hostOf(labHere({ KPLAY_LAB_DIR: LAB, KPLAY_LAB_NETWORK: `${NETWORK}.0/24` }), Number(name.slice(1))));
+const pullPlug = (name: Host): Promise<void> =>
+  stopHost(hostOf(labHere({ KPLAY_LAB_DIR: LAB, KPLAY_LAB_NETWORK: `${NETWORK}.0/24` }), Number(name.slice(1))));
 const untilReady = (node: Host): Promise<string> => kubectl(`wait --for=condition=Ready node/${node} --timeout=300s`);
 const otherThan = (node: Host): Host => (node === 'h4' ? 'h5' : 'h4');
 

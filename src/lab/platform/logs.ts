@@ -12,6 +12,7 @@ const JAVA: Recipe = {
 const kafka = (version: string): Recipe => ({
   ...JAVA,
   repository: 'root/kafka',
+  alsoIn: ['other/kafka'],
   tag: version,
   jars: { '/opt/kafka/libs': [`org.apache.kafka:kafka_2.13:${version}`, 'org.apache.logging.log4j:log4j-slf4j-impl:2.25.5'] },
 });
@@ -36,6 +37,7 @@ const opensearch = (version: string): Recipe => {
   return {
     ...JAVA,
     repository: 'root/opensearch',
+    alsoIn: ['other/opensearch'],
     tag: version,
     jars: {
       [`${HOME}/lib`]: [
@@ -66,4 +68,5 @@ const SHIPPER: Recipe = {
   isWhole: true,
 };
 
-export const LOGS: readonly Recipe[] = [SHIPPER, kafka('4.4.0'), opensearch('2.19.6'), kafka('4.3.0'), opensearch('2.19.5')];
+/** Those in `other` are there to try an upgrade with. */
+export const LOGS: readonly Recipe[] = [SHIPPER, kafka('4.4.0'), opensearch('2.19.6')];
