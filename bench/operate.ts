@@ -1,18 +1,21 @@
-// What `kplay operate` costs with thousands of Machines. `node bench/operate.ts` after a build: a real API server; of runbooks only what they do to Nodes.
+// What `kplay operate` costs with thousands of Machines. `node bench/operate.ts` after a build: a real API server, whose Nodes kwok runs
+// (https://kwok.sigs.k8s.io); of runbooks only what they do to Nodes.
 import { type ChildProcess, spawn } from 'node:child_process';
 import { subscribe } from 'node:diagnostics_channel';
 import { once } from 'node:events';
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { setTimeout as wait } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import pLimit from 'p-limit';
-import { Kubernetes, NODES } from '../src/kubernetes/client.ts';
+import { Kubernetes, type Manifest, NODES } from '../src/kubernetes/client.ts';
 import type { Hands } from '../src/operate/cluster-operator.ts';
 import { operate } from '../src/operate/operate.ts';
-import { addNode, answering, type Cluster, startCluster } from '../test/kubernetes/_cluster.ts';
+import { asNode } from '../src/operate/plan.ts';
+import { answering, type Cluster, program, startCluster } from '../test/kubernetes/_cluster.ts';
 import { lineHere } from '../test/kubernetes/_task.ts';
-import { conditionOf, declare, MERGE, ready } from '../test/operate/_objects.ts';
+import { conditionOf, declare, MERGE, OURS } from '../test/operate/_objects.ts';
 import { atMost, goalsLine } from './goals.ts';
 import { median, row } from './table.ts';
 
@@ -25,25 +28,36 @@ const { values: flags } = parseArgs({
 });
 
 const VERSION = '1.34.3';
+/** By this label kwok knows whose kubelet it is. */
+const RUN_BY = 'run-by';
+const nodeNamed = (name: string): Manifest => ({
+  apiVersion: 'v1',
+  kind: 'Node',
+  metadata: { name, labels: { [RUN_BY]: 'kwok' } },
+  status: { nodeInfo: { kubeletVersion: `v${VERSION}` } },
+});
+const isNodeReady = async (node: Promise<Manifest | undefined>): Promise<void> => {
+  if (!asNode((await node)!).isReady) throw new Error('a Node is not ready');
+};
+
 const runOperator = async (kubeconfig: string): Promise<void> => {
   let requests = 0;
   subscribe('http.client.request.start', () => (requests += 1));
   process.on('message', () => process.send!(requests));
   const api = await Kubernetes.connect(lineHere(), { kubeconfig });
+  const join = async (name: string): Promise<void> => {
+    const ref = { resource: NODES, name };
+    await api.apply(ref, nodeNamed(name), { fieldManager: 'bench', force: true, dryRun: false });
+    await answering(() => isNodeReady(api.get(ref)));
+  };
   const hands: Hands = {
     connect: (_cluster, signal) => Kubernetes.connect(lineHere({ signal }), { kubeconfig }),
     busyWith: async () => undefined,
-    async run(_cluster, { runbook, machines }) {
-      if (runbook !== 'scale-out.yaml') return undefined;
-      for (const { metadata } of machines) {
-        const ref = { resource: NODES, name: metadata.name };
-        await api.apply(
-          ref,
-          { apiVersion: 'v1', kind: 'Node', metadata: { name: metadata.name } },
-          { fieldManager: 'bench', force: true, dryRun: false },
-        );
-        await api.patch(ref, ready(VERSION), 'bench', '/status');
-      }
+    async run(_cluster, { runbook, vars, machines }) {
+      const names = machines.map(({ metadata }) => metadata.name);
+      const leaving = { 'scale-in.yaml': names, 'replace.yaml': [String(vars['lost'])] }[runbook] ?? [];
+      const joining = ['scale-out.yaml', 'replace.yaml'].includes(runbook) ? names : [];
+      await Promise.all([...leaving.map(name => api.remove({ resource: NODES, name })), ...joining.map(join)]);
       return undefined;
     },
   };
@@ -51,16 +65,51 @@ const runOperator = async (kubeconfig: string): Promise<void> => {
   await operate({ api, namespace: 'default', lease, hands, log: line => console.log(line) });
 };
 
-const isReady = async (api: Cluster, what: string): Promise<void> => {
-  if ((await conditionOf(api, what))?.status !== 'True') throw new Error(`${what} is not ready`);
+/** Without Leases: the operator reads none, and 500 renewals a second are more than a small machine's API server takes. */
+const runKwok = async ({ dir, kubeconfig }: Cluster): Promise<ChildProcess> => {
+  const stages = join(dir, 'kwok.yaml');
+  // A kubelet reports its Node's status every five minutes. kwok's first report would come after ten; so it is on average after five, and the first ones at once.
+  const usual = readFileSync(await program('kwok.yaml', 'kwok'), 'utf8');
+  writeFileSync(stages, usual.replace('durationMilliseconds: 600000', 'durationMilliseconds: 1000'));
+  const args = [
+    `--kubeconfig=${kubeconfig}`,
+    `--config=${stages}`,
+    `--manage-nodes-with-label-selector=${RUN_BY}=kwok`,
+    '--node-lease-duration-seconds=0',
+  ];
+  return spawn('setpriv', ['--pdeathsig', 'KILL', await program('kwok', 'kwok'), ...args], { cwd: dir, stdio: 'ignore' });
 };
+
+/** Its host is gone for good, and its Node says what the controller manager would have it say. */
+const breakNode = async (api: Cluster, name: string): Promise<void> => {
+  const node = `/api/v1/nodes/${name}`;
+  const conditions = [{ type: 'Ready', status: 'Unknown', lastTransitionTime: new Date().toISOString() }];
+  await api.api('PATCH', node, { metadata: { labels: { [RUN_BY]: null } } }, MERGE);
+  await api.api('PATCH', `${node}/status`, { status: { conditions } }, MERGE);
+};
+
+const isReady = async (api: Cluster, name: string): Promise<void> => {
+  if ((await conditionOf(api, `machines/${name}`))?.status !== 'True') throw new Error(`${name} is not ready`);
+};
+const isGone = async (api: Cluster, name: string): Promise<void> => {
+  const { items } = (await api.api('GET', `${OURS}/machines?fieldSelector=metadata.name=${name}`)) as { items: readonly unknown[] };
+  if (items.length > 0) throw new Error(`${name} is still there`);
+};
+
+/** Seconds from a change until the operator has done what follows from it. */
+const reaction = async (change: () => Promise<unknown>, isDone: () => Promise<void>): Promise<number> => {
+  const from = performance.now();
+  await change();
+  await answering(isDone);
+  return (performance.now() - from) / 1000;
+};
+
 /** How many requests the operator has made. */
 const requestsOf = async (operator: ChildProcess): Promise<number> => {
   const answer = once(operator, 'message');
   operator.send('requests?');
   return Number((await answer)[0]);
 };
-
 const QUIET_MS = 2_000;
 /** Until it has told everybody what there is to tell. */
 const untilQuiet = async (operator: ChildProcess): Promise<void> => {
@@ -70,54 +119,77 @@ const untilQuiet = async (operator: ChildProcess): Promise<void> => {
   }
 };
 
+/** One Machine more, the same one less, and a spare one in the place of one that is lost: seconds. */
+const changes = async (api: Cluster, round: number): Promise<Readonly<Record<'more' | 'less' | 'lost', number>>> => {
+  const [added, broken, spare] = [`new${round}`, `m${round}`, `spare${round}`];
+  const add = () => declare(api, 'Machine', added, { cluster: 'large', groups: ['nodes'] });
+  const more = await reaction(add, () => isReady(api, added));
+  const less = await reaction(
+    () => api.api('DELETE', `${OURS}/machines/${added}`),
+    () => isGone(api, added),
+  );
+  await declare(api, 'Machine', spare, { cluster: 'large' });
+  const lost = await reaction(
+    () => breakNode(api, broken),
+    () => isReady(api, spare),
+  );
+  return { more, less, lost };
+};
+
 const measure = async (count: number): Promise<void> => {
   const api = await startCluster();
+  const kwok = await runKwok(api);
   const operator = spawn(process.execPath, [import.meta.filename, '--operator', api.kubeconfig], {
     stdio: ['ignore', 'pipe', 'inherit', 'ipc'],
   });
   try {
     createInterface({ input: operator.stdout! }).on('line', line => process.stderr.write(`${line}\n`));
-    await answering(() => declare(api, 'Cluster', 'large', { version: VERSION }));
+    // A Node that is away for a second is lost.
+    await answering(() => declare(api, 'Cluster', 'large', { version: VERSION, lostAfterSeconds: 1 }));
     const limit = pLimit(16);
-    const started = performance.now();
     const names = Array.from({ length: count }, (_each, index) => `m${index}`);
-    await Promise.all(
-      names.map(name =>
-        limit(async () => {
-          await addNode(api, name);
-          await api.api('PATCH', `/api/v1/nodes/${name}/status`, ready(VERSION), MERGE);
-          await declare(api, 'Machine', name, { cluster: 'large', groups: name === 'm0' ? ['etcds', 'masters'] : ['nodes'] });
-        }),
-      ),
+    await limit.map(names, name => api.api('POST', '/api/v1/nodes', nodeNamed(name)));
+    await limit.map(names, name => answering(() => isNodeReady(api.api('GET', `/api/v1/nodes/${name}`))));
+    const started = performance.now();
+    await limit.map(names, name =>
+      declare(api, 'Machine', name, { cluster: 'large', groups: name === 'm0' ? ['etcds', 'masters'] : ['nodes'] }),
     );
     const declared = performance.now();
     await untilQuiet(operator);
     const settled = performance.now() - QUIET_MS;
-    const memory = (): number => Number(/VmRSS:\s+(\d+)/.exec(readFileSync(`/proc/${operator.pid}/status`, 'utf8'))![1]) / 1024;
-    const reactions: number[] = [];
-    for (const name of ['new0', 'new1', 'new2']) {
-      const from = performance.now();
-      await declare(api, 'Machine', name, { cluster: 'large', groups: ['nodes'] });
-      await answering(() => isReady(api, `machines/${name}`));
-      reactions.push((performance.now() - from) / 1000);
-    }
+
+    const rounds = [await changes(api, 1), await changes(api, 2), await changes(api, 3)];
+    const more = median(rounds.map(round => round.more));
     await untilQuiet(operator);
-    const [before, cpu] = [await requestsOf(operator), cpuOf(operator.pid!)];
+    const look = async () => ({ requests: await requestsOf(operator), cpu: cpuOf(operator.pid!), version: await versionOf(api) });
+    const before = await look();
     await wait(60_000);
-    const [asked, used] = [(await requestsOf(operator)) - before, cpuOf(operator.pid!) - cpu];
-    const head = ['machines', 'declared s', 'all told s', 'one more s', 'memory MB', 'at rest: requests a minute', 'processor s a minute'];
-    const cells = [count, (declared - started) / 1000, (settled - declared) / 1000, median(reactions), memory(), asked, used];
+    const after = await look();
+    const columns = [
+      ['machines', count],
+      ['declared s', ((declared - started) / 1000).toFixed(1)],
+      ['all told s', ((settled - declared) / 1000).toFixed(1)],
+      ['one more s', more.toFixed(1)],
+      ['one less s', median(rounds.map(({ less }) => less)).toFixed(1)],
+      ['one lost s', median(rounds.map(({ lost }) => lost)).toFixed(1)],
+      ['memory MB', memoryOf(operator.pid!).toFixed(0)],
+      ['at rest: heartbeats a minute', after.version - before.version],
+      ['requests a minute', after.requests - before.requests],
+      ['processor s a minute', (after.cpu - before.cpu).toFixed(1)],
+    ] as const;
+    console.log([columns.map(([name]) => name), columns.map(() => '---:'), columns.map(([, cell]) => cell)].map(row).join('\n'));
     console.log(
-      [head, head.map(() => '---:'), cells.map((cell, at) => (at === 0 || at === 5 ? cell : cell.toFixed(1)))].map(row).join('\n'),
-    );
-    console.log(
-      `\n${goalsLine([atMost(`a Machine more, of ${count}: until it is in the cluster, without its runbook`, median(reactions), 3, value => `${value.toFixed(1)} s`)])}`,
+      `\n${goalsLine([atMost(`a Machine more, of ${count}: until it is in the cluster, without its runbook`, more, 3, value => `${value.toFixed(1)} s`)])}`,
     );
   } finally {
-    operator.kill('SIGKILL');
+    for (const child of [operator, kwok]) child.kill('SIGKILL');
     await api.stop();
   }
 };
+/** Grows by one with each change of anything: at rest, with each heartbeat. */
+const versionOf = async (api: Cluster): Promise<number> =>
+  Number(((await api.api('GET', '/api/v1/nodes?limit=1'))['metadata'] as Manifest)['resourceVersion']);
+const memoryOf = (pid: number): number => Number(/VmRSS:\s+(\d+)/.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))![1]) / 1024;
 /** In seconds: proc(5). */
 const cpuOf = (pid: number): number => {
   const fields = readFileSync(`/proc/${pid}/stat`, 'utf8')

@@ -5,16 +5,16 @@ import { Agent, request } from 'node:https';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { images, labHere } from '../../src/lab/index.ts';
+import { type ImageSet, images, labHere } from '../../src/lab/index.ts';
 import type { Manifest } from '../../src/kubernetes/client.ts';
 import type { Plain } from '../../src/model/module.ts';
 import { freePort } from '../transport/_keys.ts';
 
 /** A program that the lab has fetched or compiled for its images; it does so where nobody did. */
-export const program = async (name: string): Promise<string> => {
+export const program = async (name: string, set: ImageSet = 'kubernetes'): Promise<string> => {
   const find = (): string | undefined =>
     ['conda', 'go'].flatMap(kind => globSync(join(labHere().cacheDir, kind, '*', name))).find(path => !path.includes('unfinished-'));
-  if (find() === undefined) await images(line => console.log(`lab: ${line}`), 'kubernetes');
+  if (find() === undefined) await images(line => console.log(`lab: ${line}`), set);
   const path = find();
   if (path === undefined) throw new Error(`no ${name} in ${labHere().cacheDir}`);
   return path;
