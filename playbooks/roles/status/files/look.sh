@@ -71,15 +71,18 @@ containers() {
       echo "${name#/} container $state $count $(($(date +%s) - at))"
     done
 }
+began() { [ -s "$1" ] && date -u -d "$(head -c 19 "$1" | tr T ' ')" +%s 2>/dev/null; }
 pods() {
   for name; do
     # A container that is started again writes the log of the next number. The kubelet removes them with the pod.
     log=$(ls -t /var/log/pods/kube-system_"$name"-*/"$name"/*.log 2>/dev/null | head -n 1)
     [ -n "$log" ] || [ -e "${pki%/pki}/manifests/$name.yaml" ] || continue
     count=$(basename "${log:-0}" .log)
-    at=$(date -u -d "$(head -c 19 "${log:-/dev/null}" | tr T ' ')" +%s 2>/dev/null)
+    at=$(began "$log")
     state=exited
     [ "$count" = 0 ] || state=restarting
+    # The number is of the pod's whole life, reboots included. One that fails again and again is started within five minutes.
+    if before=$(began "${log%/*}/$((count - 1)).log") && [ $((${at:-0} - before)) -gt 360 ]; then count=1; fi
     for id in $(within ctr -n k8s.io containers ls -q "labels.\"io.kubernetes.container.name\"==$name"); do
       within ctr -n k8s.io tasks ls | grep -q "^$id .*RUNNING" && state=running
     done
