@@ -1,12 +1,13 @@
 import * as z from 'zod';
 import { Kubernetes, type Manifest } from '../../kubernetes/client.ts';
+import { isReady } from '../../kubernetes/ready.ts';
 import { KplayError } from '../../model/errors.ts';
 import type { Change } from '../../model/module.ts';
 import { any, bool, choice, int, optional, str } from '../arguments/args.ts';
 import { defineApi } from '../arguments/define.ts';
 import { accessArgs, patienceOf } from './arguments.ts';
 import { type Definition, definitionsOf } from './definitions.ts';
-import { apply, changeOf, diffApply, diffRemoval, type ObjectDiff, resolveRef } from './objects.ts';
+import { apply, changeOf, diffApply, diffRemoval, type ObjectDiff, provides, resolveRef } from './objects.ts';
 import { asMemberOf, readRecord, recordText, setOf, writeRecord } from './set-record.ts';
 import { untilGone, untilReady } from './waiting.ts';
 
@@ -51,10 +52,16 @@ const HOLDERS = new Set(['Namespace', 'PersistentVolumeClaim', 'PersistentVolume
 
 const uidOf = ({ before }: ObjectDiff): string | undefined => before && String((before['metadata'] as Manifest)['uid']);
 
+/** The server cannot judge an object by a definition of its kind that it is yet to get. */
+const diffOf = async (api: Kubernetes, definition: Definition, earlier: readonly Member[]): Promise<ObjectDiff> =>
+  earlier.some(other => other.kind === 'CustomResourceDefinition' && other.diff.differs && provides(other, definition))
+    ? { ...(await diffRemoval(api, definition)), after: definition.manifest, differs: true }
+    : diffApply(api, definition, earlier, OURS);
+
 const wantedOf = async ({ params, definitions }: Prepared, api: Kubernetes): Promise<readonly Member[]> => {
   const wanted: Member[] = [];
   for (const definition of definitions) {
-    const diff = await diffApply(api, definition, wanted, OURS);
+    const diff = await diffOf(api, definition, wanted);
     const owner = setOf(diff.before) ?? params.name;
     if (owner !== params.name)
       throw new KplayError('E_STATE', `${diff.title} belongs to the set ${owner}`, {
@@ -88,8 +95,22 @@ const changesOf = ({ params }: Prepared, { recorded, wanted, leaving, kept }: Se
   return changes.length > 0 || before === after ? changes : [{ path: `set ${params.name}`, key: 'content', before, after }];
 };
 
-const untilAllReady = async ({ params, definitions }: Prepared, api: Kubernetes): Promise<void> => {
-  if (params.wait) for (const definition of definitions) await untilReady(api, definition, patienceOf(params));
+/** For five seconds after a kind was defined anew, whoever watches it gets objects without the new fields, and keeps them so. */
+const OLD_WATCHES_MS = 6000;
+
+const applyAll = async (wanted: readonly Member[], api: Kubernetes): Promise<void> => {
+  for (const [index, member] of wanted.entries()) {
+    if (!member.diff.differs) continue;
+    await apply(api, member, wanted.slice(0, index), OURS);
+    const isRedefined = member.kind === 'CustomResourceDefinition' && member.diff.before !== undefined;
+    if (isRedefined && wanted.some(other => provides(member, other))) await api.tunnel.clock.wait(OLD_WATCHES_MS, api.tunnel.signal);
+  }
+};
+
+const untilAllReady = async (params: Args, wanted: readonly Member[], api: Kubernetes): Promise<void> => {
+  // What was changed is ready at once only where its kind needs no status for that.
+  const pending = wanted.filter(({ diff, kind }) => !isReady((diff.differs ? undefined : diff.before) ?? { kind }));
+  if (params.wait) for (const member of pending) await untilReady(api, member, patienceOf(params));
 };
 
 /** The last one first, each after its pods: they may need what was made before them to end in order. */
@@ -128,18 +149,17 @@ export const k8sSet = defineApi({
       state === 'present' && HOLDERS.has(kind) ? 'kept' : 'leaving',
     );
     const seen = { recorded, wanted, leaving, kept };
-    if (!mode.check && changesOf(ready, seen).length === 0) await untilAllReady(ready, api);
+    if (!mode.check && changesOf(ready, seen).length === 0) await untilAllReady(ready.params, wanted, api);
     return seen;
   },
 
   analyze: changesOf,
 
-  async act(ready, { wanted, leaving, kept }, _changes, api): Promise<void> {
-    const { params } = ready;
+  async act({ params }, { wanted, leaving, kept }, _changes, api): Promise<void> {
     // On record before it is there: a run that is killed leaves nothing that the next one does not know of.
     await writeRecord(api, params.name, [...kept, ...wanted, ...leaving]);
-    for (const [index, member] of wanted.entries()) if (member.diff.differs) await apply(api, member, wanted.slice(0, index), OURS);
-    await untilAllReady(ready, api);
+    await applyAll(wanted, api);
+    await untilAllReady(params, wanted, api);
     await removeAll(params, leaving, api);
     await writeRecord(api, params.name, [...kept, ...wanted]);
   },

@@ -109,7 +109,7 @@ const isMissing = async (api: Kubernetes, namespace: string | undefined): Promis
   namespace !== undefined && (await api.get({ resource: NAMESPACES, name: namespace })) === undefined;
 
 /** Is `other` the namespace of an object, or the definition of its kind? */
-const provides = (other: Definition, { namespace, apiVersion, kind }: Definition): boolean => {
+export const provides = (other: Definition, { namespace, apiVersion, kind }: Definition): boolean => {
   if (other.kind === 'Namespace') return other.name === namespace;
   const { group, names } = (other.manifest['spec'] ?? {}) as Manifest;
   return other.kind === 'CustomResourceDefinition' && apiVersion.split('/')[0] === group && (names as Manifest)?.['kind'] === kind;

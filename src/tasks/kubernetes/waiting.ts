@@ -24,7 +24,7 @@ export const untilReady = async (
   });
   if (ready !== undefined) return ready;
   const troubles = last === undefined ? [] : await troublesOf(api, last);
-  throw new KplayError('E_TIMEOUT', timedOut(definition), troubles.length > 0 ? { hint: troubles.join('; ') } : {});
+  throw new KplayError('E_TIMEOUT', [timedOut(definition), ...troubles].join('; '));
 };
 
 /** E_TIMEOUT if it stays. */
