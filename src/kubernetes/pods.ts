@@ -50,6 +50,13 @@ const isFinished = ({ status: { phase } }: Pod): boolean => phase === 'Succeeded
 const controllerOf = ({ metadata: { ownerReferences } }: Pod): string | undefined =>
   ownerReferences.find(({ controller }) => controller)?.kind;
 
+/** By this annotation, the cluster autoscaler's, a pod names volumes whose content it can do without. */
+const SCRATCH = 'cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes';
+const hasLocalData = ({ metadata, spec }: Pod): boolean => {
+  const scratch = metadata.annotations[SCRATCH]?.split(',') ?? [];
+  return spec.volumes.some(volume => volume['emptyDir'] !== undefined && !scratch.includes(String(volume['name'])));
+};
+
 /**
  * Which pods a drain takes away, by kubectl's rules (https://kubernetes.io/docs/tasks/administer-cluster/safely-drain-node/): mirror pods and
  * those of DaemonSets never. E_STATE for what it may not do without consent.
@@ -59,7 +66,7 @@ export const selectEvictable = (pods: readonly Pod[], { force, ignoreDaemonSets,
   const ofDaemonSets = own.filter(each => controllerOf(each) === 'DaemonSet');
   const leaving = own.filter(each => controllerOf(each) !== 'DaemonSet');
   const unmanaged = leaving.filter(each => controllerOf(each) === undefined && !isFinished(each));
-  const local = leaving.filter(each => !isFinished(each) && each.spec.volumes.some(volume => volume['emptyDir'] !== undefined));
+  const local = leaving.filter(each => !isFinished(each) && hasLocalData(each));
   const told = [
     consentMessage(unmanaged, force, 'Pods that nothing starts again', 'force'),
     consentMessage(local, deleteEmptyDirData, 'Pods with local storage (emptyDir)', 'delete_emptydir_data'),

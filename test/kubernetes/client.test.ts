@@ -163,6 +163,18 @@ describe('disruption budgets', () => {
     if (isBlocked) expect(preflight).toThrow('PodDisruptionBudget a/b keeps a/p');
     else preflight();
   });
+  test('neither do volumes that a pod calls safe to lose, but its others do', () => {
+    const consent = { force: true, ignoreDaemonSets: true, deleteEmptyDirData: false };
+    const saying = (safe: string): ReturnType<typeof pod> => {
+      const each = pod(true, { spec: { volumes: ['cache', 'source'].map(name => ({ name, emptyDir: {} })) } });
+      return {
+        ...each,
+        metadata: { ...each.metadata, annotations: { 'cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes': safe } },
+      };
+    };
+    expect(selectEvictable([saying('source,cache')], consent).pods).toHaveLength(1);
+    expect(() => selectEvictable([saying('source')], consent)).toThrow('local storage');
+  });
   test('finished pods need no consent', () => {
     const consent = { force: false, ignoreDaemonSets: true, deleteEmptyDirData: false };
     const done = pod(false, { status: { phase: 'Succeeded' }, spec: { volumes: [{ name: 't', emptyDir: {} }] } });
