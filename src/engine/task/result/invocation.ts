@@ -1,8 +1,8 @@
 import type { Fields } from '../../../model/module.ts';
 import type { HostModule } from '../../../model/catalog.ts';
 
-/** Names of arguments that nobody is told: those that Ansible takes for secrets, and contents of files. */
-const SECRET = /pass(?!ive)|secret|token|cryptkey|^content$/i;
+/** Names of arguments that nobody is told: those that Ansible takes for secrets, contents of files, and what commands are fed. */
+const SECRET = /pass(?!ive)|secret|token|cryptkey|^(content|stdin)$/i;
 const HIDDEN = 'VALUE_SPECIFIED_IN_NO_LOG_PARAMETER';
 
 /** With what a module was called, defaults and all: what `-vvv` shows of Ansible's modules. */
