@@ -83,3 +83,7 @@
     loop_var: pki_config
     label: "{{ pki_config.name }}"
   when: kube_pattern == 'adopted' and pki_of_master
+
+- name: key of the Secrets in etcd
+  import_tasks: encryption.yml
+  when: kube_pattern != 'adopted' and groups['masters'] | default([]) | intersect(ansible_play_batch) | length > 0

@@ -64,3 +64,17 @@ pki_is_changing: "{{ (pki_dir ~ '/trusted') is directory }}"
 pki_running: "{{ pki_workloads.results | map(attribute='resources') | flatten }}"
 pki_by_hand: "{{ pki_running | selectattr('spec.updateStrategy', 'defined') | selectattr('spec.updateStrategy.type', 'eq', 'OnDelete') | list }}"
 pki_left: "{{ pki_by_hand | map(attribute='metadata.name') | difference(['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'kube-proxy', 'flannel']) }}"
+
+# What API servers have been told so far (encrypt.yaml). They read with all providers, and write with the first.
+pki_encryption_stages: >-
+  {{ ([pki_encryption_reads] if (pki_dir ~ '/encryption/key') is file else []) + ([pki_encryption_writes] if (pki_dir ~ '/encryption/read-by-all') is file else []) }}
+pki_encryption_reads:
+  apiVersion: apiserver.config.k8s.io/v1
+  kind: EncryptionConfiguration
+  resources: [{ resources: [secrets], providers: [{ identity: {} }, "{{ pki_secretbox }}"] }]
+pki_encryption_writes:
+  apiVersion: apiserver.config.k8s.io/v1
+  kind: EncryptionConfiguration
+  resources: [{ resources: [secrets], providers: ["{{ pki_secretbox }}", { identity: {} }] }]
+pki_secretbox:
+  secretbox: { keys: [{ name: kplay, secret: "{{ lookup('file', pki_dir ~ '/encryption/key') }}" }] }
