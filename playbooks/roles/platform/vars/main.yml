@@ -2,3 +2,20 @@ platform_known: [registry, storage, ingress, addons, metrics, logs, delivery]
 platform_leaving: "{{ (remove | default('')).split(',') | select | list }}"
 # Parts that this run keeps or removes.
 platform_touched: "{{ platform_parts + platform_leaving }}"
+
+# securityContext of a container that needs no rights.
+platform_confined:
+  runAsNonRoot: true
+  runAsUser: 65534
+  runAsGroup: 65534
+  readOnlyRootFilesystem: true
+  allowPrivilegeEscalation: false
+  capabilities: { drop: [ALL] }
+  seccompProfile: { type: RuntimeDefault }
+# topologySpreadConstraints by which the copies of a Deployment keep apart, where they can.
+platform_spread:
+  - maxSkew: 1
+    topologyKey: kubernetes.io/hostname
+    whenUnsatisfiable: ScheduleAnyway
+    labelSelector: {}
+    matchLabelKeys: [pod-template-hash]

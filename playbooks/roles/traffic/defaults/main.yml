@@ -15,3 +15,10 @@ traffic_errors_percent: 1
 traffic_unpacked: /opt/kplay-traffic
 # A balancer need not have a kubelet.
 traffic_pattern: "{{ kube_pattern if kube_pattern in ['docker', 'systemd-docker'] else 'systemd' }}"
+# Ports behind which the nodes are told who the client is (PROXY protocol, version 2).
+traffic_proxied: []
+# The one address at which they listen, though another host may hold it now; unset, all of their own.
+traffic_only_at: ''
+# A host can have several balancers (role ingress): haproxy and keepalived of this one are called after it.
+traffic_name: traffic
+traffic_hosts: "{{ groups['balancers'] }}"

@@ -2,10 +2,10 @@
 - name: stop
   include_tasks: leave.yml
   vars:
-    traffic_leaves: [keepalived-traffic, haproxy-traffic]
+    traffic_leaves: ["keepalived-{{ traffic_name }}", "haproxy-{{ traffic_name }}"]
 
 - name: forget it
   file:
     path: "{{ item }}"
     state: absent
-  loop: ["{{ traffic_dir }}", "{{ traffic_unpacked }}", /run/kplay.haproxy-traffic, /run/kplay.keepalived-traffic]
+  loop: ["{{ traffic_dir }}", "{{ traffic_unpacked }}", "/run/kplay.haproxy-{{ traffic_name }}", "/run/kplay.keepalived-{{ traffic_name }}"]

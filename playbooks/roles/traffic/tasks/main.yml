@@ -23,7 +23,7 @@
   include_role:
     name: component
   vars:
-    component_name: haproxy-traffic
+    component_name: haproxy-{{ traffic_name }}
     component_again: "{{ traffic_read.status != 200 }}"
     component_pattern: "{{ traffic_pattern }}"
     component_unpacked: "{{ traffic_unpacked }}"
@@ -41,8 +41,8 @@
     tasks_from: address
   vars:
     loadbalancer_dir: "{{ traffic_dir }}"
-    loadbalancer_holder: keepalived-traffic
-    loadbalancer_hosts: "{{ groups['balancers'] }}"
+    loadbalancer_holder: keepalived-{{ traffic_name }}
+    loadbalancer_hosts: "{{ traffic_hosts }}"
     loadbalancer_address: "{{ traffic_address }}"
     loadbalancer_router_id: "{{ traffic_router_id }}"
     loadbalancer_alive_port: "{{ traffic_status_port }}"
@@ -54,5 +54,5 @@
 - name: hold no address
   include_tasks: leave.yml
   vars:
-    traffic_leaves: [keepalived-traffic]
+    traffic_leaves: ["keepalived-{{ traffic_name }}"]
   when: traffic_address == ''

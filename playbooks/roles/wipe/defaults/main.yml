@@ -1,2 +1,2 @@
 # In this order.
-wipe_components: [kube-checkpoints, kubelet, cephfs, kube-proxy, flannel, kube-scheduler, kube-controller-manager, kube-apiserver, haproxy, keepalived, etcd]
+wipe_components: [kube-checkpoints, kubelet, cephfs, keepalived-ingress, haproxy-ingress, kube-proxy, flannel, kube-scheduler, kube-controller-manager, kube-apiserver, haproxy, keepalived, etcd]

@@ -1,0 +1,30 @@
+# haproxy stands before all Envoys, so the address stays where it is when one of them is replaced or lost.
+- name: leave the cluster as it is
+  guard: none
+  block:
+    - name: haproxy and keepalived
+      include_role:
+        name: traffic
+        tasks_from: "{{ ingress_balancer_tasks }}"
+      vars:
+        # A move breaks all connections, so a host that is only busy keeps the address.
+        loadbalancer_check_seconds: 10
+        traffic_name: ingress
+        traffic_hosts: "{{ ingress_hosts }}"
+        traffic_dir: "{{ ingress_dir }}"
+        traffic_unpacked: /opt/kplay/ingress
+        traffic_address: "{{ ingress_address }}"
+        traffic_only_at: "{{ ingress_address }}"
+        traffic_router_id: "{{ ingress_router_id }}"
+        traffic_status_port: "{{ ingress_status_port }}"
+        traffic_ports: "{{ {80: ingress_http_node_port, 443: ingress_https_node_port} | combine(ingress_tcp) }}"
+        traffic_proxied: "{{ [80, 443] if ingress_proxy_protocol | bool else [] }}"
+        traffic_clusters:
+          cluster: { hosts: "{{ ingress_hosts }}", weight: 1 }
+
+- name: wait until the address answers
+  wait_for:
+    host: "{{ ingress_address }}"
+    port: 80
+    timeout: 60
+  when: ingress_balancer_tasks == 'main' and not ansible_check_mode

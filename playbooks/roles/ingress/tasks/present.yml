@@ -1,0 +1,66 @@
+- name: have room
+  include_role:
+    name: platform
+    tasks_from: room
+  vars:
+    platform_needs: { what: Envoy, memory: "{{ ingress_memory }}", nodes: "{{ ingress_hosts | length }}" }
+
+- name: have the platform's authority
+  include_role:
+    name: platform
+    tasks_from: authority
+
+- name: keep certificates
+  delegate_to: localhost
+  run_once: true
+  become: false
+  block:
+    # With one that it cannot use, Contour takes all sites off.
+    - name: refuse a certificate that has run out, or that is not of its key
+      shell: |
+        openssl x509 -noout -checkend 0 -in {{ ingress_certificate | quote }} >&2 || exit
+        [ "$(openssl x509 -noout -pubkey -in {{ ingress_certificate | quote }})" = "$(openssl pkey -pubout -passin pass: -in {{ ingress_key | quote }})" ] && exit
+        echo 'ingress_key is not the key of ingress_certificate' >&2
+        exit 1
+      changed_when: false
+      check_mode: false
+      when: ingress_certificate != ''
+
+    - name: make a folder for them
+      file:
+        path: "{{ ingress_pki }}"
+        state: directory
+        mode: '0700'
+
+    - name: authority between Contour and Envoy
+      certificate:
+        ca: true
+        path: "{{ ingress_pki }}/ca.crt"
+        key_path: "{{ ingress_pki }}/ca.key"
+        common_name: contour-ca
+        days: 3650
+        renew_days: 365
+
+    - name: certificates
+      certificate:
+        path: "{{ ingress_pki }}/{{ item.file }}.crt"
+        key_path: "{{ ingress_pki }}/{{ item.file }}.key"
+        common_name: "{{ item.file }}"
+        subject_alt_names: "{{ item.names }}"
+        usages: ["{{ item.usage }}"]
+        ca_cert: "{{ item.authority }}.crt"
+        ca_key: "{{ item.authority }}.key"
+        days: "{{ ingress_days }}"
+        renew_days: "{{ ingress_renew_days }}"
+      loop: "{{ ingress_leaves }}"
+      loop_control:
+        label: "{{ item.file }}"
+
+- name: run the controller
+  k8s_set:
+    name: platform-ingress
+    namespace: kplay-ingress
+    template: "{{ ['certificates.yaml.j2'] + ([ingress_controller] if ingress_controller else ['definitions.yaml.j2', 'contour.yaml.j2', 'envoy.yaml.j2']) }}"
+    wait_timeout: "{{ platform_timeout }}"
+  delegate_to: "{{ cluster_master }}"
+  run_once: true
