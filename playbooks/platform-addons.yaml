@@ -1,3 +1,8 @@
-- name: addons
+# metrics-server, node-problem-detector and a dashboard: docs/platform/addons.md.
+- name: add-ons
   hosts: masters
   gather_facts: false
+  any_errors_fatal: true
+  roles:
+    - role: addons
+      when: "'addons' in platform_touched"

@@ -13,6 +13,8 @@ export interface GoPrograms {
   readonly version: string;
   /** Modules of the same repository that are published under the same version. */
   readonly siblings?: readonly string[];
+  /** Further lines of the go.mod. */
+  readonly directives?: readonly string[];
   /** Package of each program, by the program's name; `.` is `main`. */
   readonly packages: Readonly<Record<string, string>>;
   /** Texts of the module that go beside the programs, by the name of the file that has them one after another. */
@@ -55,8 +57,8 @@ export const goPrograms = (lab: Lab, programs: GoPrograms, progress: (line: stri
 };
 
 /** The go.mod of a module that only requires others: what those replace in their own go.mod is not replaced for it (Go Modules Reference). */
-export const goModOf = ({ module, version, siblings = [] }: GoPrograms, { Go }: GoMod): string =>
-  ['module programs', `go ${Go}`, ...[module, ...siblings].map(path => `require ${path} ${version}`), ''].join('\n');
+export const goModOf = ({ module, version, siblings = [], directives = [] }: GoPrograms, { Go }: GoMod): string =>
+  ['module programs', `go ${Go}`, ...[module, ...siblings].map(path => `require ${path} ${version}`), ...directives, ''].join('\n');
 
 const flagsOf = ({ variables = {}, tags = [], cgo }: GoPrograms): readonly string[] => {
   const values = Object.entries(variables).map(([name, value]) => `-X ${name}=${value}`);

@@ -1,0 +1,25 @@
+- name: have room
+  include_role:
+    name: platform
+    tasks_from: room
+  vars:
+    platform_needs: { what: metrics-server, memory: "{{ addons_metrics_server_memory }}", nodes: 1 }
+
+- name: have the platform's authority
+  include_role:
+    name: platform
+    tasks_from: authority
+
+- name: certificate by which API servers know it
+  certificate:
+    path: "{{ addons_pki }}.crt"
+    key_path: "{{ addons_pki }}.key"
+    common_name: metrics-server
+    subject_alt_names: [metrics-server.kplay-addons.svc]
+    usages: [serverAuth]
+    ca_cert: "{{ platform_ca }}.crt"
+    ca_key: "{{ platform_ca }}.key"
+    renew_days: 90
+  delegate_to: localhost
+  run_once: true
+  become: false

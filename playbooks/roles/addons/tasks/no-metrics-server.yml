@@ -1,0 +1,14 @@
+- name: know what the cluster is called
+  include_role:
+    name: pki
+    tasks_from: name
+  when: cluster_folder is not defined
+
+- name: forget its certificate
+  file:
+    path: "{{ addons_pki }}.{{ item }}"
+    state: absent
+  loop: [crt, key]
+  delegate_to: localhost
+  run_once: true
+  become: false
