@@ -111,6 +111,8 @@ export const killedOnTheWay = async (...args: readonly string[]): Promise<readon
     if (last.rc !== 255) return [killed, last];
   }
 };
+/** Any other command, with the inventory of the last run. */
+export const command = (...args: readonly string[]): Promise<Ended> => exec('bin/kplay', [...args, '-i', join(SCRATCH, 'hosts')]);
 export const status = async (...args: readonly string[]): Promise<Ended> => exec('bin/kplay', ['status', '-i', inventory(), ...args]);
 
 /** Every failure with its message, and what stopped the run. */

@@ -37,6 +37,10 @@ test.for([
   ['fence.yaml', 'lab-cluster'],
   ['traffic.yaml', 'lab-cluster'],
   ['test-cluster.yaml', 'lab-cluster'],
+  ['encrypt.yaml', 'lab-cluster'],
+  ['platform.yaml', 'lab-cluster'],
+  ['deploy.yaml', 'lab-cluster'],
+  ['status-apps.yaml', 'lab-cluster'],
 ])('%s has no mistake that can be known, with inventories/%s', async ([playbook = '', inventory = '']) => {
   const { code, stderr } = await kplay(folder({}), ['run', '-i', join(HOME, 'inventories', inventory), playbook, '--syntax-check']);
   expect({ code, stderr }).toEqual({ code: 0, stderr: '' });

@@ -162,7 +162,7 @@ export const COMMANDS: readonly CommandDefinition[] = [
   {
     usage: 'status',
     summary: 'show what a cluster runs, what it should run, and what is out of the ordinary',
-    options: reaching,
+    options: [command.statusView, ...reaching],
     run: async (system, flags: Options) => (await import('./status.ts')).printStatus(flags, system),
   },
   {

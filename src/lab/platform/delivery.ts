@@ -1,3 +1,4 @@
-import type { Recipe } from '../images/recipe.ts';
+import { BUSYBOX, type Recipe } from '../images/recipe.ts';
 
-export const DELIVERY: readonly Recipe[] = [];
+/** A stack to build on, and what carries a source that is mounted. */
+export const DELIVERY: readonly Recipe[] = [BUSYBOX];

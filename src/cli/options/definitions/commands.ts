@@ -6,6 +6,11 @@ export const rendering = group({
   host: { type: type.text, flag: '--host <host>', help: 'the host whose variables it sees', isRequired: true },
 });
 
+/** `kplay status`. */
+export const statusView = group({
+  apps: { type: type.yesNo, flag: '--apps', help: 'its applications instead: versions, copies, nodes, who deployed them' },
+});
+
 /** `kplay inventory`. */
 export const inventoryView = group(
   {

@@ -1,0 +1,73 @@
+- name: build, test, push
+  block:
+    - name: make a file for the source
+      tempfile:
+        suffix: .tar
+      delegate_to: localhost
+      become: false
+      register: build_archive
+
+    - name: make a folder for it
+      tempfile:
+        state: directory
+      register: build_folder
+
+    - name: pack the commit
+      command:
+        argv: [git, -C, "{{ source }}", archive, --prefix=source/, "--output={{ build_archive.path }}", "{{ build_commit.stdout }}"]
+      delegate_to: localhost
+      become: false
+
+    - name: unpack it
+      unarchive:
+        src: "{{ build_archive.path }}"
+        dest: "{{ build_folder.path }}"
+
+    - name: write the stack's Dockerfile
+      template:
+        src: Dockerfile.j2
+        dest: "{{ build_folder.path }}/Dockerfile"
+        mode: '0644'
+      when: app_said.stack != ''
+
+    - name: build the image
+      shell: |
+        set -e
+        build() { docker build --force-rm --file {{ 'Dockerfile' if app_said.stack else 'source/Dockerfile' }} "$@" source; }
+        build --iidfile tested {{ '--target app' if app_said.stack else '' }}
+        build --tag {{ build_image | quote }} --label {{ build_label }}={{ build_commit.stdout }}
+      args:
+        chdir: "{{ build_folder.path }}"
+      timeout: "{{ build_timeout }}"
+
+    - name: run its tests
+      shell: docker run --cidfile container --entrypoint sh "$(cat tested)" -ec {{ build_test | quote }}
+      args:
+        chdir: "{{ build_folder.path }}"
+      timeout: "{{ build_timeout }}"
+      when: build_test != ''
+
+    - name: push it
+      shell: |
+        {{ build_login }}
+        docker push {{ build_image | quote }}
+      args:
+        stdin: "{{ build_password if build_user else omit }}"
+  always:
+    - name: leave no source on the controller
+      file:
+        path: "{{ build_archive.path }}"
+        state: absent
+      delegate_to: localhost
+      become: false
+      when: build_archive.path is defined
+
+    - name: leave nothing on the builder but layers for the next time
+      shell: |
+        set -e
+        [ ! -s container ] || docker rm --force --volumes "$(cat container)"
+        [ -z "$(docker images --quiet {{ build_image | quote }})" ] || docker rmi --no-prune {{ build_image | quote }}
+        rm -rf {{ build_folder.path | quote }}
+      args:
+        chdir: "{{ build_folder.path }}"
+      when: build_folder.path is defined

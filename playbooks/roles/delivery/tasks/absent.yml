@@ -1,0 +1,34 @@
+- name: see which repositories have the hook, and whether they have commits
+  shell: |
+    for repository in {{ delivery_dir | quote }}/*.git; do
+      [ "$(readlink "$repository/hooks/post-receive")" = {{ delivery_dir | quote }}/kplay/post-receive ] || continue
+      refs=$(git -C "$repository" for-each-ref --count=1) || exit
+      if [ -n "$refs" ]; then echo "used $repository"; else echo "empty $repository"; fi
+    done
+  register: delivery_found
+  changed_when: false
+  check_mode: false
+
+- name: refuse to delete commits unasked
+  assert:
+    that: with_data | default(false) | bool or delivery_used | length == 0
+    fail_msg: "{{ delivery_used | join(', ') }} may have the only copy of commits; -e with_data=true consents to their end"
+    quiet: true
+  vars:
+    delivery_used: "{{ delivery_found.stdout | regex_findall('(?m)^used (.*)') }}"
+
+- name: let nobody in
+  import_tasks: keys.yml
+
+- name: remove them
+  file:
+    path: "{{ item }}"
+    state: absent
+  loop: "{{ delivery_found.stdout | regex_findall('(?m)^[a-z]+ (.*)') + [delivery_dir ~ '/kplay'] }}"
+
+- name: remove their folder, unless others have something in it
+  command:
+    argv: [find, "{{ delivery_dir }}", -maxdepth, '0', -empty, -print, -delete]
+    removes: "{{ delivery_dir }}"
+  register: delivery_emptied
+  changed_when: delivery_emptied.stdout == delivery_dir

@@ -1,0 +1,42 @@
+# Asks and makes what objects.yaml.j2 needs. What is made may hold Secrets.
+- name: see how many copies there are
+  k8s_info:
+    api_version: apps/v1
+    kind: Deployment
+    namespace: "{{ app_namespace }}"
+    label_selectors: ["app.kubernetes.io/name={{ app }}"]
+  register: deploy_running
+  when: app_said.autoscale | length > 0
+
+- name: have its objects made
+  command:
+    argv: "{{ deploy_kustomize + [deploy_path] if app_said.kustomize else deploy_helm + deploy_template }}"
+    stdin: "{{ {'image': {'repository': app_said.repository, 'tag': deploy_version}} | combine(app_said.chart_values, recursive=true) | to_json }}"
+  vars:
+    deploy_template: [template, "{{ app }}", "{{ deploy_path }}", "--namespace={{ app_namespace }}", "--kube-version={{ kube_version }}", --values=-, --include-crds, --skip-tests]
+  delegate_to: localhost
+  become: false
+  register: deploy_made
+  changed_when: false
+  failed_when: false
+  check_mode: false
+  no_log: true
+  when: app_said.kustomize != '' or app_said.chart != ''
+
+- name: say why they were not
+  fail:
+    msg: "{{ deploy_path }}: {{ deploy_made.stderr or deploy_made.msg }}"
+  when: deploy_made.rc | default(0) != 0
+
+- name: refuse objects that cannot be deployed
+  assert:
+    that: deploy_wrong == ''
+    fail_msg: "{{ deploy_path }} {{ deploy_wrong }}. Nothing was deployed"
+    quiet: true
+  vars:
+    deploy_wrong: >-
+      {%- if deploy_image not in deploy_objects -%} does not run {{ deploy_image }}
+      {%- elif deploy_objects is search('helm[.]sh/hook\W*:') -%} has hooks, which only helm itself runs
+      {%- elif deploy_objects | length > 1000000 -%} gives more than the 1 MB that can be kept for the way back
+      {%- endif -%}
+  when: app_own | length > 0
