@@ -4,4 +4,6 @@
 
 - import_playbook: renew.yaml
 
+- import_playbook: platform.yaml
+
 - import_playbook: machine-roles.yaml

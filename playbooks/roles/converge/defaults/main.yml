@@ -7,7 +7,8 @@ converge_calendar: "*-*-* 03:00:00"
 converge_jitter: 10m
 # The folder it runs in: kplay.config.yaml, with its guards, is looked for from there upwards.
 converge_dir: ''
-converge_playbook: site.yaml
+# One, or a list.
+converge_playbook: "{{ ['site.yaml', 'platform.yaml'] if platform_parts | default([]) else 'site.yaml' }}"
 # Unset, the inventory that kplay.config.yaml names.
 converge_inventory: ''
 converge_limit: ''
@@ -26,7 +27,7 @@ converge_command: /usr/local/bin/kplay
 # What is started, by cron, by systemd or by hand.
 converge_script: /usr/local/sbin/kplay-converge
 converge_words: >-
-  {{ [converge_command, 'converge', converge_playbook]
+  {{ [converge_command, 'converge', converge_playbook] | flatten
      + (['--inventory', converge_inventory] if converge_inventory else [])
      + (['--limit', converge_limit] if converge_limit else [])
      + (['--become-password-file', converge_become_password_file] if converge_become_password_file else [])
