@@ -1,7 +1,9 @@
 import { isDeepStrictEqual } from 'node:util';
 import * as z from 'zod';
+import { KplayError } from '../model/errors.ts';
 import { ApiError } from './api-error.ts';
 import type { Kubernetes, Manifest, Resource } from './client.ts';
+import { pollUntil } from './poll.ts';
 
 const named = z.object({ metadata: z.object({ name: z.string(), namespace: z.string().default('') }) });
 const change = z.object({
@@ -10,6 +12,7 @@ const change = z.object({
 });
 
 const PAUSE_MS = 1_000;
+const CATCHING_UP = { timeoutMs: 2_000, pauseMs: 50 };
 
 /** `NAMESPACE/NAME`, or `NAME` where it has no namespace. */
 const keyOf = (object: Manifest): string => {
@@ -29,6 +32,7 @@ export class Watched<T extends object> {
   readonly #keep: (object: Manifest) => T;
   readonly #changed: () => void;
   #objects: Map<string, T> | undefined;
+  #api: Kubernetes | undefined;
   #round = new AbortController();
 
   constructor(what: Followed, keep: (object: Manifest) => T, changed: () => void) {
@@ -48,9 +52,29 @@ export class Watched<T extends object> {
     this.#round.abort();
   }
 
+  /** The same for these objects only, at their price. Where their changes do not arrive, everything is asked for again. */
+  async catchUp(names: readonly string[]): Promise<void> {
+    const areKnown = async (api: Kubernetes): Promise<true | undefined> =>
+      (await Promise.all(names.map(name => this.#isKnown(api, name)))).every(Boolean) || undefined;
+    try {
+      if (this.#objects && this.#api && (await pollUntil(this.#api, CATCHING_UP, areKnown))) return;
+    } catch (error) {
+      // `run` tells of an API that is away.
+      if (!(error instanceof KplayError) && this.#objects) throw error;
+    }
+    this.renew();
+  }
+
+  async #isKnown(api: Kubernetes, name: string): Promise<boolean> {
+    const object = await api.get({ ...this.#what, name });
+    const known = this.#objects?.get(keyOf({ metadata: { name, namespace: this.#what.namespace ?? '' } }));
+    return isDeepStrictEqual(known, object && this.#keep(object));
+  }
+
   /** Fails when the API does not answer, or with the reason of its signal. */
   async run(api: Kubernetes): Promise<never> {
     const { signal } = api.tunnel;
+    this.#api = api;
     try {
       for (;;) {
         this.#round = new AbortController();

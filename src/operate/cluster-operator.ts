@@ -34,6 +34,8 @@ interface OperatorOptions extends Declared {
 const SAME_AGAIN_MS = 60_000;
 /** Everything that matters rings; this is for what was missed. */
 const LONGEST_MS = 600_000;
+/** So many Machines are asked for one by one. */
+const FEW = 50;
 
 /** Makes one cluster what its objects declare, one thing at a time: it looks, decides, acts, and begins again. */
 export class ClusterOperator {
@@ -128,7 +130,7 @@ export class ClusterOperator {
   }
 
   async #act(cluster: Cluster, run: Run, all: readonly Machine[], signal: AbortSignal): Promise<number> {
-    const { clusters, machines, hands, clock, log, teller } = this.#options;
+    const { hands, clock, log, teller } = this.#options;
     const { name, generation } = cluster.metadata;
     const [about, digest] = [aboutOf(run), digestOf(cluster, all)];
     const declared = `${generation} ${digest}`;
@@ -154,9 +156,16 @@ export class ClusterOperator {
       await teller.event(cluster, 'Done', run.reason);
       this.#done = { about, declared, at: clock.tick() };
     } else await this.#fail(cluster, run, wrong);
-    // What was seen before is worth nothing now.
-    for (const watched of [clusters, machines, this.#nodes]) watched.renew();
+    await this.#lookAgain(wrong === undefined ? run.machines : []);
     return LONGEST_MS;
+  }
+
+  /** What was seen before a run is worth nothing now: of the few Machines that it has changed, or else of all. */
+  async #lookAgain(changed: readonly Machine[]): Promise<void> {
+    const { clusters, machines } = this.#options;
+    if (changed.length === 0 || changed.length > FEW) for (const watched of [machines, this.#nodes]) watched.renew();
+    else await Promise.all([machines.catchUp(changed.map(({ metadata }) => metadata.name)), this.#nodes.catchUp(changed.map(nodeNameOf))]);
+    clusters.renew();
   }
 
   /** Writes it down, for whoever comes next as well. */
