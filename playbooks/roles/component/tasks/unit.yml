@@ -30,3 +30,5 @@
   vars:
     component_stale: "{{ component_unit is changed or component_started.stat.checksum | default('') != (component_mark ~ '\n') | hash('sha1') }}"
   register: component_run
+  # A check has written no unit that could be looked at.
+  when: component_as_unit.stat.exists or not ansible_check_mode
