@@ -24,6 +24,8 @@ const VARS = {
   // Disk and processors are the machine's, which has other work. Warnings are among the cases for promtool.
   metrics_disk_percent: 99,
   metrics_warning_delay: 1200,
+  // One master has nobody to leave the address to when it is slow.
+  loadbalancer_check: '/bin/busybox true',
 };
 
 const soon = <T>(check: () => T | Promise<T>): Promise<T> => vi.waitFor(check, { timeout: 4 * MINUTES, interval: 1000 });

@@ -53,7 +53,7 @@ test.for([
   const dir = folder({ hosts: '[masters]\na ansible_connection=local ansible_host=127.0.0.1\n' });
   const all = JSON.stringify({ platform_parts: ['metrics'], platform_secret: 'x'.repeat(20), ...vars });
   const { code, stdout } = await kplay(dir, ['run', '-i', 'hosts', 'platform-metrics.yaml', '--check', '-e', all]);
-  expect([code, stdout.match(/^(failed|fatal):.*/gm)?.[0]]).toEqual([2, expect.stringContaining(why)]);
+  expect([code, /"msg": .*/.exec(stdout)?.[0]]).toEqual([2, expect.stringContaining(why)]);
   expect(stdout).not.toContain('hunter2');
 });
 

@@ -54,7 +54,7 @@ for place in $volumes; do
 done
 
 for place in /etc/kubernetes /etc/kube-flannel /etc/cni/net.d/10-flannel.conflist /opt/kplay /run/flannel /var/etcd/data /var/lib/cni /var/lib/kubelet \
-  /var/log/containers /var/log/pods /etc/kplay-cephfs; do
+  /var/log/containers /var/log/pods /etc/kplay-cephfs /etc/kplay-metrics /opt/kplay-metrics /var/lib/kplay-metrics /usr/local/sbin/kplay-check; do
   [ -e "$place" ] || continue
   echo "path $place"
   if wiping; then rm -rf "$place"; fi
