@@ -12,7 +12,8 @@ const HOSTS = ['h1', 'h4', 'h5'] as const;
 const SERVERS = ['h4', 'h5'] as const;
 const DELAY_SECONDS = Number(process.env['KPLAY_METRICS_DELAY'] ?? 15);
 const PASSWORD = 'a"pass\\word$of\'the#lab';
-const OLD = { metrics_prometheus_version: '2.42.0', metrics_alertmanager_version: '0.25.0', metrics_exporter_version: '1.5.0' };
+/** The lab has one Prometheus: another flag restarts it as another image would. */
+const OLD = { metrics_retention: '1d', metrics_alertmanager_version: '0.25.0', metrics_exporter_version: '1.5.0' };
 const DASHBOARDS = 'playbooks/roles/metrics/files/dashboards';
 const VARS = {
   platform_parts: ['metrics'],
@@ -155,7 +156,7 @@ describe('metrics', { timeout: 20 * MINUTES }, () => {
     const builds = '{__name__=~"(prometheus|alertmanager|node_exporter)_build_info", host="h4"}[1h]';
     await soon(async () => {
       const versions = (await query(builds)).map(({ version }) => version?.replace(/\+.*/, ''));
-      expect(new Set(versions)).toEqual(new Set([...Object.values(OLD), '2.53.3', '0.28.1', '1.9.0']));
+      expect(new Set(versions)).toEqual(new Set(['0.25.0', '1.5.0', '2.53.3', '0.28.1', '1.9.0']));
     });
     expect(await on('h1', 'ls /opt/kplay-metrics')).toBe('node-exporter:v1.9.0');
     for (const run of [await platform({}, '--check', '--diff'), await platform({}, '--limit', 'h5')])

@@ -11,15 +11,10 @@ const debian = (name: string, suite: string, version: string, packages: readonly
   packages: [...BUSYBOX.packages, 'libc6', ...packages.map(one => `${one}=${version}*`)],
 });
 
-// Pages and templates of messages are in /usr/share.
-const prometheus = (suite: string, version: string): Recipe => ({
-  ...debian('prometheus', suite, version, suite === 'bookworm' ? ['prometheus'] : ['prometheus', 'promtool']),
-  isWhole: true,
-});
-
 // Debian renames these two; the links are where their makers' images have them.
 const alertmanager = (suite: string, version: string): Recipe => ({
   ...debian('alertmanager', suite, version, ['prometheus-alertmanager']),
+  // For the templates of its messages.
   isWhole: true,
   links: { '/bin/alertmanager': '/usr/bin/prometheus-alertmanager' },
 });
@@ -30,8 +25,8 @@ const nodeExporter = (suite: string, version: string): Recipe => ({
 });
 
 export const METRICS: readonly Recipe[] = [
-  prometheus('bookworm', '2.42.0'),
-  prometheus('trixie', '2.53.3'),
+  // That of Debian 12 is built without the discovery of pods. Whole, for its pages.
+  { ...debian('prometheus', 'trixie', '2.53.3', ['prometheus', 'promtool']), isWhole: true },
   alertmanager('bookworm', '0.25.0'),
   alertmanager('trixie', '0.28.1'),
   nodeExporter('bookworm', '1.5.0'),
