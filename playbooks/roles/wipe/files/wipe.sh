@@ -1,5 +1,5 @@
 #!/bin/sh
-# wipe.sh look|wipe COMPONENT...: what a cluster left on this host, a line a thing; `wipe` removes it as well. The kubelet is named first: it
+# wipe.sh look|wipe COMPONENT...: what a cluster left on this host, a line a thing; `wipe` removes it as well. The kubelet is named early: it
 # would start its pods again. Docker, containerd and the network plugins stay, and so do snapshots of etcd and data that was moved aside.
 act=$1
 shift
@@ -16,7 +16,7 @@ for name; do
   systemctl daemon-reload
 done
 
-# What balances over several clusters (role traffic) is no part of this one, and Ceph keeps its data.
+# Registries and what balances over several clusters (role traffic) are no part of this one, and Ceph keeps its data.
 containers=$(docker ps -a --format '{{.Names}} {{.Label "kplay.config"}}' | awk '/-traffic|-registry|^ceph-/ { next } NF > 1 || /^etcd( |$)|^etcd[.]kplay-old/ { print $1 }')
 for name in $containers; do echo "container $name"; done
 if wiping && [ -n "$containers" ]; then
