@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { chmodSync, existsSync, readFileSync, statSync, symlinkSync } from 'node:fs';
+import { chmodSync, existsSync, readFileSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
@@ -96,6 +96,8 @@ describe.for([['dash'], ['busybox', 'sh']])('in %s', ([shell = '', ...words]) =>
       readFileSync(join(run('disks.sh', ['claim', dir, OURS, join(dir, 'disk'), '1G']).stdout.trim(), 'fsid'), 'utf8');
     expect(claim()).toBe(claim());
     expect(statSync(join(dir, 'disk')).size).toBe(2 ** 30);
+    writeFileSync(join(dir, 'disk'), labelOf(OURS));
+    expect(claim, 'no uuid to format an OSD with that has taken its place').toThrow(/ENOENT.*new.*fsid/);
   });
 
   test("a disk that is no longer its OSD's is not erased", () => {

@@ -56,6 +56,8 @@ claim() {
   [ -z "$why" ] || { echo "$1 $why" >&2; exit 1; }
   umask 077
   folder=$(claim_of "$1")
+  # An earlier claim may have been for another disk of this name.
+  [ -z "$(uuid_on "$1")" ] || belongs "$1" "$folder" || rm -rf "$folder"
   mkdir -p "$folder"
   ln -sfn "$1" "$folder/block"
   # An OSD that is on the disk has a uuid. Only who has a new one is formatted.
