@@ -16,7 +16,8 @@ const ceph = (suite: string, version: string): Recipe => ({
 
 export const STORAGE: readonly Recipe[] = [
   ceph('bookworm', '16.2.15'),
-  ceph('trixie', '18.2.7'),
+  // This bcrypt cannot be loaded in a subinterpreter, and so no module of the manager could. Only the dashboard's passwords need it.
+  { ...ceph('trixie', '18.2.7'), scripts: { '/usr/lib/python3/dist-packages/bcrypt/__init__.py': '' } },
   {
     ...goImage('local-path-provisioner', PROVISIONER, {
       module: 'github.com/rancher/local-path-provisioner',

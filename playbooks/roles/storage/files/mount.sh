@@ -17,12 +17,21 @@ let_go() {
   done
 }
 
+# A client whose mount is gone takes leave of Ceph. One that is ended before that keeps its files from all others for a minute.
+stop() {
+  [ -z "$watcher" ] || kill "$watcher"
+  let_go
+  { sleep 15; kill $client; } >/dev/null 2>&1 &
+  wait $client
+  exit 0
+}
+
 device=$(device_now)
 let_go
-device=
+device= watcher=
 ceph-fuse -f "$@" "$place" &
 client=$!
-trap 'let_go; kill $client; wait $client; exit 0' TERM
+trap stop TERM
 until device=$(device_now) && [ -n "$device" ]; do
   # No haste where Ceph does not let this host in.
   kill -0 $client 2>/dev/null || { sleep 5; exit 1; }
@@ -34,6 +43,7 @@ done
   while [ "$(device_now)" = "$device" ] && stat "$place" >/dev/null; do sleep 5; done
   kill -KILL $client
 ) &
+watcher=$!
 wait $client
 let_go
 exit 1
