@@ -18,6 +18,13 @@ from spool import Spool
 ACCOUNT = Path("/var/run/secrets/kubernetes.io/serviceaccount")
 SPOOL = "/data/spool.db"
 PULSE_SECONDS = 15
+PRODUCER = {
+    "acks": "all",
+    "compression.type": "gzip",
+    "compression.level": 1,
+    "message.timeout.ms": 30_000,
+    "queue.buffering.max.messages": 1_000_000,
+}
 
 
 @functools.lru_cache(maxsize=1024)
@@ -93,7 +100,7 @@ class Sender:
         self._connect()
 
     def _connect(self):
-        self._producer = Producer(self._service.kafka({"acks": "all", "compression.type": "gzip", "compression.level": 1, "message.timeout.ms": 30_000}))
+        self._producer = Producer(self._service.kafka(PRODUCER))
 
     def step(self):
         records, last = self._spool.oldest()

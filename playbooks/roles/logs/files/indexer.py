@@ -67,7 +67,8 @@ class Upkeep:
 
     def __init__(self, service, settings, store):
         self._service, self._store, self._topic, self._owns_kafka = service, store, settings["name"], settings["owns_kafka"]
-        self._kafka = admin.AdminClient(service.kafka({}))
+        # Its errors would be told a minute late.
+        self._kafka = admin.AdminClient(service.kafka({"error_cb": lambda _: None}))
 
     def step(self):
         try:
