@@ -9,6 +9,7 @@ export interface Alert {
   readonly status: 'firing' | 'resolved';
   readonly labels: Readonly<Record<string, string>>;
   readonly annotations: Readonly<Record<string, string>>;
+  readonly startsAt: string;
   readonly fingerprint: string;
   readonly path: string;
 }

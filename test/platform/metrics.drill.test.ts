@@ -30,6 +30,8 @@ const VARS = {
 };
 
 const soon = <T>(check: () => T | Promise<T>): Promise<T> => vi.waitFor(check, { timeout: 4 * MINUTES, interval: 1000 });
+/** The second Alertmanager waits for word of the first. */
+const bothHaveSpoken = (): Promise<void> => sleep(VARS.metrics_interval * 2000);
 const addressOf = (host: Host): string => `${NETWORK}.1${host.slice(1)}`;
 const query = async (expr: string, host: Host = 'h4'): Promise<readonly Alert['labels'][]> => {
   const headers = { Authorization: `Basic ${btoa(`kplay:${PASSWORD}`)}` };
@@ -115,18 +117,18 @@ describe('metrics', { timeout: 20 * MINUTES }, () => {
   };
   const raisesOnly = async (expected: readonly string[], faults: readonly Fault[]): Promise<void> => {
     await allWell();
-    const [from, began] = [webhook.alerts.length, performance.now()];
+    const began = Date.now();
     try {
       await Promise.all(faults.map(({ begin }) => begin()));
       await soon(() => expect(titles(webhook.firing())).toEqual(expect.arrayContaining([...expected])));
-      console.log(`${expected.join(', ')}: told after ${((performance.now() - began) / 1000).toFixed(0)} s`);
+      console.log(`${expected.join(', ')}: told after ${((Date.now() - began) / 1000).toFixed(0)} s`);
       // Whatever else waits by now gets its time.
       await sleep(DELAY_SECONDS * 1000);
     } finally {
       await Promise.all(faults.map(({ end }) => end()));
     }
     await allWell();
-    expect(titles(webhook.alerts.slice(from))).toEqual(expected.toSorted());
+    expect(titles(webhook.alerts.filter(({ startsAt }) => Date.parse(startsAt) > began - 2000))).toEqual(expected.toSorted());
   };
   const leftovers = async (): Promise<string> => {
     const files = `find /etc /opt /run /var/lib /usr/local/sbin -maxdepth 4 | grep -E 'kplay-(metrics|check|prometheus|alertmanager|node-exporter)'`;
@@ -194,11 +196,11 @@ describe('metrics', { timeout: 20 * MINUTES }, () => {
     const before = await serverProcesses();
     expect(told(await platform(own))).toBe('');
     await firing('Queue');
-    // The second Alertmanager waits 15 seconds for word of the first.
-    await sleep(20_000);
+    await bothHaveSpoken();
     const heard = webhook.alerts.filter(({ labels }) => labels['alertname'] === 'Queue');
     await kubectl('delete pod till --now');
     await firing();
+    await bothHaveSpoken();
     expect(heard).toMatchObject([{ path: '/alerts/shop', annotations: { summary: 'till: "7" 🔥' } }]);
     expect(told(await platform())).toBe('');
     expect(await serverProcesses()).toEqual(before);
@@ -215,7 +217,8 @@ describe('metrics', { timeout: 20 * MINUTES }, () => {
     expectRefusal(await platform({ metrics_exporter_port: 10_256 }), 'another program on port 10256');
     // amtool does not look for the file.
     const receivers = [{ name: 'late', webhook_configs: [{ url: WEBHOOK, http_config: { tls_config: { ca_file: '/none' } } }] }];
-    expect(told(await platform({ metrics_receivers: receivers, metrics_routes: [{ receiver: 'late' }] }))).toContain('the files of before');
+    const late = await platform({ metrics_receivers: receivers, metrics_routes: [{ receiver: 'late' }] });
+    expect(late.outcomes.find(({ status }) => status === 'failed')?.result['stderr']).toContain('the files of before');
     expect([await serverFiles(), await serverProcesses()]).toEqual(before);
   });
 
