@@ -48,12 +48,12 @@ const repairDrift = async (settings: ConvergeSettings, io: Io, dependencies: Con
   return repair.exitCode === 0 && repair.changed.size > 0 ? EXIT.repaired : repair.exitCode;
 };
 
-/** What it changes is no drift: it is shown only if it fails, and has no say in the exit code. */
+/** What it changes is no drift: it is shown only if it fails, and has no say in the exit code, with which the log ends. */
 const runAfterwards = async (
   { run, afterwards }: ConvergeSettings,
   exitCode: number,
   io: Io,
-  dependencies: ConvergeDependencies,
+  { log: _log, ...dependencies }: ConvergeDependencies,
 ): Promise<void> => {
   if (afterwards === undefined || io.signal.aborted) return;
   const { limit: _limit, ...unlimited } = run;

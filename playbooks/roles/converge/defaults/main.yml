@@ -14,8 +14,8 @@ converge_inventory: ''
 converge_limit: ''
 converge_max_changed_hosts: 10%
 converge_become_password_file: ''
-# Is told how each run ended. This one tells Prometheus, where the inventory has metrics.
-converge_afterwards: converged.yaml
+# Is told how each run ended. This one tells Prometheus.
+converge_afterwards: "{{ 'converged.yaml' if 'metrics' in platform_parts | default([]) else '' }}"
 # More of what `kplay converge --help` lists, each word an item.
 converge_options: []
 converge_log_dir: /var/log/kplay
