@@ -180,7 +180,7 @@ describe.runIf(process.env['KPLAY_LAB'])('the registry', { timeout: 20 * MINUTES
       const host = await holder();
       for (const loss of ['pause redis-registry', 'rm -f redis-registry', 'kill kplay-registry'])
         expect(await failedPulls(loss, () => on(host, `docker ${loss}`))).toEqual([]);
-      expectRefusal(await platform(...OLDER, '--limit', `!${host}`), 'no other registry serves');
+      expectRefusal(await platform(...OLDER, '--limit', `!${host}`), 'refuse to restart the last one');
       await twice('repair', platform);
     });
 

@@ -333,6 +333,14 @@ describe('--afterwards', () => {
     expect([code, stdout, stderr]).toEqual([0, expect.stringContaining('unheard'), expect.stringContaining('--afterwards')]);
   });
 
+  test('is in no log, which ends as the job did', async () => {
+    const dir = after([], 'ping: {}');
+    await nightly(dir, '--afterwards', 'after.yml', '--log-dir', 'logs');
+    const logs = readdirSync(join(dir, 'logs')).map(name => readFileSync(join(dir, 'logs', name), 'utf8'));
+    expect(logs.join('')).toContain('exit code');
+    expect(logs.join('')).not.toContain('after.yml');
+  });
+
   test('converged.yaml has nothing to say without a cluster', async () => {
     expect(await nightly(site(), '--afterwards', 'converged.yaml')).toEqual({ code: 0, stdout: '', stderr: '' });
   });
