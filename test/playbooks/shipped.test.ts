@@ -91,3 +91,13 @@ test('masters hold the address in an order of their own', async () => {
   expect(priorities.map(text => /priority (\d+)/.exec(text)?.[1])).toEqual(['100', '99', '98']);
   for (const text of priorities) expect(text).toContain('10.89.0.100/32');
 });
+
+test.for([
+  ['http', 'platform_secret='],
+  ['https', 'platform_secret=some'],
+])('a registry at registry_address speaks %s with %s', async ([scheme, secret]) => {
+  const defaults = ['cluster', 'runtime'].map(role => `@${join(templates, role, 'defaults/main.yml')}`);
+  const extra = [...defaults, `registry_address=10.89.0.1 ${secret}`].flatMap(one => ['-e', one]);
+  const { stdout } = await kplay(folder({ t: '{{ runtime_registry_scheme }}' }), ['render', 't', ...CLUSTER, '--host', 'h1', ...extra]);
+  expect(stdout.trim()).toBe(scheme);
+});

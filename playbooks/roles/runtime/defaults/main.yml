@@ -13,8 +13,10 @@ runtime_repository_suites: [./]
 # Whether packages whose upgrade restarts containers are held (apt-mark hold).
 runtime_hold: true
 
+# An inventory without one may have a registry_address or registry_mirrors that mean something of its own.
+runtime_has_platform: "{{ platform_secret | default('') != '' }}"
 # `http`: Docker is told that the registry has no TLS.
-runtime_registry_scheme: "{{ 'https' if registry == registry_endpoint else 'http' }}"
+runtime_registry_scheme: "{{ 'https' if runtime_has_platform and registry == registry_endpoint else 'http' }}"
 runtime_pause_image: "{{ registry }}/root/pause:3.10"
 runtime_cni_image: "{{ registry }}/root/cni-plugins:1.1.1"
 runtime_cni_dir: /opt/cni/bin

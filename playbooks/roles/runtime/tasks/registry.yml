@@ -12,4 +12,4 @@
         capabilities = ["pull", "resolve"]
     mode: '0644'
     # Of the platform's registry, and of those that it mirrors, role registry has more to say.
-    force: "{{ registry not in [registry_endpoint] + registry_mirrors | default({}) | list }}"
+    force: "{{ not runtime_has_platform or registry not in [registry_endpoint] + registry_mirrors | default({}) | list }}"
