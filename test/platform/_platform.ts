@@ -15,6 +15,8 @@ interface Declared {
 export const VARS = {
   platform_secret: 'known to all who read the tests',
   platform_timeout: 600,
+  // One master has nobody to leave the address to when it is slow.
+  loadbalancer_check_seconds: 20,
   // With one master there is nobody to elect, and on a busy machine a lease is soon lost.
   kube_flags: { 'kube-controller-manager': { 'leader-elect': 'false' }, 'kube-scheduler': { 'leader-elect': 'false' } },
 };
