@@ -61,6 +61,8 @@ export const twice = async (what: string, run: () => Promise<Run>): Promise<void
 };
 
 export const expectRefusal = (run: Run, why: string | RegExp): void => {
-  expect(told(run)).toMatch(why);
+  // A script says why on stderr.
+  const stderr = run.outcomes.filter(({ status }) => status === 'failed').map(({ result }) => result['stderr']);
+  expect([told(run), ...stderr].join('\n')).toMatch(why);
   expect([run.rc, changedBy(run)]).toEqual([2, []]);
 };
