@@ -20,6 +20,13 @@ export const VARS = {
   // With one master there is nobody to elect, and on a busy machine a lease is soon lost.
   kube_flags: { 'kube-controller-manager': { 'leader-elect': 'false' }, 'kube-scheduler': { 'leader-elect': 'false' } },
 };
+/** Few placement groups and modules, and no benchmark at an OSD's start: all hosts share the processors. */
+export const FRUGAL_CEPH = {
+  osd_pool_default_pg_num: 8,
+  osd_pool_default_pg_autoscale_mode: 'off',
+  osd_op_queue: 'wpq',
+  mgr_disabled_modules: 'prometheus,restful',
+};
 /** One master has no quorum to lose. */
 export const ALONE = ['--override', 'etcd_quorum@h1', '--override', 'apiserver@h1'];
 

@@ -22,7 +22,7 @@ import {
   told,
 } from '../cluster/_cluster.ts';
 import { eventually } from './_objects.ts';
-import { expectRefusal, MINUTES, twice, withVars } from './_platform.ts';
+import { expectRefusal, FRUGAL_CEPH, MINUTES, twice, withVars } from './_platform.ts';
 import { receiver, WEBHOOK } from './_receiver.ts';
 import { commit, DELIVERY, push, SOURCE, writeFiles } from './_shop.ts';
 import { INGRESS, visit, visitsDuring } from './_visitors.ts';
@@ -42,13 +42,7 @@ const VARS = {
   platform_timeout: 900,
   ceph_files: { '/srv/osd': '10G' },
   ceph_osd_memory: '1G',
-  ceph_config: {
-    osd_pool_default_pg_num: 8,
-    osd_pool_default_pg_autoscale_mode: 'off',
-    osd_op_queue: 'wpq',
-    mgr_disabled_modules: 'prometheus,restful',
-    mds_beacon_grace: 60,
-  },
+  ceph_config: { ...FRUGAL_CEPH, mds_beacon_grace: 60 },
   registry_address: `${NETWORK}.102`,
   registry_volume: '/mnt/cephfs/registry',
   registry_users: { builder: 'pushes the images' },

@@ -18,7 +18,7 @@ import {
   SCRATCH,
   told,
 } from '../cluster/_cluster.ts';
-import { expectRefusal, MINUTES, smallCluster, twice, withVars } from './_platform.ts';
+import { expectRefusal, FRUGAL_CEPH, MINUTES, smallCluster, twice, withVars } from './_platform.ts';
 
 const CEPHS = ['h1', 'h4', 'h5'] as const;
 const ON = withVars({ platform_parts: ['storage'] });
@@ -27,14 +27,7 @@ const BUSYBOX = `${NETWORK}.1:10500/root/web:1`;
 const VARS = {
   ceph_files: { '/srv/osd': '4G' },
   ceph_osd_memory: '1G',
-  // Few placement groups and modules, and no benchmark at an OSD's start: all hosts share the processors.
-  ceph_config: {
-    osd_pool_default_pg_num: 8,
-    osd_pool_default_pg_autoscale_mode: 'off',
-    osd_op_queue: 'wpq',
-    mgr_disabled_modules: 'prometheus,restful',
-    mds_beacon_grace: 30,
-  },
+  ceph_config: { ...FRUGAL_CEPH, mds_beacon_grace: 30 },
 };
 
 /** Appends its node's name and the time to its volume each second, and goes on trying when that fails. */
