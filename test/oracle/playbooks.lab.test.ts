@@ -27,15 +27,22 @@ const reached = (inventory: string, name: string): { readonly address: string; r
   };
 };
 
-/** All runs of a theme on one host made fresh, with what is then in its scratch folder. */
+const loginTo = (host: string): readonly string[] => {
+  const { address, key, knownHosts } = reached(readFileSync(LAB ?? '', 'utf8'), host);
+  return ['ssh', '-i', key, '-o', `UserKnownHostsFile=${knownHosts}`, '-o', 'StrictHostKeyChecking=yes', `root@${address}`];
+};
+
+/** One host after the other: a registry that is given one tag twice at the same time may fail. */
+const makeFresh = async (hosts: readonly string[], { before }: Theme): Promise<void> => {
+  for (const host of hosts) await shell(loginTo(host), `rm -rf ${SCRATCH}\nmkdir ${SCRATCH}\nregistry=${REGISTRY}\n${before}\ntrue`);
+};
+
+/** All runs of a theme on one fresh host, with what is then in its scratch folder. */
 const played = async (player: Player, host: string, theme: Theme, home: string): Promise<readonly Played[]> => {
   const lab = readFileSync(LAB ?? '', 'utf8');
-  const { address, key, knownHosts } = reached(lab, host);
-  const options = ['-i', key, '-o', `UserKnownHostsFile=${knownHosts}`, '-o', 'StrictHostKeyChecking=yes'];
-  const login = ['ssh', ...options, `root@${address}`];
+  const login = loginTo(host);
   const inventory = join(home, 'hosts');
-  writeFileSync(inventory, `target ansible_host=${address}\n[all:vars]\n${lab.slice(lab.indexOf('[all:vars]') + '[all:vars]'.length)}`);
-  await shell(login, `rm -rf ${SCRATCH}\nmkdir ${SCRATCH}\nregistry=${REGISTRY}\n${theme.before}\ntrue`);
+  writeFileSync(inventory, `target ansible_host=${reached(lab, host).address}\n${lab.slice(lab.indexOf('[all:vars]'))}`);
   const ends: Played[] = [];
   for (const args of theme.runs) {
     const vars = { registry: REGISTRY, fetched: join(home, 'fetched') };
@@ -49,10 +56,14 @@ const played = async (player: Player, host: string, theme: Theme, home: string):
 describe.runIf(process.env['KPLAY_ORACLE'] && LAB)('on fresh hosts', () => {
   test.for(THEMES)('$name', { timeout: 900_000 }, async (theme, context) => {
     const home = (): string => mkdtempSync(join(tmpdir(), 'kplay-oracle-'));
-    const [theirs, ours] = await Promise.all([
+    await makeFresh(Object.values(theme.hosts), theme);
+    const both = [
       answered(theme, context, () => played(ansible, theme.hosts.ansible, theme, home())),
       played(kplay, theme.hosts.kplay, theme, home()),
-    ]);
+    ] as const;
+    // Where one fails, the other must not go on into the next try.
+    await Promise.allSettled(both);
+    const [theirs, ours] = await Promise.all(both);
     expectAgreement(theme, ours, theirs, context.expect);
   });
 });
