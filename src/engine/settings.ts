@@ -84,6 +84,8 @@ export interface RunOptions extends FactRules {
   readonly errorOnMissingHandler?: boolean;
   /** For how many tasks one request may ask, the current one included; 1 is strict order. */
   readonly window: number;
+  /** No act travels with an earlier one. */
+  readonly inTurnOnly?: boolean;
   /** For what playbooks include while they run. */
   readonly compile: CompileOptions;
   readonly files: Files;

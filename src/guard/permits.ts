@@ -49,6 +49,9 @@ export class Permits {
     this.#turns = new PermitQueue(options.signal);
   }
 
+  wouldNeed(act: IntendedAct): boolean {
+    return requiredPermits(act, this.#options).length > 0;
+  }
   /** Must such an act have a permit? Notes the guards that it is under, for the end of the run. */
   needed(act: IntendedAct, ask: () => GuardClient): boolean {
     const all = requiredPermits(act, this.#options);
@@ -96,6 +99,10 @@ export class Permits {
 
   holdsAny(host: string): boolean {
     return (this.#held.get(host) ?? []).length > 0;
+  }
+  /** Does no host hold one? */
+  get isIdle(): boolean {
+    return this.#held.values().every(permits => permits.length === 0);
   }
   /** Does the host hold a permit that nobody else may hold meanwhile? */
   isAlone(host: string): boolean {

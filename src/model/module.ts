@@ -126,6 +126,9 @@ export interface PredictedState<Seen = unknown> {
   read(outputs: readonly Output[]): { readonly seen: Seen } | undefined;
 }
 
+/** A guess at what a probe sees after an act, made of what it saw before. */
+export type Foresight = (probe: Probe, before: unknown) => unknown;
+
 /**
  * Observe → analyze → act. All functions are pure, except that `prepare` reads the controller's files; none of them has a connection. A thrown KplayError
  * fails this task on this host. `Ready` is what `prepare` returns, `Seen` what the probes of `observe` have seen, under the same names, and `Plan` what
@@ -155,6 +158,11 @@ export interface Module<Args extends z.ZodObject, Seen, Ready = z.output<Args>, 
   act(ready: Ready, seen: Seen, plan: Plan, needsResult: boolean): readonly Step[];
   /** What probes would see after a successful `act`, exactly as the same user would see it. Those probes are not run again. */
   predict?(ready: Ready, seen: Seen, plan: Plan): readonly PredictedState[];
+  /**
+   * Lets the act travel in a chain (docs/look-ahead.md). Undefined for one that starts a program of the user's, or that depends on more than its probes
+   * confirm: of a file that is its type, permissions, owner and content.
+   */
+  foresee?(ready: Ready, seen: Seen, plan: Plan): Foresight | undefined;
   /** Defined where `act` takes the host down: the connection may break, and the task ends when the host is back. Not called after a failed `act`. */
   reconnection?(ready: Ready, seen: Seen): Reconnection;
   /** Ansible's return values. `outputs` is undefined if `act` did not run. May set `changed`, `failed`, `msg` and `skipped` itself. */

@@ -11,6 +11,18 @@ export interface ProbeKind<Seen = unknown> {
   script(subjects: readonly string[]): string;
   /** One entry for each subject, in order: an Error for one that could not be looked at. */
   parse(stdout: Buffer, subjects: readonly string[]): readonly (Seen | Error)[];
+  /** How a host can tell by itself whether it would answer as guessed; undefined where it cannot. */
+  confirm?(subject: string, guess: Seen): Confirmation<Seen> | undefined;
+}
+
+/** Shell text that changes nothing and prints nothing. Its functions and variables begin with `kplay_`. */
+export interface Confirmation<Seen = unknown> {
+  /** Succeeds only if the guess is right, but for what `complete` fills in. */
+  readonly test: string;
+  /** What `test` calls. */
+  readonly functions?: string;
+  /** Where `test` adds a line to `$kplay_said`: the whole answer, made of that line. */
+  readonly complete?: (line: string) => Seen;
 }
 
 /** What to look at. It is data, not a call, so that the engine can merge, dedupe and prefetch probes. */

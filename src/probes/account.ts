@@ -1,6 +1,14 @@
 import type { ProbeKind } from '../model/probe.ts';
 import { sh, raw } from '../shell/sh.ts';
 
+/** Takes a file, a name and its number. */
+const HAS_ID = `kplay_has_id() {
+while IFS=: read -r kplay_n kplay_o kplay_i kplay_o; do
+[ "$kplay_n" != "$2" ] || { [ "$kplay_i" = "$3" ]; return; }
+done 2>/dev/null <"$1"
+return 1
+}`;
+
 /**
  * `getent`'s databases; a host without getent has the file itself. Who is asked for most is root, and mostly stands in the file's first line, which the
  * shell reads by itself.
@@ -15,6 +23,7 @@ const ids = (database: 'passwd' | 'group'): ProbeKind<number | undefined> => ({
     return sh`IFS= read -r line 2>/dev/null <${file}
 case $line in root:*:0:*) printf '%s\n' "$line" ;; *) ${raw(all)} ;; esac`;
   },
+  confirm: (name, id) => (id === undefined ? undefined : { functions: HAS_ID, test: sh`kplay_has_id /etc/${database} ${name} ${id}` }),
   parse: (stdout, subjects) => {
     const rows = stdout
       .toString()

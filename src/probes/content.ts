@@ -1,9 +1,10 @@
-import { randomUUID } from 'node:crypto';
+import { hash, randomUUID } from 'node:crypto';
 import { KplayError } from '../model/errors.ts';
 import type { ProbeKind } from '../model/probe.ts';
 import { cached } from '../shell/script-cache.ts';
-import { quote } from '../shell/sh.ts';
+import { quote, sh } from '../shell/sh.ts';
 import { callInChunks, shellPath } from '../shell/path.ts';
+import { hasDigest } from './digest.ts';
 
 /**
  * Answers, for each subject, bytes as they are and then a line of a boundary no file can know and a verdict: `+` all bytes, `-` absent or a
@@ -35,12 +36,15 @@ else end !; fi
 done
 }`);
 
+const isAbsent = (subject: string): string => sh`! [ -e ${shellPath(subject)} ]`;
+
 /** All bytes of a file, symlinks followed; undefined where there is nothing or a directory. An Error for what may not be read. */
 export const content: ProbeKind<Buffer | undefined> = {
   name: 'content',
   looksAt: 'host',
   sharesShell: true,
   script: subjects => `${opening(randomUUID())}${LOOK}${callInChunks('look', subjects)}`,
+  confirm: (subject, bytes) => ({ test: bytes ? hasDigest('sha256', subject, hash('sha256', bytes)) : isAbsent(subject) }),
   parse: (stdout, subjects) =>
     split(stdout, subjects).map(({ verdict, bytes }, i): Buffer | undefined | Error => {
       if (verdict === '-') return undefined;
@@ -73,6 +77,11 @@ fi
 end !
 }
 ${subjects.map(subject => `look ${quote(subject.slice(0, 64))} ${shellPath(subject.slice(65)).text}`).join('\n')}`,
+  confirm: (subject, text) => {
+    const [wanted, path] = [subject.slice(0, 64), subject.slice(65)];
+    if (text === '') return { test: isAbsent(path) };
+    return { test: hasDigest('sha256', path, text === undefined ? wanted : hash('sha256', text)) };
+  },
   parse: (stdout, subjects) =>
     split(stdout, subjects).map(({ verdict, bytes }) =>
       verdict !== '+' || bytes.length > MAX_DIFF_BYTES || bytes.includes(0) ? undefined : bytes.toString(),

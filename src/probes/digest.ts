@@ -1,7 +1,8 @@
 import { KplayError } from '../model/errors.ts';
 import type { ProbeKind } from '../model/probe.ts';
 import { cached } from '../shell/script-cache.ts';
-import { callInChunks, LINES_FUNCTION } from '../shell/path.ts';
+import { callInChunks, LINES_FUNCTION, shellPath } from '../shell/path.ts';
+import { raw, sh } from '../shell/sh.ts';
 
 const HEX_DIGITS = { md5: 32, sha1: 40, sha224: 56, sha256: 64, sha384: 96, sha512: 128 } as const;
 export type Algorithm = keyof typeof HEX_DIGITS;
@@ -31,6 +32,10 @@ printf '%s\\n' "$kplay_t"
 lines sums "$@"
 }`);
 
+/** A test for a readable regular file with this digest. */
+export const hasDigest = (algorithm: Algorithm, subject: string, hex: string): string =>
+  sh`[ -f ${shellPath(subject)} ] && [ "$(exec ${raw(algorithm)}sum 2>/dev/null <${shellPath(subject)})" = ${`${hex}  -`} ]`;
+
 const digest = (algorithm: Algorithm): ProbeKind<string | undefined> => {
   const tool = `${algorithm}sum`;
   const look = program(tool);
@@ -39,6 +44,7 @@ const digest = (algorithm: Algorithm): ProbeKind<string | undefined> => {
     looksAt: 'host',
     sharesShell: true,
     script: subjects => look + callInChunks('look', subjects),
+    confirm: (subject, hex) => ({ test: hex === undefined ? sh`! [ -f ${shellPath(subject)} ]` : hasDigest(algorithm, subject, hex) }),
     parse: (stdout, subjects) => {
       const lines = stdout.toString().split('\n');
       const answers: string[] = [];

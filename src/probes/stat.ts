@@ -1,8 +1,9 @@
 import { dirname, isAbsolute, join } from 'node:path/posix';
-import type { ProbeKind } from '../model/probe.ts';
+import type { Confirmation, ProbeKind } from '../model/probe.ts';
 import { KplayError } from '../model/errors.ts';
 import { cached } from '../shell/script-cache.ts';
-import { callInChunks, LINES_FUNCTION } from '../shell/path.ts';
+import { callInChunks, LINES_FUNCTION, shellPath } from '../shell/path.ts';
+import { raw, sh } from '../shell/sh.ts';
 
 type NodeType = 'file' | 'directory' | 'link' | 'character' | 'block' | 'fifo' | 'socket';
 
@@ -104,13 +105,8 @@ export const parseNode = (line: string): Node | undefined => {
   };
 };
 
-const PROGRAM = cached(`${LINES_FUNCTION}
-look() {
-printf '%s\\0' "$#" "$@"
-kplay_k= kplay_t=
-for kplay_p do
-shift
-kplay_f=; kplay_d=.
+/** Puts a letter into `$kplay_f` for each test that `$kplay_p` passes, and a capital one for each that its folder does. */
+const FLAGS = `kplay_f=; kplay_d=.
 case $kplay_p in */*) kplay_d=\${kplay_p%/*}; kplay_d=\${kplay_d:-/};; esac
 [ -e "$kplay_p" ] && kplay_f=e
 [ -L "$kplay_p" ] && kplay_f=\${kplay_f}L
@@ -120,7 +116,15 @@ case $kplay_p in */*) kplay_d=\${kplay_p%/*}; kplay_d=\${kplay_d:-/};; esac
 [ -e "$kplay_d" ] && kplay_f=\${kplay_f}E
 [ -r "$kplay_d" ] && kplay_f=\${kplay_f}R
 [ -w "$kplay_d" ] && kplay_f=\${kplay_f}W
-[ -x "$kplay_d" ] && kplay_f=\${kplay_f}X
+[ -x "$kplay_d" ] && kplay_f=\${kplay_f}X`;
+
+const PROGRAM = cached(`${LINES_FUNCTION}
+look() {
+printf '%s\\0' "$#" "$@"
+kplay_k= kplay_t=
+for kplay_p do
+shift
+${FLAGS}
 kplay_t="$kplay_t $kplay_f"
 case $kplay_f in
 *L*) kplay_k="\${kplay_k}L"; set -- "$@" "$kplay_p";;
@@ -151,6 +155,35 @@ node() { exec stat -c "${NODE_FORMAT}$kplay_x" -- "$@"; }
 end() { exec stat -Lc "${NODE_FORMAT}$kplay_x" -- "$@"; }
 umask; printf '\\0'`);
 
+/** Takes a path, what it is expanded to, umask, flags and, if something is there, how stat's line begins. */
+const IS = `kplay_is() {
+kplay_p=$1
+${FLAGS}
+[ "$1" = "$2" ] && [ $((\${kplay_u:=$(umask)})) = $3 ] && [ "$kplay_f" = "$4" ] || return 1
+[ $# = 5 ] || return 0
+! [ -e /sys/fs/selinux/enforce ] && kplay_o=$(exec stat -c '${NODE_FORMAT}' -- "$1" 2>/dev/null) || return 1
+case $kplay_o in "$5 "*) ;; *) return 1 ;; esac
+kplay_said="$kplay_said$kplay_o
+"
+}`;
+const TYPE_BITS: Partial<Record<NodeType, number>> = { file: 0o100000, directory: 0o040000 };
+const flagsOf = ({ read, write, execute }: Access): string => `e${read ? 'r' : ''}${write ? 'w' : ''}${execute ? 'x' : ''}`;
+
+/** Of files, folders and what is absent; the last without starting a program. */
+const confirm = (subject: string, guess: Stat): Confirmation<Stat> | undefined => {
+  const { path, node, access, parent, umask } = guess;
+  const flags = (node ? flagsOf(access) : '') + (parent ? flagsOf(parent).toUpperCase() : '');
+  const test = sh`kplay_is ${shellPath(subject)} ${path} ${umask} ${flags}`;
+  if (node === undefined) return { functions: IS, test };
+  const type = TYPE_BITS[node.type];
+  if (type === undefined || node.context !== undefined) return undefined;
+  const complete = (line: string): Stat => {
+    const real = parseNode(line) ?? node;
+    return { ...guess, node: real, target: real };
+  };
+  return { functions: IS, test: sh`${raw(test)} ${`${(type | node.bits).toString(16)} ${node.uid} ${node.gid}`}`, complete };
+};
+
 /**
  * Everything stat(1) tells, one process for all subjects and three for all symlinks (three for each where readlink has no `-z`). Answers in NUL-ended
  * fields: umask; for each chunk of paths how many, expanded, their flags (one field: each write of a host is a packet), the lstat lines of those that
@@ -160,6 +193,7 @@ export const stat: ProbeKind<Stat> = {
   name: 'stat',
   looksAt: 'host',
   sharesShell: true,
+  confirm,
   script: subjects => `${PROGRAM}${callInChunks('look', subjects)}`,
   parse: (stdout, subjects) => {
     const fields = fieldsOf(stdout);

@@ -1,3 +1,4 @@
+import { existsSync, readFileSync, statSync } from 'node:fs';
 import type { ScriptPiece } from './script-cache.ts';
 import { REGISTER_SHELL, TEMP_FILE_CLEANUP } from './temp-files.ts';
 import { sh } from './sh.ts';
@@ -88,6 +89,15 @@ export interface Ready {
   /** Tools that the remote shell needs and the host lacks. */
   readonly missing: readonly string[];
 }
+
+/** What a remote shell on this machine would announce as its `target`. */
+export const ownTarget = (): string => {
+  const { dev, ino } = statSync('/', { bigint: true });
+  const ids = ['/etc/machine-id', '/proc/sys/kernel/random/boot_id'].map(file =>
+    existsSync(file) ? readFileSync(file, 'utf8').trim() : '',
+  );
+  return [...ids, dev, ino].join(':');
+};
 
 /** Finds the announcement in what was printed so far, whatever greetings come before it. Nothing follows it until a request is sent. */
 export const findReady = (printed: Buffer, marker: string): Ready | undefined => {

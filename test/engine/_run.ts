@@ -16,7 +16,6 @@ import { Templar } from '../../src/template/templar.ts';
 import type { TemplateIo } from '../../src/template/io.ts';
 import { anyModule } from '../../src/tasks/arguments/define.ts';
 import { fakeModules } from './_modules.ts';
-import type { World } from './_fake.ts';
 import { BREAKS, type Rule } from './_rules.ts';
 
 export interface Options {
@@ -34,6 +33,9 @@ export interface Options {
   readonly limit?: readonly string[];
   readonly signal?: AbortSignal;
   readonly errorOnMissingHandler?: boolean;
+  /** kplay's own modules instead of the fake ones, for hosts that are shells. */
+  readonly isReal?: boolean;
+  readonly diff?: boolean;
 }
 export interface Ran {
   readonly exitCode: number;
@@ -47,7 +49,7 @@ export const HOSTS: Readonly<Record<string, string>> = { a: 'm1', b: 'm2', c: 'm
 
 /** A playbook, as data, over the fake world. `files` are what it includes, by absolute path. */
 export const runOn = async (
-  world: Pick<World, 'clock' | 'connector'>,
+  world: Pick<RunOptions, 'clock' | 'connector'>,
   plays: unknown,
   options: Options = {},
   includes: Readonly<Record<string, unknown>> = {},
@@ -65,10 +67,8 @@ export const runOn = async (
   const files: Files = { ...diskFiles, exists: path => texts.has(path) || isFolder(path), read: path => texts.get(path) ?? '', isFolder };
   const host = fakeHost(world);
   const templar = new Templar(host);
-  const modules = catalog([...fakeModules, ...[debug, fail, pause, setFact, waitForConnection].map(anyModule)] as readonly (
-    | AnyModule
-    | Action
-  )[]);
+  const fakes = [...fakeModules, ...[debug, fail, pause, setFact, waitForConnection].map(anyModule)] as readonly (AnyModule | Action)[];
+  const modules = catalog(options.isReal ? undefined : fakes);
   const compile: CompileOptions = {
     catalog: modules,
     inspector: templar,
@@ -96,7 +96,7 @@ export const runOn = async (
     check: options.check ?? false,
     profile: options.profile ?? false,
     resultsUnread: options.resultsUnread ?? false,
-    diff: false,
+    diff: options.diff ?? false,
     forceHandlers: false,
     errorOnMissingHandler: options.errorOnMissingHandler ?? true,
     window: options.window ?? 1000,
@@ -123,7 +123,7 @@ const lineOf = (event: Event): readonly string[] => {
 };
 
 /** `pipe` gives another answer each time, so an evaluation too many shows. */
-const fakeHost = (world: Pick<World, 'clock'>): TemplateIo => {
+const fakeHost = (world: Pick<RunOptions, 'clock'>): TemplateIo => {
   let piped = 0;
   const refuse = (): never => {
     throw new Error('the fake controller has no files');

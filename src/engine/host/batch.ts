@@ -49,6 +49,8 @@ export class Batch {
   readonly permits: Permits;
   readonly forceHandlers: boolean;
   readonly isSelectedByTags: boolean;
+  /** A host's failure may end the play for the others. */
+  readonly hasSharedFate: boolean;
   readonly lockstep: Lockstep;
   /** Tasks of includes that were compiled for prefetching. */
   readonly prefetchedIncludes = new Map<Task, Map<string, readonly Node[]>>();
@@ -78,6 +80,7 @@ export class Batch {
     this.permits = parts.permits;
     this.forceHandlers = parts.forceHandlers;
     this.isSelectedByTags = parts.isSelectedByTags;
+    this.hasSharedFate = parts.together || parts.maxFailPercentage !== undefined;
     this.lockstep = new Lockstep(parts.hosts.map(({ name }) => name));
   }
 

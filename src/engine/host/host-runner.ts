@@ -10,7 +10,9 @@ import { runMeta } from './meta.ts';
 import { answer, notify } from './handlers.ts';
 import { failure, type Result, isChanged, isFailed, outcomeOf, statusOf } from '../task/result/result.ts';
 import { followedBy, type Remaining, type Cursor, type Failure, type Next, tasksOf, upcoming, type HostRun } from './cursor.ts';
-import type { TaskRun } from '../task/task-run.ts';
+import type { Company, TaskRun } from '../task/task-run.ts';
+import { Chain } from '../remote/chain.ts';
+import { companyOf, linksAllowed } from './chaining.ts';
 import { syncDisks } from '../remote/disk-sync.ts';
 import { GATHERED, gathered, storeResult } from '../task/result/store.ts';
 
@@ -18,9 +20,12 @@ import { GATHERED, gathered, storeResult } from '../task/result/store.ts';
 export class HostRunner implements HostRun {
   readonly batch: Batch;
   readonly host: HostState;
+  readonly #chain: Chain | undefined;
   constructor(batch: Batch, host: HostState) {
     this.batch = batch;
     this.host = host;
+    const links = linksAllowed(batch);
+    this.#chain = links > 0 ? new Chain(links) : undefined;
   }
 
   async run(): Promise<void> {
@@ -197,7 +202,8 @@ export class HostRunner implements HostRun {
     const work = async (): Promise<Result> => {
       batch.context.options.emit({ type: 'host-start', task: info, host: host.name });
       const includedTasks: TaskRun['includedTasks'] = (...include) => tasksOf(prefetchInclude(batch, ...include));
-      const taskRun = { host, task, info, upcoming: () => upcoming(cursor.remaining), includedTasks };
+      const company = (): Company => companyOf(batch, task, round, cursor);
+      const taskRun = { host, task, info, upcoming: () => upcoming(cursor.remaining), includedTasks, chain: this.#chain, company };
       return runDebugged(batch, taskRun, each => batch.runner.run(each));
     };
     const forAll = batch.play.strategy === 'linear' && batch.runner.keywords(host, task).flag('runOnce');
@@ -207,7 +213,8 @@ export class HostRunner implements HostRun {
     const own = !once || round.hosts[0] === host.name;
     // Those that are elsewhere, as an include was for one host only, get the result as well.
     const absent = own && forAll ? batch.hosts.filter(({ name, out }) => !out && !round.hosts.includes(name)) : [];
-    return { result, once, own, absent, known: own || forAll, durationMs: batch.context.options.clock.tick() - started };
+    const durationMs = Math.max(0, batch.context.options.clock.tick() - started + (this.#chain?.takeShiftMs() ?? 0));
+    return { result, once, own, absent, known: own || forAll, durationMs };
   }
 
   #conclude(task: Task, info: TaskInfo, round: Round, cursor: Cursor, { result, once, own, absent, known, durationMs }: TaskEnd): void {

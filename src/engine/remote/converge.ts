@@ -1,5 +1,5 @@
 import { KplayError } from '../../model/errors.ts';
-import type { Changes, Reconnection, Controller, Fields, PredictedState, Mode, Output, Step } from '../../model/module.ts';
+import type { Changes, Reconnection, Controller, Fields, Foresight, PredictedState, Mode, Output, Step } from '../../model/module.ts';
 import type { ForeignResult } from '../../model/foreign.ts';
 import type { AnyApiModule, AnyModule, HostModule } from '../../model/catalog.ts';
 import type { ApiTunnel } from '../../model/api-tunnel.ts';
@@ -39,6 +39,8 @@ export interface Invocation<Module = AnyModule> {
   readonly controller: Controller;
   readonly mode: Mode;
   readonly prefetch?: Prefetch;
+  /** Makes the act together with those of later tasks; undefined where it has sent nothing. */
+  readonly lead?: (steps: readonly Step[], foresight: Foresight) => Promise<readonly Output[] | undefined>;
   readonly timeoutMs?: number;
   /** Will a later task or a report read the result? */
   readonly resultNeeded: boolean;
@@ -68,7 +70,9 @@ export const converge = async (given: Invocation, runtime: ModuleRuntime): Promi
     // In strict order nothing is predicted.
     const left = (invocation.prefetch && module.predict?.(ready, seen, plan)) ?? [];
     const doing = { steps: module.act(ready, seen, plan, invocation.resultNeeded), left };
-    const outputs = await act(invocation, runtime, doing, module.reconnection?.(ready, seen));
+    const foresight = invocation.lead && !runtime.guarded(module) ? module.foresee?.(ready, seen, plan) : undefined;
+    const chained = foresight && (await invocation.lead?.(doing.steps, foresight));
+    const outputs = chained ?? (await act(invocation, runtime, doing, module.reconnection?.(ready, seen)));
     return { changes, result: module.result(ready, seen, plan, outputs), note: () => noteWrites(where, doing.steps) };
   };
   for (let permitted = !runtime.guarded(module); ; permitted = true) {

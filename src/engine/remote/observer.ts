@@ -81,6 +81,11 @@ export class Observer {
     return { seen: now, plan: planNow, changes: changesOf(planNow) };
   }
 
+  /** What is cached of a probe, and still counts. */
+  recall(where: ExecutionContext, probe: Probe): { readonly seen: unknown } | undefined {
+    return this.#observations.get(viewpoint(where), probe);
+  }
+
   /** Queues prefetched probes after a running act, in the same shell. `answered`: what the act itself will tell. */
   behind(where: ExecutionContext, act: Act, prefetch: Prefetch, answered: readonly Probe[]): void {
     this.#guess(where, prefetch, { behind: act, answered });

@@ -9,6 +9,10 @@ export class PrefetchWindow {
   acted(): void {
     this.#executions = 1;
   }
+  /** Acts travel together here, as far as their probes were run before. */
+  widen(): void {
+    this.#executions = Math.max(this.#executions, 256);
+  }
   /** Nothing has acted yet, so everything that follows has been prefetched. */
   get endless(): boolean {
     return this.#executions === Number.POSITIVE_INFINITY;

@@ -1,4 +1,5 @@
 import type { Address, Become, Connection, Connector } from '../../model/session.ts';
+import { ownTarget } from '../../shell/remote-shell.ts';
 import { PrefetchWindow } from './prefetch-window.ts';
 import type { Measure } from '../profiling.ts';
 import type { UnsyncedWrite } from './disk-sync.ts';
@@ -13,9 +14,14 @@ export class Machine {
   readonly unsynced: UnsyncedWrite[] = [];
   /** Probes that were prefetched in a request that failed or took too long: their tasks ask for them alone. */
   readonly notEarly = new Set<string>();
+  #isController: boolean | undefined;
   #tail: Promise<unknown> = Promise.resolve();
   constructor(id: string) {
     this.id = id;
+  }
+  /** Whether kplay itself runs there. */
+  get isController(): boolean {
+    return (this.#isController ??= this.id === ownTarget());
   }
   /** Runs one piece of work at a time, in the order asked: acts on one machine never overlap. */
   exclusive<T>(work: () => Promise<T>): Promise<T> {

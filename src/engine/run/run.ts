@@ -50,7 +50,7 @@ export const run = async (given: RunOptions): Promise<{ readonly exitCode: numbe
     // For machines that tasks were only delegated to.
     await syncDisks(context);
     await context.targets.close();
-    for (const unknown of context.inFlight.values()) emit({ type: 'unknown-outcome', ...unknown });
+    for (const { task, host } of context.inFlight) emit({ type: 'unknown-outcome', task: task(), host });
     const custom = stats.told();
     emit({ type: 'recap', hosts: recapOf(options, states), ...(Object.keys(custom).length > 0 && { custom }) });
     if (stopped) emit(told(stopped));

@@ -13,13 +13,13 @@ import { type Arguments, factsOf } from './arguments.ts';
 import { startJob, type AsyncOptions, timeoutError, jobFields, leaveJob, leavingFolder, NO_OUTPUT } from '../remote/async-job.ts';
 import { controllerFor } from './controller.ts';
 import { invocationFields } from './result/invocation.ts';
-import { converge, convergeApi } from '../remote/converge.ts';
+import { followersOf } from './followers.ts';
+import { converge, convergeApi, type Converged, type Invocation, type ModuleRuntime } from '../remote/converge.ts';
 import { runForeign, startForeign } from '../remote/foreign.ts';
 import { runForeignAction } from './foreign-action.ts';
 import type { HostState } from './host-state.ts';
 import { withApiTunnel } from './api-tunnel.ts';
 import { failureText, type Result } from './result/result.ts';
-import type { ExecutionContext } from '../remote/targets.ts';
 import { returnedDiff } from './result/returned-diff.ts';
 import type { TaskRun } from './task-run.ts';
 import { syncDisks } from '../remote/disk-sync.ts';
@@ -95,14 +95,7 @@ const convergeOnce = async (
       ? runForeign({ ...toForeign, module }, runtime)
       : module.kind === 'api'
         ? withApiTunnel(runner.context, taskRun, invocation, tunnel => convergeApi({ ...invocation, module }, runtime, tunnel))
-        : converge(
-            {
-              ...invocation,
-              module,
-              ...(runner.context.options.window > 1 && { prefetch: (from: ExecutionContext) => prefetchRequests(runner, taskRun, from) }),
-            },
-            runtime,
-          );
+        : convergeOnHost(runner, taskRun, { ...invocation, module }, runtime);
   const tellJob = (state: 'running' | 'ok' | 'failed'): void => {
     if (polls) runner.context.options.emit({ type: 'job', task: taskRun.info, host: host.name, id: asyncOptions.id, state });
   };
@@ -133,6 +126,21 @@ const convergeOnce = async (
     ...failureText(fields),
     ...(note && !onlyRan && { note }),
   };
+};
+
+/** With what later tasks need to see, and what they have to do; unless an earlier task has taken this one along. */
+const convergeOnHost = async (runner: TaskRunner, taskRun: TaskRun, invocation: Invocation, runtime: ModuleRuntime): Promise<Converged> => {
+  const { chain, task } = taskRun;
+  const { args, where } = invocation;
+  const prefetch: Invocation['prefetch'] = from => prefetchRequests(runner, taskRun, from);
+  const lead: Invocation['lead'] = async (steps, foresight) => {
+    const company = taskRun.company();
+    if (company === 'not yet') where.target.machine.prefetchWindow.widen();
+    if (typeof company === 'string') return undefined;
+    return chain?.lead(steps, foresight, followersOf(runner, taskRun, company, where), where, runtime);
+  };
+  const ahead = { ...(runner.context.options.window > 1 && { prefetch }), ...(chain && { lead }) };
+  return chain?.answer(task, args) ?? converge({ ...invocation, ...ahead }, runtime);
 };
 
 /** Variables of the host that a task runs on. Where only kplay knows it, localhost, its Python is the one that Ansible's own modules for the controller need. */

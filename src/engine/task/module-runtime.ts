@@ -15,19 +15,18 @@ import type { TaskRunner } from './task-runner.ts';
 /** What a module's execution needs of the run: the cache of observations, waiting, reconnecting, and permits. */
 export const moduleRuntime = (runner: TaskRunner, taskRun: TaskRun, scope: LayeredScope, args: Arguments): ModuleRuntime => {
   const { context, permits } = runner;
-  const { observations, observer, options, inFlight, targets } = context;
+  const { observations, observer, options, targets } = context;
   const { task, host, info } = taskRun;
   const { check } = runner.mode(host, task, scope);
   const waiting = context.waiting(() => info, host.name);
   const intended = intentionOf(runner, taskRun, scope, args);
   const ask = (): GuardClient => guardClientFor(runner, taskRun, scope);
-  const key = {};
   return {
     observations,
     observer,
     signal: options.signal,
     now: () => options.clock.now(),
-    acting: { begin: () => inFlight.set(key, { task: info, host: host.name }), end: () => inFlight.delete(key) },
+    acting: context.acting(host.name, () => info),
     wait: durationMs => context.wait(host.name, durationMs),
     reconnect: async ({ target }, timeoutMs) => {
       await targets.leave(target.machine);
@@ -43,9 +42,9 @@ export const moduleRuntime = (runner: TaskRunner, taskRun: TaskRun, scope: Layer
 };
 
 /** What guards are told of an act before it is made. */
-const intentionOf = (
+export const intentionOf = (
   runner: TaskRunner,
-  { task, host }: TaskRun,
+  { task, host }: Pick<TaskRun, 'task' | 'host'>,
   scope: LayeredScope,
   { dest, path = dest, state, cmd, free_form, argv }: Arguments,
 ): ((module: HostModule) => IntendedAct) => {

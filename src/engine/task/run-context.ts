@@ -48,7 +48,7 @@ export class RunContext {
   readonly checks: Checks;
   readonly addresses: Addresses;
   /** Acts whose outcome is not known yet. */
-  readonly inFlight = new Map<object, { readonly task: TaskInfo; readonly host: string }>();
+  readonly inFlight = new Set<{ readonly task: () => TaskInfo; readonly host: string }>();
   /** The value of the magic variable `omit`. */
   readonly omit: Value;
   readonly #hostVariables = new Map<string, HostVariables>();
@@ -100,6 +100,11 @@ export class RunContext {
   /** Measures one host's work, with --profile. */
   measure(host: string): Measure {
     return this.options.profile === true ? measureFor(host, this.options) : unmeasured;
+  }
+  /** For one act: from `begin` to `end` its outcome is not known. */
+  acting(host: string, task: () => TaskInfo): { begin(): void; end(): void } {
+    const act = { task, host };
+    return { begin: () => void this.inFlight.add(act), end: () => void this.inFlight.delete(act) };
   }
   /** Reports why a host waits, each reason once in a row. */
   waiting(task: () => TaskInfo, host: string): (reason: string) => void {

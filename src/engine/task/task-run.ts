@@ -1,8 +1,12 @@
 import type { TaskInfo } from '../../model/event.ts';
 import type { RawVars, Task } from '../../playbook/types.ts';
 import type { Scope } from '../../value/scope.ts';
+import type { Chain } from '../remote/chain.ts';
 import type { HostState } from './host-state.ts';
 import type { Templating } from './templating.ts';
+
+/** The tasks that may travel in a chain behind a task and the rest of its loop. `not yet`: not before all hosts are connected. */
+export type Company = Iterable<Task> | 'none' | 'not yet';
 
 /** One task that one host has come to. */
 export interface TaskRun {
@@ -13,6 +17,11 @@ export interface TaskRun {
   readonly upcoming: () => Iterable<Task>;
   /** The tasks that one execution of an include would add. Throws where `scope` does not know that yet. */
   readonly includedTasks: (include: Task, vars: RawVars, scope: Scope, templar: Templating) => Iterable<Task>;
+  /** Unset where each act keeps its turn. */
+  readonly chain: Chain | undefined;
+  readonly company: () => Company;
+  /** In a loop: an item before this one has failed. */
+  readonly hasFailedItem?: boolean;
   /** In a loop: how many of its items have begun. */
   readonly begun?: number;
   /** In a loop: aborted when it has ended. */

@@ -31,7 +31,7 @@ import {
 } from './result/result.ts';
 import { withPackageManager } from '../package-manager.ts';
 import { type PlannedContext, plannedContext } from './execution-context.ts';
-import type { ExecutionContext } from '../remote/targets.ts';
+import type { ExecutionContext, Machine } from '../remote/targets.ts';
 import type { TaskRun } from './task-run.ts';
 import type { Variables } from './variables.ts';
 import { moduleOf } from '../../playbook/whose-module.ts';
@@ -119,17 +119,19 @@ export class TaskRunner {
     const results: Result[] = [];
     // Facts and registers of the items before.
     let known = scope;
+    let hasFailedItem = false;
     for (const [index, item] of items.entries()) {
       await this.context.yieldToEvents();
       const vars = itemVars(loop, items, index);
       const inner = known.withTopLayer(vars, () => tainted);
-      const execution = await this.#execution({ ...taskRun, begun: index + 1 }, inner);
+      const execution = await this.#execution({ ...taskRun, begun: index + 1, hasFailedItem }, inner);
       if (execution.unevaluated && execution.fields['exception'] === undefined) return execution;
       const done = named(execution, vars);
       known = withResult(taskRun.task, known, done);
       const after = withResult(taskRun.task, inner, done);
       const { result, label } = this.#labelled(taskRun, after, done, () => labelOf(loop, item, after, templar));
       results.push(result);
+      hasFailedItem ||= isFailed(result) || isUnreachable(result);
       const outcome = outcomeOf(taskRun.info, taskRun.host.name, result, statusOf(result, false));
       emit({ type: 'item', outcome, item: isHidden(result) ? HIDDEN_ITEM : label });
       if (loop.breakWhen && unmet(loop.breakWhen, after, templar) === undefined) break;
@@ -234,6 +236,17 @@ export class TaskRunner {
     const address = { ...place.address, ...(timeoutMs !== undefined && { timeoutMs }) };
     const measure = this.context.measure(host.name);
     return place.on(await this.context.targets.reach(address, measure, host.name), measure);
+  }
+  /** The machine that a task would run on, if it is connected already. What keeps that from being known is reported in the host's turn. */
+  knownMachine(host: HostState, task: Task): Machine | undefined {
+    const { pureTemplating, addresses, targets } = this.context;
+    try {
+      const scope = this.variables.scope(host, task, pureTemplating);
+      const keywords = new Keywords(pureTemplating, task, () => scope);
+      return targets.known(plannedContext(host.name, scope, keywords, name => this.variables.hostScope(name), addresses).address)?.machine;
+    } catch {
+      return undefined;
+    }
   }
   plannedContext(host: HostState, task: Task, scope: LayeredScope): PlannedContext {
     const { addresses } = this.context;

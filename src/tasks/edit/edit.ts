@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { posix } from 'node:path';
 import { KplayError } from '../../model/errors.ts';
-import type { Change, Changes, Fields, PredictedState, Mode, Output, Step } from '../../model/module.ts';
+import type { Change, Changes, Fields, Foresight, PredictedState, Mode, Output, Step } from '../../model/module.ts';
 import type { ProbeKind } from '../../model/probe.ts';
 import { content, MAX_DIFF_BYTES } from '../../probes/content.ts';
 import { type Node, type Stat, stat } from '../../probes/stat.ts';
@@ -22,6 +22,7 @@ import {
   applyAttributes,
 } from '../files/attributes.ts';
 import { backupPathIn, atomicWrite } from '../files/atomic-write.ts';
+import { foreseeFile } from '../files/foresight.ts';
 
 /** The common part of lineinfile, blockinfile and replace: they read a file, edit its bytes on the controller, and replace it if it has changed. */
 
@@ -171,6 +172,13 @@ export const predictEdit = (params: EditArgs, { at }: EditSeen, { after, attribu
   });
   return [left<Stat>(stat, made => ({ ...at, node: made, target: made })), left<Buffer | undefined>(content, () => after)];
 };
+
+export const foreseeEdit = (
+  { validate }: EditArgs,
+  { at, bytes }: EditSeen,
+  { after = bytes, attributes }: EditPlan,
+): Foresight | undefined =>
+  validate === undefined ? foreseeFile({ ...at, attributes, bytes: after, sha256: after && sha256(after) }) : undefined;
 
 export const backupPathOf = (params: EditArgs, { after }: EditPlan, outputs: readonly Output[] | undefined): string | undefined =>
   params.backup && after !== undefined && outputs?.[0] ? backupPathIn(outputs[0].stdout) : undefined;

@@ -13,6 +13,7 @@ import {
   editArgs,
   type EditPlan,
   type EditSeen,
+  foreseeEdit,
   predictEdit,
   observeEdit,
   planEdit,
@@ -125,6 +126,7 @@ export const replace = definePrepared<EditSeen, Args, EditPlan>()({
   analyze: (params, seen, mode) => planEdit(params, seen, editing(params), mode),
   act: (params, seen, plan) => [editStep(params, seen, plan)],
   predict: predictEdit,
+  foresee: foreseeEdit,
   result: (params, _seen, plan, outputs) => {
     if (plan.isSkipped) return { msg: noSection(params), rc: 0 };
     const backup = backupPathOf(params, plan, outputs);

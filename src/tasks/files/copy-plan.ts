@@ -1,8 +1,9 @@
-import type { Changes, Fields, Mode, Output, Step } from '../../model/module.ts';
+import type { Changes, Fields, Foresight, Mode, Output, Step } from '../../model/module.ts';
 import type { Probes } from '../../model/probe.ts';
 import { accountProbes, type Attributes, type AccountIds, nodeFields, printedNode } from './attributes.ts';
 import type { FileSeen, StatePlan } from './file-states.ts';
 import { stateStep } from './state-step.ts';
+import { foreseeFile } from './foresight.ts';
 import { file } from './file.ts';
 import {
   placementSteps,
@@ -87,6 +88,14 @@ export const copySteps = ({ params, tree, ids, items }: CopyPlan, needsResult: b
     if (!('plan' in each)) return each.changes.length === 0 ? [] : [stateStep(each, reports)];
     return each.plan.changes.length === 0 ? [] : placementSteps(each.item, ids, each.plan, { ...params, reports });
   });
+};
+
+/** Of single files only. */
+export const foreseeCopy = ({ params, tree, items: [only] }: CopyPlan): Foresight | undefined => {
+  if (tree !== undefined || params.validate !== undefined || only === undefined || !('plan' in only)) return undefined;
+  const { item, plan } = only;
+  const { input, sha256 } = item.source;
+  return input instanceof Uint8Array ? foreseeFile({ ...plan, bytes: input, sha256 }) : undefined;
 };
 
 /** As in Ansible: all fields for one file, only `src` and `dest` for a directory. */

@@ -17,6 +17,7 @@ import {
   type CopyPlan,
   type CopySeen,
   type CopyItem,
+  foreseeCopy,
   observeCopy,
   planCopy,
   copyResult,
@@ -129,5 +130,6 @@ export const copy = definePrepared<CopySeen | RemoteCopySeen, CopyRequest | Remo
   analyze: (copies, seen, mode) =>
     'items' in copies ? planCopy(copies, seen as CopySeen, mode) : planRemoteCopy(copies, seen as RemoteCopySeen, mode),
   act: (_copies, _seen, plan, needsResult) => ('items' in plan ? copySteps(plan, needsResult) : treeCopySteps(plan)),
+  foresee: (_copies, _seen, plan) => ('items' in plan ? foreseeCopy(plan) : undefined),
   result: (_copies, _seen, plan, outputs) => ('items' in plan ? copyResult(plan, outputs) : treeCopyResult(plan, outputs)),
 });

@@ -11,6 +11,7 @@ import { accountProbes, attributeArgs, nodeFields, printedNode } from './attribu
 import { defineModule } from '../arguments/define.ts';
 import { type FileSeen, planState, type StatePlan } from './file-states.ts';
 import { type FutureOwners, futureOwnerProbes, ownerWarnings, warning } from './future-owners.ts';
+import { foreseeState } from './foresight.ts';
 import { stateStep } from './state-step.ts';
 import { parseTimestamp, timestampProbe } from './timestamps.ts';
 
@@ -102,6 +103,7 @@ export const file = defineModule<Seen, StatePlan>()({
     return warning(ownerWarnings(params, seen.owners), () => planState({ ...params, times }, seen, mode));
   },
   act: (_given, _seen, plan, needsResult) => [stateStep(plan, needsResult)],
+  foresee: (_given, { at }, plan) => foreseeState(plan, at.umask),
 
   result: (params, seen, done, outputs): Fields => {
     if (params._diff_peek !== undefined) return { path: done.path, appears_binary: looksBinary(seen.bytes), ...nodeFields(seen.at.node) };

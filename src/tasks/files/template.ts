@@ -6,7 +6,7 @@ import type { Controller } from '../../model/module.ts';
 import { joinLiteral } from '../../shell/path.ts';
 import { bool, mode, optional, path, str } from '../arguments/args.ts';
 import { attributeArgs } from './attributes.ts';
-import { copySteps, type CopyRequest, type CopyPlan, type CopySeen, observeCopy, planCopy, copyResult } from './copy-plan.ts';
+import { copySteps, type CopyRequest, type CopyPlan, type CopySeen, foreseeCopy, observeCopy, planCopy, copyResult } from './copy-plan.ts';
 import { definePrepared } from '../arguments/define.ts';
 import { encodeText } from '../edit/encoding.ts';
 import { octal } from './mode.ts';
@@ -81,5 +81,6 @@ export const template = definePrepared<CopySeen, CopyRequest, CopyPlan>()({
   observe: observeCopy,
   analyze: planCopy,
   act: (_copies, _seen, plan, needsResult) => copySteps(plan, needsResult),
+  foresee: (_copies, _seen, plan) => foreseeCopy(plan),
   result: (_copies, _seen, plan, outputs) => copyResult(plan, outputs),
 });

@@ -26,8 +26,9 @@ interface AptAnswer {
   readonly error?: Error;
 }
 const aptPackages: ProbeKind<AptAnswer> = {
-  ...installedPackages,
   name: 'installed packages, if any',
+  looksAt: 'host',
+  script: subjects => installedPackages.script(subjects),
   parse: (stdout, subjects) =>
     installedPackages.parse(stdout, subjects).map(found => (found instanceof Error ? { packages: [], error: found } : { packages: found })),
 };

@@ -1,0 +1,95 @@
+import type { Located, Node, Task } from '../../playbook/types.ts';
+import type { Machine } from '../remote/targets.ts';
+import type { Company } from '../task/task-run.ts';
+import type { HostState } from '../task/host-state.ts';
+import type { Batch } from './batch.ts';
+import type { Cursor } from './cursor.ts';
+import type { Round } from './lockstep.ts';
+
+/*
+ * Where a host may act before the others have come that far: nobody can notice it, and nothing that happens to another host would have kept it from acting
+ * (docs/look-ahead.md, "Chains").
+ */
+
+const MOST_LINKS = 200;
+/** Of all hosts together: their results wait in memory. */
+const MOST_WAITING = 40_000;
+
+/** How many links may follow an act in this batch; 0: none. */
+export const linksAllowed = ({ context: { options }, hosts, hasSharedFate }: Batch): number => {
+  const isWatched = options.confirm !== undefined || options.strict === true || options.inTurnOnly === true;
+  if (hasSharedFate || isWatched || options.anyErrorsFatal === true || (options.taskTimeoutSeconds ?? 0) > 0) return 0;
+  return Math.min(options.window - 1, MOST_LINKS, Math.ceil(MOST_WAITING / hosts.length));
+};
+
+/** The tasks that may travel with this one's act; none if not even the rest of its own loop may. */
+export const companyOf = (batch: Batch, task: Task, round: Round, { handler, remaining }: Cursor): Company => {
+  if (!isPlain(batch, task) || !batch.permits.isIdle) return 'none';
+  const apart = round.shared('apart', () => new Apart(batch, task, round)).verdict();
+  if (apart !== 'apart') return apart;
+  // Other hosts may have other handlers in between, and behind the end of a list an include or a rescue of their own.
+  const rest = handler || remaining === undefined ? [] : remaining.nodes.slice(remaining.from);
+  return takeWhile(unbroken(rest), next => next.role === task.role && isPlain(batch, next));
+};
+
+/** Undefined where a rescue may come. */
+function* unbroken(nodes: readonly Node[]): Iterable<Task | undefined> {
+  for (const node of nodes) {
+    if (node.kind === 'task') yield node;
+    else {
+      yield* unbroken(node.block);
+      if (node.rescue.length > 0) yield undefined;
+      yield* unbroken(node.always);
+    }
+  }
+}
+function* takeWhile(tasks: Iterable<Task | undefined>, holds: (task: Task) => boolean): Iterable<Task> {
+  for (const task of tasks) {
+    if (task === undefined || !holds(task)) return;
+    yield task;
+  }
+}
+
+const isSet = (keyword: Located | undefined): boolean => keyword !== undefined && keyword.value !== false;
+
+/** It runs once on its own host, sets no variable, and fails only if its act does; and then for that host alone. */
+const isPlain = (batch: Batch, task: Task): boolean => {
+  const { register, changedWhen = [], failedWhen = [], until = [], loop } = task;
+  const { retries, async, delegateTo, runOnce, throttle, timeout, ignoreUnreachable, anyErrorsFatal } = task;
+  return (
+    register === undefined &&
+    [changedWhen, failedWhen, until, loop?.breakWhen ?? []].every(({ length }) => length === 0) &&
+    ![retries, async, delegateTo, runOnce, throttle, timeout, ignoreUnreachable, anyErrorsFatal, task.debugger, loop?.pause].some(isSet) &&
+    task.notify.every(({ value }) => isHandler(batch, value))
+  );
+};
+
+/** To notify one that is not there ends the run. */
+const isHandler = ({ handlers }: Batch, written: unknown): boolean =>
+  typeof written === 'string' &&
+  !written.includes('{') &&
+  handlers.flat().some(({ name, listen }) => name?.value === written || listen.includes(written));
+
+/** Whether the hosts of a round are as many machines, none of them the one whose files playbooks read. That is known once all are connected. */
+class Apart {
+  readonly #unknown: HostState[];
+  readonly #machines = new Set<Machine>();
+  readonly #machineOf: (host: HostState) => Machine | undefined;
+  #isShared = false;
+
+  constructor({ context, runner }: Batch, task: Task, round: Round) {
+    this.#unknown = round.hosts.map(name => context.hosts(name));
+    this.#machineOf = host => runner.knownMachine(host, task);
+  }
+
+  verdict(): 'apart' | 'none' | 'not yet' {
+    while (!this.#isShared && this.#unknown.length > 0) {
+      const machine = this.#machineOf(this.#unknown.at(-1)!);
+      if (machine === undefined) return 'not yet';
+      this.#isShared = machine.isController || this.#machines.has(machine);
+      this.#machines.add(machine);
+      this.#unknown.pop();
+    }
+    return this.#isShared ? 'none' : 'apart';
+  }
+}

@@ -1,0 +1,63 @@
+import { execFileSync } from 'node:child_process';
+import { chmodSync } from 'node:fs';
+import type { Connector } from '../../../src/model/session.ts';
+import { sh } from '../../../src/shell/sh.ts';
+import { FakeClock } from '../_fake.ts';
+import { connectBy, shells, tempFolder } from '../../transport/_shells.ts';
+
+const TREE = String.raw`find . -mindepth 1 -printf '%p %y %m %U:%G %n %l\n' | LC_ALL=C sort; find . -type f | LC_ALL=C sort | xargs -r grep -a ''; :`;
+
+export interface Habits {
+  /** Which of `shells`. */
+  readonly shell?: number;
+  readonly umask?: string;
+  /** Logins are nobody's. */
+  readonly isUnprivileged?: boolean;
+}
+
+/** Two machines, `m1` and `m2`, that are real shells in folders of their own. What follows a dot in an address is one more name; `here` is the controller. */
+export class Machines {
+  readonly clock = new FakeClock();
+  readonly folder = tempFolder();
+  /** Scripts, as they were sent. */
+  readonly requests: string[] = [];
+  onRequest: (script: string) => void = () => undefined;
+  readonly #habits: Habits;
+
+  /** `before`: shell text for each of them. */
+  constructor(before: readonly string[] = [], habits: Habits = {}) {
+    this.#habits = habits;
+    chmodSync(this.folder, 0o755);
+    for (const [at, name] of ['m1', 'm2'].entries()) this.on('.', `mkdir -m 777 ${name} && cd ${name}\n${before[at] ?? ''}\n:`);
+  }
+
+  on(machine: string, script: string): string {
+    return execFileSync('sh', ['-c', script], { cwd: `${this.folder}/${machine}`, encoding: 'utf8', stdio: ['ignore', 'pipe', 'ignore'] });
+  }
+  tree(): readonly string[] {
+    return this.on('.', TREE).split('\n');
+  }
+  /** How many links each chain had. */
+  get chains(): readonly number[] {
+    return this.requests.map(script => script.match(/^kplay_link(?: |$)/gm)?.length ?? 0).filter(links => links > 0);
+  }
+
+  readonly connector: Connector = {
+    connect: async ({ host }) => {
+      const { shell = 0, umask = '022', isUnprivileged = false } = this.#habits;
+      const machine = host === 'here' ? 'm1' : host.split('.')[0]!;
+      const login = isUnprivileged && process.getuid?.() === 0 ? ['setpriv', '--reuid=65534', '--regid=65534', '--clear-groups'] : [];
+      const argv = login.length > 0 ? shells[0]!.argv : shells[shell % shells.length]!.argv;
+      const connection = await connectBy(command => [...login, ...argv(`${sh`cd ${this.folder}/${machine}; umask ${umask}`}; ${command}`)]);
+      return {
+        ...connection,
+        target: host === 'here' ? connection.target : machine,
+        run: request => {
+          this.requests.push(request.script);
+          this.onRequest(request.script);
+          return connection.run(request);
+        },
+      };
+    },
+  };
+}
