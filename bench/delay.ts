@@ -74,7 +74,7 @@ const measure = async (tool: Tool, runs: number, ms: number): Promise<Kinds> => 
 const tripsAfterLogin = (runs: readonly Run[]): number => median(runs.map(({ roundTrips }) => roundTrips?.after ?? NaN));
 const goals = ({ first, converged }: Kinds): readonly Goal[] => [
   atMost('round trips after the login, files.yml converged', tripsAfterLogin(converged), 3, String),
-  atMost('the same on the first run, for each change', tripsAfterLogin(first) / first.at(-1)!.changed, 1.2, value => value.toFixed(2)),
+  atMost(`the same on the first run, of ${first.at(-1)!.changed} changes`, tripsAfterLogin(first), 6, String),
 ];
 
 /** Other work on the machine only adds to the time, so the fastest run is taken; the round trips are the median. */

@@ -25,8 +25,14 @@ export const atLeast = (what: string, value: number, limit: number, tell: Tell):
 const KEPT = `${OWN}, kept connections`;
 /** By the name of a case: how many times the first tool's time the second one's is, at least or at most. */
 const RATIOS: Readonly<Record<string, readonly (readonly [one: string, other: string, bound: typeof atMost, limit: number])[]>> = {
+  'files-first': [
+    [FLOOR, OWN, atMost, 1.8],
+    [OWN, 'ansible, 20 forks', atLeast, 75],
+    [OWN, 'mitogen', atLeast, 20],
+    [OWN, 'pyinfra', atLeast, 10],
+  ],
   'files-converged': [
-    [FLOOR, OWN, atMost, 1.5],
+    [FLOOR, OWN, atMost, 1.2],
     [FLOOR, KEPT, atMost, 0.5],
     [KEPT, 'ansible, 20 forks', atLeast, 250],
   ],
@@ -38,7 +44,7 @@ const RATIOS: Readonly<Record<string, readonly (readonly [one: string, other: st
   'mixed-first': [
     [OWN, 'ansible, 20 forks', atLeast, 25],
     [OWN, 'mitogen', atLeast, 8],
-    [OWN, 'pyinfra', atLeast, 3],
+    [OWN, 'pyinfra', atLeast, 5],
   ],
   'loops-converged': [[OWN, 'ansible, 20 forks', atLeast, 200]],
   'modules-converged': [
