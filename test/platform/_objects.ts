@@ -1,5 +1,7 @@
 import { vi } from 'vitest';
-import { type Host, kubectl, NETWORK, on } from '../cluster/_cluster.ts';
+import { hostOf, labHere } from '../../src/lab/lab.ts';
+import { stopHost } from '../../src/lab/supervisor.ts';
+import { type Host, kubectl, LAB, NETWORK, on } from '../cluster/_cluster.ts';
 import { MINUTES } from './_platform.ts';
 
 /** The lab's own. */
@@ -8,7 +10,7 @@ export const REGISTRY = `${NETWORK}.1:10500`;
 /** One master needs no load balancer, whose checks a busy machine fails. */
 export const DIRECT = { kube_layers: ['proxy', 'network', 'dns'], kube_vip: `${NETWORK}.11`, kube_vip_port: 6443 };
 
-export const eventually = <T>(look: () => Promise<T>): Promise<T> => vi.waitFor(look, { timeout: 5 * MINUTES, interval: 2000 });
+export const eventually = <T>(look: () => Promise<T>): Promise<T> => vi.waitFor(look, { timeout: 8 * MINUTES, interval: 2000 });
 
 /** As a human does it. */
 export const applyByHand = (object: object): Promise<string> => kubectl(`apply -f - <<'END'\n${JSON.stringify(object)}\nEND`);
@@ -19,6 +21,8 @@ export const retag = (from: string, to: string): Promise<string> =>
 
 /** SIGKILL for the processes of a program on a host of the lab; fails where there are none. */
 export const crash = (host: Host, program: string): Promise<string> => on(host, `kill -KILL $(pidof ${program})`);
+
+export const pullPlug = (host: Host): Promise<void> => stopHost(hostOf(labHere({ KPLAY_LAB_DIR: LAB }), Number(host.slice(1))));
 
 /** What a set has outside of namespaces, those themselves, and its record. */
 export const leftOf = async (set: string): Promise<string> =>

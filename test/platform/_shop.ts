@@ -53,7 +53,7 @@ export const commit = async (page: string): Promise<string> => {
   writeFiles(SOURCE, { page, serve: SERVE });
   await git('init', '--initial-branch=main');
   await git('add', '.');
-  await git('commit', '--message', page);
+  await git('commit', '--allow-empty', '--message', page);
   return git('rev-parse', '--short=12', 'HEAD');
 };
 

@@ -1,8 +1,6 @@
 import { copyFileSync, existsSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { hostOf, labHere } from '../../src/lab/lab.ts';
-import { stopHost } from '../../src/lab/supervisor.ts';
 import {
   changedBy,
   command,
@@ -21,7 +19,7 @@ import {
   SCRATCH,
   told,
 } from '../cluster/_cluster.ts';
-import { eventually } from './_objects.ts';
+import { eventually, pullPlug } from './_objects.ts';
 import { expectRefusal, FRUGAL_CEPH, MINUTES, twice, withVars } from './_platform.ts';
 import { receiver, WEBHOOK } from './_receiver.ts';
 import { commit, DELIVERY, push, SOURCE, writeFiles } from './_shop.ts';
@@ -163,7 +161,7 @@ describe.runIf(process.env['KPLAY_LAB'])('the case study: all of the platform on
     const down = (): unknown[] =>
       webhook.firing().filter(({ labels }) => labels['alertname'] === 'ApplicationDown' && labels['namespace'] === 'prod');
     expect(down()).toEqual([]);
-    await stopHost(hostOf(labHere({ KPLAY_LAB_DIR: LAB }), 6));
+    await pullPlug('h6');
     await step('alert', () => eventually(async () => expect(down()).not.toEqual([])));
   });
 

@@ -1,9 +1,7 @@
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { hostOf, labHere } from '../../src/lab/lab.ts';
-import { stopHost } from '../../src/lab/supervisor.ts';
 import { changedBy, everywhere, type Host, kubectl, LAB, lab, NETWORK, on, type Run, told } from '../cluster/_cluster.ts';
-import { applyByHand, crash, DIRECT, eventually, leftOf, REGISTRY } from './_objects.ts';
+import { applyByHand, crash, DIRECT, eventually, leftOf, pullPlug, REGISTRY } from './_objects.ts';
 import { expectRefusal, MINUTES, smallCluster, twice, withVars } from './_platform.ts';
 import { INGRESS, visit, visitsDuring } from './_visitors.ts';
 
@@ -77,14 +75,14 @@ describe.runIf(process.env['KPLAY_LAB'])('ingress', { timeout: 15 * MINUTES }, (
   });
 
   test('the address outlives the host that has it', async () => {
-    const lost = (await holder()).slice(1);
+    const lost = await holder();
     await visitsDuring('page', async () => {
-      await stopHost(hostOf(labHere({ KPLAY_LAB_DIR: LAB }), Number(lost)));
+      await pullPlug(lost);
       const from = performance.now();
       await eventually(() => visit('page'));
       console.log(`answered again after ${((performance.now() - from) / 1000).toFixed(1)} s`);
     });
-    await lab('up', '1', '--docker', '--from', lost);
+    await lab('up', '1', '--docker', '--from', lost.slice(1));
   });
 
   test('its balancers run under units as well', async () => {

@@ -3,10 +3,11 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { promisify } from 'node:util';
-import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import type { Line } from '../../src/logs/line.ts';
 import { sh } from '../../src/shell/sh.ts';
 import { changedBy, everywhere, type Host, kubectl, LAB, NETWORK, on, type Run, SCRATCH, told } from '../cluster/_cluster.ts';
+import { eventually } from './_objects.ts';
 import { expectRefusal, MINUTES, smallCluster, twice, withVars } from './_platform.ts';
 
 /** For how long broker and store are away. */
@@ -32,7 +33,6 @@ const VARS = {
   },
 };
 
-const soon = <T>(check: () => Promise<T>): Promise<T> => vi.waitFor(check, { timeout: 8 * MINUTES, interval: 5000 });
 const logs = (...args: readonly string[]) =>
   promisify(execFile)('bin/kplay', ['logs', '-i', join(SCRATCH, 'hosts'), '--timeout', '60', '--json', ...args], { maxBuffer: 1 << 28 });
 const linesIn = (stdout: string): readonly Line[] =>
@@ -67,9 +67,9 @@ const counted = async (what: string, meanwhile: (app: string) => Promise<unknown
   await meanwhile(app);
   const count = Number(await kubectl(`exec ${app}-0 -- sh -c 'touch /stop; until [ -s /count ]; do sleep 1; done; cat /count'`));
   const ended = performance.now();
-  await soon(async () => expect(numbersIn(await stored(app, '--tail', '1'))).toEqual([count]));
+  await eventually(async () => expect(numbersIn(await stored(app, '--tail', '1'))).toEqual([count]));
   const seconds = (performance.now() - ended) / 1000;
-  await soon(async () => expect(numbersIn(await stored(app, '--tail', '1000000'))).toEqual(upTo(count)));
+  await eventually(async () => expect(numbersIn(await stored(app, '--tail', '1000000'))).toEqual(upTo(count)));
   console.log(`${what}: ${count} lines written, each stored once, the last after ${seconds.toFixed(0)} s`);
 };
 
@@ -133,7 +133,7 @@ describe('logs', { timeout: 30 * MINUTES }, () => {
       [['h4', '--grep', 'a (unit)', '--since', '10m', '--tail', '1'], [{ source: `${app}-unit` }]],
       [['kubelet', '--grep', '"Started kubelet"', '--limit', 'h5', '--tail', '1'], [{ host: 'h5', source: 'kubelet' }]],
     ] as const) {
-      await soon(async () => expect(await stored(...args)).toMatchObject(expected));
+      await eventually(async () => expect(await stored(...args)).toMatchObject(expected));
       expect(linesIn((await logs(...args, '--from-hosts')).stdout)).toEqual(await stored(...args));
     }
     expect((await logs(app, '-n', 'other')).stdout).toBe('');
@@ -153,7 +153,7 @@ print(*(record.error() for record in consumer.consume(2, 20)))`;
 
   test('old days are deleted', async () => {
     expect(await statusFor('indexer', 'PUT', '/kplay-logs-2020.01.01')).toBe('200');
-    await soon(async () => expect(await statusFor('reader', 'GET', '/kplay-logs-2020.01.01')).toBe('404'));
+    await eventually(async () => expect(await statusFor('reader', 'GET', '/kplay-logs-2020.01.01')).toBe('404'));
   });
 
   test('store and broker are away, and the others are killed meanwhile', () =>
@@ -164,7 +164,7 @@ print(*(record.error() for record in consumer.consume(2, 20)))`;
       let printed = '';
       following.child.stdout!.on('data', (text: string) => (printed += text));
       const more = (count = linesIn(printed).length): Promise<void> =>
-        soon(async () => expect(linesIn(printed).length).toBeGreaterThan(count + 200));
+        eventually(async () => expect(linesIn(printed).length).toBeGreaterThan(count + 200));
       const away = async (name: string): Promise<void> => {
         await scale(name, 0);
         await setTimeout(AWAY_SECONDS * 1000);
@@ -185,7 +185,7 @@ print(*(record.error() for record in consumer.consume(2, 20)))`;
       await kill('h4', 'kafka');
       await Promise.all([store, away('broker'), setTimeout(AWAY_SECONDS * 500).then(() => kill('h1', 'collector'))]);
       // The host has rotated the first lines away by now.
-      await soon(async () =>
+      await eventually(async () =>
         expect(numbersIn(linesIn((await logs(app, '--from-hosts', '--tail', '1000000')).stdout))[0]).toBeGreaterThan(1),
       );
     }));
@@ -215,7 +215,7 @@ print(*(record.error() for record in consumer.consume(2, 20)))`;
   test('with three of each, lines arrive while one of each is lost', async () => {
     await twice('three of each', () => platform(THREE));
     await counted('one of three lost', async app => {
-      await soon(() => stored(app));
+      await eventually(() => stored(app));
       // Nothing starts them again there.
       await on('h5', 'docker pause kubelet');
       for (const container of ['kafka', 'opensearch']) await kill('h5', container);

@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import {
   changedBy,
   everywhere,
@@ -17,6 +17,7 @@ import {
   SCRATCH,
   told,
 } from '../cluster/_cluster.ts';
+import { eventually } from './_objects.ts';
 import { ALONE, expectRefusal, MINUTES, twice, VARS, withVars } from './_platform.ts';
 
 /** h1 is the master, too. h5 is a client, and has the object store. */
@@ -49,7 +50,6 @@ const kplay = async (...args: readonly string[]): Promise<Run> => {
   return run;
 };
 const platform = (...args: readonly string[]): Promise<Run> => kplay('platform.yaml', '--tags', 'registry', ...args);
-const soon = <T>(look: () => Promise<T>): Promise<T> => vi.waitFor(look, { timeout: 3 * MINUTES, interval: 1000 });
 
 const CURL = `curl -sS -m 20 --cacert /etc/docker/certs.d/${HERE}/kplay-registry.crt`;
 const CTR_PULL = 'ctr -n drill content fetch --hosts-dir /etc/containerd/certs.d';
@@ -61,16 +61,16 @@ const build = (name: string): Promise<string> =>
   on('h5', `printf 'FROM ${OUTSIDE}/root/web:1\\nWORKDIR /${name}\\n' | docker build -q -t ${HERE}/${name} -`);
 const push = (name: string): Promise<string> => on('h5', `docker push -q ${HERE}/${name}`);
 const holder = (): Promise<Host> =>
-  soon(async () => {
+  eventually(async () => {
     const held = await everywhere(REGISTRIES, `ip -4 -o address show to ${ADDRESS}`);
     expect(held.filter(Boolean)).toHaveLength(1);
     return REGISTRIES[held.findIndex(Boolean)]!;
   });
-const allServe = (): Promise<unknown> => soon(() => everywhere(REGISTRIES, 'curl -sf http://127.0.0.1:10502/others'));
+const allServe = (): Promise<unknown> => eventually(() => everywhere(REGISTRIES, 'curl -sf http://127.0.0.1:10502/others'));
 const cutPower = async (host: Host): Promise<void> => {
   // The connection may end with the host.
   await Promise.allSettled([on(host, 'touch /run/had-power; setsid -f reboot -nff')]);
-  await soon(() => on(host, '[ ! -e /run/had-power ] && docker ps'));
+  await eventually(() => on(host, '[ ! -e /run/had-power ] && docker ps'));
 };
 
 /** Docker and containerd pull an image that they do not have, again and again, from before `act` until after it. Gives the failures. */
@@ -86,10 +86,10 @@ const failedPulls = async (what: string, act: () => Promise<unknown>): Promise<s
     ),
   );
   try {
-    await soon(async () => expect(await counted()).toBeGreaterThan(1));
+    await eventually(async () => expect(await counted()).toBeGreaterThan(1));
     await act();
     const sofar = await counted();
-    await soon(async () => expect(await counted()).toBeGreaterThan(sofar + 10));
+    await eventually(async () => expect(await counted()).toBeGreaterThan(sofar + 10));
   } finally {
     await Promise.all([on('h5', 'rm /run/pulling'), ...loops]);
   }
@@ -108,7 +108,7 @@ const startStore = async (): Promise<void> => {
     `docker run -d --name store --net=host -e AWS_ACCESS_KEY_ID=${S3.access_key} -e AWS_SECRET_ACCESS_KEY=${S3.secret_key} ${OUTSIDE}/root/seaweedfs:4.18 \
     weed server -dir=/tmp -ip=${NETWORK}.15 -master.telemetry=false -master.volumeSizeLimitMB=256 -volume.max=32 -s3 -s3.port.iceberg=0`,
   );
-  await soon(() => bucket('-X PUT'));
+  await eventually(() => bucket('-X PUT'));
 };
 const expectNothingLeft = async (): Promise<void> => {
   const left = `docker ps -aqf name=registry; ip -o address show to ${ADDRESS}
@@ -194,7 +194,7 @@ describe.runIf(process.env['KPLAY_LAB'])('the registry', { timeout: 20 * MINUTES
 
     test('all come back by themselves, with no registry to pull from', async () => {
       await Promise.all(REGISTRIES.map(cutPower));
-      expect(await soon(() => tags('root/web'))).toEqual(['1']);
+      expect(await eventually(() => tags('root/web'))).toEqual(['1']);
       await allServe();
     });
   });
@@ -236,7 +236,7 @@ describe.runIf(process.env['KPLAY_LAB'])('the registry', { timeout: 20 * MINUTES
       // As a run leaves it that was cut off.
       await on('h1', `docker run -d --name collector-registry ${HERE}/root/web:1 sleep 1d`);
       const collecting = kplay('registry-gc.yaml');
-      await soon(async () => expect(await upload()).toContain('push later'));
+      await eventually(async () => expect(await upload()).toContain('push later'));
       expectRefusal(await platform(), 'takes no pushes');
       await on('h1', 'docker rm -f collector-registry');
       expect(told(await collecting)).toBe('');

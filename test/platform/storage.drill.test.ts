@@ -1,23 +1,9 @@
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
-import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { hostOf, labHere } from '../../src/lab/lab.ts';
-import { stopHost } from '../../src/lab/supervisor.ts';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import { sh } from '../../src/shell/sh.ts';
-import {
-  changedBy,
-  everywhere,
-  type Host,
-  kplayWith,
-  kubectl,
-  LAB,
-  lab,
-  NETWORK,
-  on,
-  type Run,
-  SCRATCH,
-  told,
-} from '../cluster/_cluster.ts';
+import { changedBy, everywhere, type Host, kplayWith, kubectl, lab, NETWORK, on, type Run, SCRATCH, told } from '../cluster/_cluster.ts';
+import { eventually, pullPlug } from './_objects.ts';
 import { expectRefusal, FRUGAL_CEPH, MINUTES, smallCluster, twice, withVars } from './_platform.ts';
 
 const CEPHS = ['h1', 'h4', 'h5'] as const;
@@ -57,14 +43,13 @@ spec:
       spec: {accessModes: [ReadWriteOncePod], resources: {requests: {storage: 8Mi}}}
 `;
 
-const soon = <T>(look: () => Promise<T>): Promise<T> => vi.waitFor(look, { timeout: 6 * MINUTES, interval: 3000 });
 const ceph = (words: string): Promise<string> => on('h1', `kplay-ceph ceph ${words} </dev/null`);
 const written = async (): Promise<readonly string[]> => (await on('h1', 'cat /mnt/cephfs/volumes/*writer-0/log/lines')).split('\n');
 const secondOf = (line = ''): number => Number(line.split(' ')[1]);
 /** The node of the next line that is written. */
 const writerNode = (): Promise<Host> => {
   const now = Date.now() / 1000;
-  return soon(async () => {
+  return eventually(async () => {
     const last = (await written()).at(-1);
     expect(secondOf(last)).toBeGreaterThan(now);
     return last?.split(' ')[0] as Host;
@@ -82,8 +67,6 @@ const writersThrough = async (what: string, fault: (node: Host) => Promise<unkno
   console.log(`${what}: no write for ${Math.max(...since.slice(1).map((line, i) => secondOf(line) - secondOf(since[i])))} s`);
   return since.map(line => line.slice(0, 2)).filter((name, i, names) => name !== names[i - 1]);
 };
-const pullPlug = (name: Host): Promise<void> =>
-  stopHost(hostOf(labHere({ KPLAY_LAB_DIR: LAB, KPLAY_LAB_NETWORK: `${NETWORK}.0/24` }), Number(name.slice(1))));
 const untilReady = (node: Host): Promise<string> => kubectl(`wait --for=condition=Ready node/${node} --timeout=300s`);
 const otherThan = (node: Host): Host => (node === 'h4' ? 'h5' : 'h4');
 
@@ -209,7 +192,7 @@ describe('storage', { timeout: 40 * MINUTES }, () => {
       expect(told(await kplay('reboot.yaml', ...ON, '-e', `node=${node}`))).toBe(''),
     );
     expect(writers).toEqual([node, otherThan(node)]);
-    await soon(() => on(node, 'ls /mnt/cephfs/volumes'));
+    await eventually(() => on(node, 'ls /mnt/cephfs/volumes'));
   });
 
   test('a device becomes an OSD only when it is empty, outlives its folder, and leaves only without data', async () => {
@@ -226,7 +209,7 @@ describe('storage', { timeout: 40 * MINUTES }, () => {
     expect(await ceph('osd stat')).toContain('4 osds: 4 up');
     expectRefusal(await platform('--limit', 'h5'), 'Ceph needs it');
     await ceph('osd out 3');
-    await soon(() => ceph('osd safe-to-destroy 3'));
+    await eventually(() => ceph('osd safe-to-destroy 3'));
     expect(told(await platform('--limit', 'h5'))).toBe('');
     expect(await ceph('osd stat')).toContain('3 osds: 3 up');
     expect(await on('h5', sh`wipefs ${device}`)).toBe('');
@@ -246,7 +229,7 @@ describe('storage', { timeout: 40 * MINUTES }, () => {
   test('removal is refused for claims, and for other data', async () => {
     expectRefusal(await remove('-e', 'erase=hosts'), 'default/data-writer-0');
     await kubectl('delete statefulset/writer pvc/data-writer-0');
-    await soon(async () => expect(await on('h1', 'ls /mnt/cephfs/volumes')).toBe(''));
+    await eventually(async () => expect(await on('h1', 'ls /mnt/cephfs/volumes')).toBe(''));
     await on('h1', 'mkdir /mnt/cephfs/theirs && echo kept >/mnt/cephfs/theirs/file && kplay-ceph rados -p rbd create one </dev/null');
     expectRefusal(await remove(), 'data lie on Ceph: the pool rbd, theirs.');
   });
