@@ -6,11 +6,12 @@ import type { Task } from '../../playbook/types.ts';
 import type { SentLink } from './chain-script.ts';
 import type { ModuleRuntime } from './converge.ts';
 
-/** Neither a check nor anything that waits is part of a chain. */
+/** A task, or an item of its loop, evaluated before its turn. */
 export interface Follower {
   readonly task: Task;
+  /** In a loop: which of its items, from 1. */
+  readonly item: number | undefined;
   readonly module: AnyModule;
-  readonly args: Record<string, unknown>;
   readonly ready: unknown;
   readonly diff: boolean;
   readonly resultNeeded: boolean;

@@ -1,4 +1,3 @@
-import { isDeepStrictEqual } from 'node:util';
 import { KplayError } from '../../model/errors.ts';
 import { changesOf, type Foresight, type Output, type Step } from '../../model/module.ts';
 import type { Task } from '../../playbook/types.ts';
@@ -10,32 +9,32 @@ import { judged, send } from './send.ts';
 import type { ExecutionContext } from './targets.ts';
 
 /** What was done before its turn. It holds no content of a file: thousands of hosts wait with theirs. */
-interface Answer extends Pick<Follower, 'task' | 'args' | 'acting'> {
+interface Answer extends Pick<Follower, 'task' | 'item' | 'acting'> {
   readonly durationMs: number;
   readonly done: Converged | KplayError;
 }
-
-const FEWEST_LINKS = 2;
 
 /** One host's acts that travel in the request of an earlier one, and what came of them, until their turns come (docs/look-ahead.md). */
 export class Chain {
   readonly #answers: Answer[] = [];
   readonly #limit: number;
-  /** Short after one that broke: what is worked out in vain stays in proportion to what is done. */
-  #most: number;
+  /** Both shrink where chains do not come about, so that what is worked out and looked at in vain stays in proportion to what is done. */
+  #mostLinks: number;
+  #mostLooks: number;
   #shiftMs = 0;
 
   /** `limit`: how many links may follow one act. */
   constructor(limit: number) {
     this.#limit = limit;
-    this.#most = limit;
+    this.#mostLinks = limit;
+    this.#mostLooks = limit;
   }
 
   /** What came of this execution, if it was done ahead. Throws what its act failed with. */
-  answer(task: Task, args: Follower['args']): Converged | undefined {
-    const [next] = this.#answers;
-    if (next?.task !== task || !isDeepStrictEqual(next.args, args)) return undefined;
-    this.#answers.shift();
+  answer(task: Task, item: Follower['item']): Converged | undefined {
+    const at = this.#answers.findIndex(one => one.task === task && one.item === item);
+    if (at < 0) return undefined;
+    const [next] = this.#answers.splice(at, 1) as [Answer];
     this.#shiftMs += next.durationMs;
     next.acting.end();
     if (next.done instanceof KplayError) throw next.done;
@@ -49,6 +48,12 @@ export class Chain {
     return shiftMs;
   }
 
+  /** Has the next look go further than it would after an act: a chain needs to know what its links will find. */
+  lookFurther({ target }: ExecutionContext): void {
+    target.machine.prefetchWindow.widen(this.#mostLooks);
+    this.#mostLooks = Math.ceil(this.#mostLooks / 4);
+  }
+
   /** Makes an act together with those that can follow it, and gives its outputs. Undefined: none can, and nothing was sent. */
   async lead(
     steps: readonly Step[],
@@ -59,8 +64,9 @@ export class Chain {
   ): Promise<readonly Output[] | undefined> {
     const step = travelling(steps);
     if (step === undefined) return undefined;
-    const { links, lacksLook } = await linksAfter(foresight, followers, probe => runtime.observer.recall(where, probe), this.#most);
-    if (lacksLook || links.length > 0) where.target.machine.prefetchWindow.widen();
+    const { links, lacksLook } = await linksAfter(foresight, followers, probe => runtime.observer.recall(where, probe), this.#mostLinks);
+    if (links.length > 0) this.#mostLooks = links.length * 4;
+    if (links.length > 0 || lacksLook) this.lookFurther(where);
     if (links.length === 0) return undefined;
     const [own, ...answered] = await sendChain(step, links, where, runtime);
     for (const [at, link] of links.entries()) {
@@ -68,7 +74,7 @@ export class Chain {
       if (one === undefined) link.follower.acting.end();
       else this.#keep(answerOf(link, one, where));
     }
-    this.#most = Math.min(this.#limit, answered.length === links.length ? this.#most * 4 : Math.max(FEWEST_LINKS, answered.length * 2));
+    this.#mostLinks = Math.min(this.#limit, answered.length === links.length ? this.#mostLinks * 4 : answered.length * 2 + 1);
     return [judged(step, own.output)];
   }
 
@@ -95,8 +101,8 @@ const sendChain = (
   });
 
 const answerOf = (link: Link, { said, output }: AnsweredLink, where: ExecutionContext): Answer => {
-  const { task, args, acting: inFlight, module, ready, diff } = link.follower;
-  const about = { task, args, acting: inFlight, durationMs: output.endedAt.getTime() - output.startedAt.getTime() };
+  const { task, item, acting: inFlight, module, ready, diff } = link.follower;
+  const about = { task, item, acting: inFlight, durationMs: output.endedAt.getTime() - output.startedAt.getTime() };
   try {
     const outputs = link.step && [judged(link.step, output)];
     const seen = link.seen(said);

@@ -9,9 +9,9 @@ export class PrefetchWindow {
   acted(): void {
     this.#executions = 1;
   }
-  /** Acts travel together here, as far as their probes were run before. */
-  widen(): void {
-    this.#executions = Math.max(this.#executions, 256);
+  /** The next request is for that many at least. */
+  widen(executions: number): void {
+    this.#executions = Math.max(this.#executions, executions);
   }
   /** Nothing has acted yet, so everything that follows has been prefetched. */
   get endless(): boolean {

@@ -130,17 +130,17 @@ const convergeOnce = async (
 
 /** With what later tasks need to see, and what they have to do; unless an earlier task has taken this one along. */
 const convergeOnHost = async (runner: TaskRunner, taskRun: TaskRun, invocation: Invocation, runtime: ModuleRuntime): Promise<Converged> => {
-  const { chain, task } = taskRun;
-  const { args, where } = invocation;
+  const { chain, task, begun } = taskRun;
+  const { where } = invocation;
   const prefetch: Invocation['prefetch'] = from => prefetchRequests(runner, taskRun, from);
   const lead: Invocation['lead'] = async (steps, foresight) => {
     const company = taskRun.company();
-    if (company === 'not yet') where.target.machine.prefetchWindow.widen();
+    if (company === 'not yet') chain?.lookFurther(where);
     if (typeof company === 'string') return undefined;
     return chain?.lead(steps, foresight, followersOf(runner, taskRun, company, where), where, runtime);
   };
   const ahead = { ...(runner.context.options.window > 1 && { prefetch }), ...(chain && { lead }) };
-  return chain?.answer(task, args) ?? converge({ ...invocation, ...ahead }, runtime);
+  return chain?.answer(task, begun) ?? converge({ ...invocation, ...ahead }, runtime);
 };
 
 /** Variables of the host that a task runs on. Where only kplay knows it, localhost, its Python is the one that Ansible's own modules for the controller need. */

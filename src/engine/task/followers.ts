@@ -95,11 +95,11 @@ class Evaluation {
     for (let index = Math.max(0, begun - 1); index < items.length; index += 1) {
       const inner = scope.withTopLayer(itemVars(loop, items, index), () => tainted);
       labelOf(loop, items[index]!, inner, templar);
-      if (index >= begun) yield* this.#execution(task, inner);
+      if (index >= begun) yield* this.#execution(task, inner, index + 1);
     }
   }
 
-  async *#execution(task: Task, scope: LayeredScope): AsyncGenerator<Follower> {
+  async *#execution(task: Task, scope: LayeredScope, item?: number): AsyncGenerator<Follower> {
     const { context, variables, permits } = this.#runner;
     const { options } = context;
     const { host } = this.#taskRun;
@@ -115,7 +115,7 @@ class Evaluation {
     const ready = await module.prepare(args, { ...controller, once: () => Promise.reject(IN_TURN) });
     this.#requireCertain();
     const resultNeeded = options.resultsUnread !== true || task.loop !== undefined;
-    yield { task, module, args, ready, diff, resultNeeded, acting: context.acting(host.name, infoOf(context, this.#taskRun, task)) };
+    yield { task, item, module, ready, diff, resultNeeded, acting: context.acting(host.name, infoOf(context, this.#taskRun, task)) };
   }
 
   /** Also of what this host skips: where others run it, it must stay on their own machines. */

@@ -131,6 +131,12 @@ test('what has changed between the look and the chain is seen by the host', asyn
   expect([machines.chains, machines.on('m1', 'cat y')]).toEqual([[2], 'new\nmine\n']);
 });
 
+test('where a host that skips everything is never connected, looks do not grow with each act', async () => {
+  const tasks = Array.from({ length: 40 }, (_, at) => write(`file${at}`, { when: "inventory_hostname == 'a'" }));
+  const { machines } = await go({ tasks });
+  expect(machines.requests.filter(script => script.includes('file39')).length).toBeLessThan(8);
+});
+
 test('an interrupted run names every act that was sent and not told of', async () => {
   const [machines, stop] = [new Machines(), new AbortController()];
   machines.onRequest = script => void (script.includes('kplay_link') && setImmediate(() => stop.abort()));
