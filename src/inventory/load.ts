@@ -33,6 +33,8 @@ export interface LoadOptions extends Partial<Omit<ReaderContext, 'inventory'>>, 
   readonly allUnparsedFail?: boolean;
   /** Whether it is told that no source could be read. */
   readonly warnsOfNone?: boolean;
+  /** Sources, and files in folders of sources, that are not even opened. */
+  readonly passesOver?: (source: string) => boolean;
 }
 
 /**
@@ -69,20 +71,31 @@ class Loader {
   readonly #anyFails: boolean | undefined;
   readonly #ignoredExtensions: readonly string[];
   readonly #ignored: readonly RegExp[];
+  readonly #passesOver: LoadOptions['passesOver'];
   constructor(
     inventory: Inventory,
-    { vault = new Vault(), enabled = READERS, ignoreExtensions, ignorePatterns = [], anyUnparsedFails, ...context }: LoadOptions,
+    {
+      vault = new Vault(),
+      enabled = READERS,
+      ignoreExtensions,
+      ignorePatterns = [],
+      anyUnparsedFails,
+      passesOver,
+      ...context
+    }: LoadOptions,
   ) {
     this.#inventory = inventory;
     this.#vault = vault;
     this.#readers = enabled.map(name => readerOf(name, { ...context, inventory, vault }));
     this.#anyFails = anyUnparsedFails;
+    this.#passesOver = passesOver;
     this.#ignoredExtensions = ignoreExtensions ?? IGNORED_EXTENSIONS;
     this.#ignored = [NEVER_A_SOURCE, ...ignorePatterns.map(pattern => pythonRegex(pattern))];
   }
 
   /** Whether there was anything in it that could be read. */
   source(source: string): boolean {
+    if (this.#passesOver?.(source)) return false;
     const isParsed = isFolder(source) ? this.#folder(source) : this.#file(source);
     const isMissing = !existsSync(source);
     if (isParsed || (source === MACHINE_INVENTORY && isMissing)) return isParsed;

@@ -2,10 +2,10 @@ import type { Catalog } from '../model/catalog.ts';
 import { isCommunityModule } from './community-modules.ts';
 
 /** Statements of the language itself, which look like modules. */
-const STATEMENTS = ['include_tasks', 'import_tasks', 'include_role', 'import_role', 'meta'] as const;
+export const STATEMENTS = ['include_tasks', 'import_tasks', 'include_role', 'import_role', 'meta'] as const;
 
 /** ansible.builtin's modules: a playbook may name one that kplay has not got. */
-const BUILTIN: readonly string[] = (
+export const BUILTIN: readonly string[] = (
   'add_host apt apt_key apt_repository assemble assert async_status blockinfile command copy cron deb822_repository debconf debug dnf dnf5 ' +
   'dpkg_selections expect fail fetch file find gather_facts get_url getent git group group_by hostname include_vars iptables known_hosts ' +
   'lineinfile mount_facts package package_facts pause ping pip raw reboot replace rpm_key script service service_facts set_fact set_stats ' +

@@ -117,7 +117,7 @@ const hostsOf = (fields: Fields, { diagnostics }: Compilation): Located => {
   return located(node);
 };
 
-const STRATEGIES = ['linear', 'free', 'host_pinned', 'debug'];
+export const STRATEGIES = ['linear', 'free', 'host_pinned', 'debug'];
 const strategyOf = (fields: Fields, { diagnostics, options }: Compilation): Play['strategy'] => {
   const strategy = fields.text('strategy');
   const name = (strategy?.value ?? options.strategy ?? 'linear').replace(/^ansible\.builtin\./, '');
@@ -170,7 +170,7 @@ const tryRender = (text: string, vars: RawVars, { render }: Compilation['options
   }
 };
 
-const PROMPT_KEYS = ['name', 'prompt', 'default', 'private', 'confirm', 'encrypt', 'salt_size', 'salt', 'unsafe'];
+export const PROMPT_KEYS = ['name', 'prompt', 'default', 'private', 'confirm', 'encrypt', 'salt_size', 'salt', 'unsafe'];
 const promptsOf = (fields: Fields, compilation: Compilation): readonly Prompt[] => {
   const node = fields.get('vars_prompt');
   if (!node || node.value === null) return [];

@@ -27,7 +27,7 @@ interface Compiled {
 export const compilePlaybook = (file: string, options: CompileOptions): Compiled => {
   const compilation = new Compilation(options, { importTasks, importRole });
   const path = resolve(file);
-  const plays = playsOf(path, { file: path, line: 1, col: 1 }, { when: [], tags: [], vars: new Map() }, [], compilation);
+  const plays = uncheckedPlays(path, compilation);
   checkPlays(plays, compilation);
   const loading = new Set(compilation.diagnostics.all());
   checkTasks(plays, compilation);
@@ -35,6 +35,10 @@ export const compilePlaybook = (file: string, options: CompileOptions): Compiled
   return { playbook: { file: path, plays }, diagnostics: found.toSorted((left, right) => rank(left) - rank(right)) };
 };
 const rank = ({ severity }: Diagnostic): number => (severity === 'error' ? 0 : 1);
+
+/** The plays as they are loaded, before anything is checked. */
+export const uncheckedPlays = (path: string, compilation: Compilation): readonly Play[] =>
+  playsOf(path, { file: path, line: 1, col: 1 }, { when: [], tags: [], vars: new Map() }, [], compilation);
 
 const playsOf = (
   path: string,

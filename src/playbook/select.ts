@@ -44,16 +44,15 @@ const selectBlock = (block: Block, selection: Selection): Block => ({
   always: selectNodes(block.always, selection),
 });
 
-/** Every task of the plays, those of rescue and always included. */
-const everyTask = (plays: readonly Play[]): readonly Task[] => {
-  const of = (nodes: readonly Node[]): readonly Task[] =>
-    nodes.flatMap(node => (node.kind === 'task' ? [node] : [node.block, node.rescue, node.always].flatMap(of)));
-  return plays.flatMap(({ sections, rolling }) =>
-    [...sections.map(({ nodes }) => nodes), rolling?.gate ?? [], rolling?.rollback ?? []].flatMap(of),
+/** Those of rescue and always too. */
+export const tasksOf = (nodes: readonly Node[]): readonly Task[] =>
+  nodes.flatMap(node => (node.kind === 'task' ? [node] : [node.block, node.rescue, node.always].flatMap(tasksOf)));
+export const everyTask = (plays: readonly Play[]): readonly Task[] =>
+  plays.flatMap(({ sections, rolling }) =>
+    [...sections.map(({ nodes }) => nodes), rolling?.gate ?? [], rolling?.rollback ?? []].flatMap(tasksOf),
   );
-};
 
-const SPECIAL: readonly string[] = ['all', 'always', 'never', 'tagged', 'untagged'];
+export const SPECIAL_TAGS: readonly string[] = ['all', 'always', 'never', 'tagged', 'untagged'];
 /** What `--tags` and `--skip-tags` name and no task has: most likely a slip. Nothing where tasks, or their tags, show only in a run. */
 export const unknownTags = (plays: readonly Play[], { tags, skipTags }: Selection): readonly string[] => {
   const tasks = everyTask(plays);
@@ -63,7 +62,7 @@ export const unknownTags = (plays: readonly Play[], { tags, skipTags }: Selectio
   );
   if ([...known].some(tag => tag.includes('{{'))) return [];
   return [...tags, ...skipTags].flatMap(tag => {
-    if (known.has(tag) || SPECIAL.includes(tag)) return [];
+    if (known.has(tag) || SPECIAL_TAGS.includes(tag)) return [];
     const meant = nearest(tag, known);
     if (meant === undefined) return open ? [] : [`no task has the tag "${tag}"`];
     return [`no task has the tag "${tag}" (did you mean "${meant}"?)`];

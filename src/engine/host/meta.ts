@@ -85,3 +85,5 @@ const verbs: Readonly<Record<string, (hostRun: HostRun, task: Task, cursor: Curs
   },
   refresh_inventory: ({ batch }, _task, _cursor, round) => void round.shared('refreshed', () => batch.context.options.refreshInventory?.()),
 };
+/** What a playbook may write after `meta:`. */
+export const metaVerbs = (): readonly string[] => Object.keys(verbs).filter(verb => verb !== 'role_complete');

@@ -34,7 +34,7 @@ const checkApply = (
 
 /** Arguments that name a file to take in place of `main`, with the role's folder that it is in. */
 export const FILE_ARGUMENTS = { tasks_from: 'tasks', vars_from: 'vars', defaults_from: 'defaults', handlers_from: 'handlers' } as const;
-const ROLE_ARGS: readonly string[] = [
+export const ROLE_ARGS: readonly string[] = [
   'name',
   'role',
   ...Object.keys(FILE_ARGUMENTS),
