@@ -22,10 +22,11 @@ if LC_ALL=C grep -n '[^[:print:][:cntrl:]]' "$new/cli/$code" | grep -v '^[0-9]*:
 fi
 bundle src/cli/main.ts src/cli/keeper.ts --outdir=$new/cli --format=esm --splitting --external:./bundle.ts "--define:BUNDLE=\"$code\""
 
-bundle src/cli/docs/write-help.ts --outdir=$new/help --format=esm --splitting --packages=external
+bundle src/cli/docs/write-help.ts src/cli/docs/write-for-editors.ts --outdir=$new/help --format=esm --splitting --packages=external
 node $new/help/write-help.js $new/cli/help
+node $new/help/write-for-editors.js $new
 rm -r $new/help
-cp src/lab/kubernetes/*.go src/python/*.py $new/cli
+cp src/lab/kubernetes/*.go src/python/*.py src/cli/editors/completion/kplay.* $new/cli
 
 rm -rf dist.old
 [ ! -e dist ] || mv dist dist.old

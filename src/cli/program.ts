@@ -1,5 +1,6 @@
 import { Command, CommanderError, Option } from 'commander';
 import { COMMANDS, type CommandDefinition, nameOf } from './commands/index.ts';
+import { EXAMPLES, EXIT_CODES, PURPOSE } from './docs/about.ts';
 import { EXIT } from './exit-codes.ts';
 import { addOptions } from './options/command-line.ts';
 import type { System } from './system.ts';
@@ -9,6 +10,8 @@ const DASHED = /^[\u2010-\u2015\u2212]+[A-Za-z]/;
 
 /** Runs one command line and gives its exit code. Errors that kplay does not know are bugs and are thrown. */
 export const runCli = async (argv: readonly string[], system: System): Promise<number> => {
+  // What the scripts of `kplay completion` ask. No command: a line that is half typed is not for commander to read.
+  if (argv[0] === '__complete') return await (await import('./editors/completion/answer.ts')).printAnswer(argv.slice(1), COMMANDS, system);
   let exitCode = 0;
   const program = programOf(argv, system, async command => {
     exitCode = await command();
@@ -48,7 +51,7 @@ type Run = (command: () => Promise<number>) => Promise<void>;
 const programOf = (argv: readonly string[], system: System, run: Run): Command => {
   const program = new Command('kplay')
     .enablePositionalOptions()
-    .description('Run Ansible playbooks over SSH, without an agent, without losing the cluster.')
+    .description(PURPOSE)
     .version(`kplay ${system.version}`, '--version', 'print the version')
     .configureOutput({
       writeOut: text => system.stdout.write(text),
@@ -59,7 +62,7 @@ const programOf = (argv: readonly string[], system: System, run: Run): Command =
     .configureHelp({ optionTerm: ({ flags }) => flags.replace(/^--[\w-]+, (?=--)/, '') })
     .showHelpAfterError('(--help lists what there is)')
     .exitOverride()
-    .addHelpText('after', EXAMPLES);
+    .addHelpText('after', AFTERWORD);
   const named = COMMANDS.filter(command => nameOf(command) === argv[0]);
   for (const command of named.length > 0 ? named : COMMANDS) define(program, command, system, run);
   return program;
@@ -81,12 +84,10 @@ const define = (parent: Command, definition: CommandDefinition, system: System, 
   if (definition.run) command.action((...typed) => run(() => definition.run!(system, ...(typed as never[]))));
 };
 
-const EXAMPLES = `
+const exitCodes = EXIT_CODES.map(([code, meaning]) => `${code} ${meaning}`);
+const AFTERWORD = `
 Examples:
-  kplay run site.yml -i inventory/ -l web -CD    what would change on the web hosts, with differences
-  kplay converge site.yml --log-dir /var/log/kplay    for cron: repair what has drifted
-  kplay exec all -m shell -a uptime              one command everywhere
-  kplay lab up 3                                 three throwaway hosts on this machine
+${EXAMPLES.map(([line, meaning]) => `  ${line.padEnd(43)}    ${meaning}`).join('\n')}
 
-Exit codes: 0 done, 1 error, 2 a host failed or wrong usage, 3 converge repaired something,
-4 a host was unreachable or a file does not parse, 5 wrong setting, 6 refused, 130 interrupted.`;
+Exit codes: ${exitCodes.slice(0, 4).join(', ')},
+${exitCodes.slice(4).join(', ')}.`;

@@ -13,6 +13,8 @@ packages=(
 [ "${1:-}" = lab ] || packages+=(
   # tests on this machine itself: a second shell, an sshd on the loopback, users and their rights
   busybox-static openssh-server sudo acl cron
+  # completion, and the manual page
+  zsh fish mandoc man-db
   # Ansible
   python3 python3-venv
 )
@@ -38,7 +40,7 @@ if [ "$(cat $watchers)" -lt 1024 ] && [ -w $watchers ]; then
   echo 1024 >$watchers || echo 'prepare: not allowed; kubelets in the lab may say "too many open files"' >&2
 fi
 
-if [ ! -x node_modules/.bin/vitest ]; then
+if [ ! -x node_modules/.bin/vitest ] || [ ! -d node_modules/ajv ]; then
   echo 'prepare: installing npm packages'
   # Not npm ci: it insists on packages for other platforms, which not every registry has. The versions are the lock file's all the same.
   npm install --no-save --no-audit --no-fund --loglevel=error

@@ -71,8 +71,9 @@ const flagOf = ({ flag = '' }: Option): string => {
   const name = flag.match(/--[\w-]+/g)?.at(-1);
   return name === undefined ? '' : code(name);
 };
-const textOf = ({ docs, help = '' }: Option): string => docs ?? help;
-const defaultOf = (option: Option): string => {
+export const textOf = ({ docs, help = '' }: Option): string => docs ?? help;
+/** As it would be written in kplay.config.yaml, in Markdown; empty where there is none. */
+export const defaultOf = (option: Option): string => {
   if (option.default === undefined || (Array.isArray(option.default) && option.default.length === 0)) return '';
   return code(option.type.toConfig?.(option.default) ?? JSON.stringify(option.default).replaceAll('"', ''));
 };

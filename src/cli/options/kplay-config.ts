@@ -21,12 +21,16 @@ const BUILDER: SchemaBuilder = {
   union: z.union,
 };
 
+/** The options that kplay.config.yaml has, each with what checks its value. Paths are relative to `dir`. */
+export const configOptions = (dir: string): readonly { name: string; key: string; option: Option; schema: z.ZodType }[] =>
+  Object.entries<Option>(OPTIONS).flatMap(([name, option]) =>
+    option.config === undefined ? [] : [{ name, key: option.config, option, schema: option.type.schema!(BUILDER, dir) }],
+  );
+
 /** Reads kplay.config.yaml, whose paths are relative to it. Fails with E_YAML or E_USAGE at the place in the file. */
 export const readKplayConfig = (text: string, file: string): Options => {
   const root = parseYaml(text, file);
-  const options = Object.entries<Option>(OPTIONS).flatMap(([name, { config, type }]) =>
-    config === undefined ? [] : [{ name, key: config, schema: type.schema!(BUILDER, dirname(file)) }],
-  );
+  const options = configOptions(dirname(file));
   // Unlike ansible.cfg it is kplay's own, so an unknown key is a mistake.
   const schema = z.strictObject(Object.fromEntries(options.map(option => [option.key, option.schema.optional()])));
   const read = schema.safeParse(toPlain(root.value) ?? {});

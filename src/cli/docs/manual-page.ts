@@ -1,0 +1,137 @@
+import type { CommandDefinition } from '../commands/index.ts';
+import { argumentsOf, commandName, type Flag, flagsOf, type Placeholder } from '../editors/usage.ts';
+import { OPTIONS } from '../options/definitions/index.ts';
+import type { Option } from '../options/option.ts';
+import type { System } from '../system.ts';
+import { EXAMPLES, EXIT_CODES, PURPOSE } from './about.ts';
+import { withoutLinks } from './plain-text.ts';
+import { defaultOf, textOf } from './settings-docs.ts';
+
+/** A command that does something, with all the words that lead to it. */
+interface Command {
+  readonly name: string;
+  readonly definition: CommandDefinition;
+  readonly flags: readonly Flag[];
+}
+/** An option that so many commands have is told once. */
+const COMMON_FROM = 4;
+
+/** kplay(1) in man(7), from the tables that the command line and settings are read by. */
+export const manualPage = (definitions: readonly CommandDefinition[], { version, env }: Pick<System, 'version' | 'env'>): string => {
+  const commands = commandsIn(definitions, 'kplay');
+  const uses = Map.groupBy(
+    commands.flatMap(({ flags }) => flags),
+    ({ option }) => option,
+  );
+  const common = [...uses.values()].flatMap(flags => (flags.length >= COMMON_FROM ? flags.slice(0, 1) : []));
+  const options: readonly Option[] = Object.values(OPTIONS);
+  return `${[
+    `.TH KPLAY 1 ${dateOf(env)} "kplay ${version}" "User Commands"`,
+    // Options and paths are not to be stretched or broken.
+    '.nh\n.ad l',
+    ...section('NAME', [`kplay \\- ${text(PURPOSE[0]!.toLowerCase() + PURPOSE.slice(1, -1))}`]),
+    ...section('SYNOPSIS', [`${bold('kplay')} ${italic('command')} [${italic('options')}] [${italic('arguments')}]`]),
+    ...section('DESCRIPTION', [text(DESCRIPTION), ...definitions.map(one => entry(bold(commandName(one)), one.summary))]),
+    ...section(
+      'COMMANDS',
+      commands.flatMap(command => commandPart(command, common)),
+    ),
+    ...section('COMMON OPTIONS', common.map(flagEntry)),
+    ...section('SETTINGS', [text(SETTINGS), ...options.flatMap(settingEntry)]),
+    ...section('ENVIRONMENT', [...ENVIRONMENT.map(([name, meaning]) => entry(bold(name), meaning)), ...options.flatMap(variableEntry)]),
+    ...section(
+      'EXIT STATUS',
+      EXIT_CODES.map(([code, meaning]) => entry(bold(String(code)), meaning)),
+    ),
+    ...section(
+      'EXAMPLES',
+      EXAMPLES.map(([line, meaning]) => entry(bold(line), meaning)),
+    ),
+    ...section('SEE ALSO', [text(SEE_ALSO)]),
+  ].join('\n')}\n`;
+};
+
+const DESCRIPTION =
+  "kplay reads Ansible's playbooks, roles and inventories as they are, and brings hosts to what they say. Options are those of " +
+  '`ansible-playbook`. `kplay COMMAND --help` lists those of one command, `kplay --version` prints the version.';
+const SETTINGS =
+  'The command line beats the environment, which beats `kplay.config.yaml`, which beats `ansible.cfg`. Of each file the nearest at or above ' +
+  'the current folder counts. `kplay config dump` prints what is set, and where. The keys of `kplay.config.yaml` are:';
+const ENVIRONMENT = [
+  ['KPLAY_NODE', 'the Node.js that runs kplay'],
+  ['NO_COLOR', 'no colours'],
+  ['ANSIBLE_CONFIG', 'the `ansible.cfg` that counts'],
+] as const;
+const SEE_ALSO = '`kplay doc --list` for modules; the folder `docs` of the package, which is `kplay` in `npm root --global`, for all else.';
+
+/** Today, unless the build is to be reproducible (https://reproducible-builds.org/specs/source-date-epoch). */
+const dateOf = ({ SOURCE_DATE_EPOCH: seconds = '' }: System['env']): string =>
+  new Date(/^\d{1,11}$/.test(seconds) ? Number(seconds) * 1000 : Date.now()).toISOString().slice(0, 10);
+
+const commandsIn = (definitions: readonly CommandDefinition[], parent: string): readonly Command[] =>
+  definitions.flatMap(definition => {
+    const name = `${parent} ${commandName(definition)}`;
+    const flags = flagsOf(definition).filter(({ shown }) => shown.length > 0);
+    return [...(definition.run ? [{ name, definition, flags }] : []), ...commandsIn(definition.commands ?? [], name)];
+  });
+
+const commandPart = ({ name, definition, flags }: Command, common: readonly Flag[]): readonly string[] => {
+  const { summary, argument } = definition;
+  const placeholders = argumentsOf(definition);
+  const shared = flags.filter(flag => common.some(({ option }) => option === flag.option));
+  const own = flags.filter(flag => !shared.includes(flag));
+  const about = argument && entry(italic(argument.name()), argument.description + valuesOf(argument.argChoices, argument.defaultValue));
+  const entries = [...(about ? [about] : []), ...own.map(flagEntry)];
+  return [
+    `.SS ${[escaped(name), ...placeholders.map(placeholder)].join(' ')}`,
+    text(`${summary[0]?.toUpperCase()}${summary.slice(1)}.`),
+    ...entries,
+    ...(shared.length === 0 ? [] : ['.PP', `Common options: ${shared.map(({ shown }) => bold(shown.at(-1)!)).join(', ')}.`]),
+  ];
+};
+
+const flagEntry = ({ shown, value, option: { help = '', flagDefault, isRequired } }: Flag): string =>
+  entry(
+    shown.map(bold).join(', ') + (value ? ` ${placeholder(value)}` : ''),
+    help + valuesOf(value?.choices, flagDefault) + (isRequired ? '; required' : ''),
+  );
+const valuesOf = (choices: readonly string[] | undefined, preset: unknown): string =>
+  (choices ? `; one of \`${choices.join('`, `')}\`` : '') +
+  (preset === undefined || preset === '' ? '' : `; by default \`${String(preset)}\``);
+
+const settingEntry = (option: Option): readonly string[] => {
+  if (option.config === undefined) return [];
+  const preset = defaultOf(option);
+  const term = `${bold(option.config)}: ${text(option.type.inConfig ?? '')}`;
+  return [entry(term, textOf(option) + (preset === '' ? '' : `; by default ${preset}`))];
+};
+const variableEntry = (option: Option): readonly string[] => {
+  const name = option.ansible?.[2];
+  return name === undefined ? [] : [entry(bold(name), textOf(option))];
+};
+
+const section = (title: string, lines: readonly string[]): readonly string[] => [`.SH ${title}`, ...lines];
+const entry = (term: string, meaning: string): string => `.TP\n${term}\n${text(meaning)}`;
+const placeholder = ({ name, isRequired, isRepeated }: Placeholder): string => {
+  const shown = italic(name) + (isRepeated ? '...' : '');
+  return isRequired ? shown : `[${shown}]`;
+};
+const bold = (plain: string): string => `\\fB${escaped(plain)}\\fR`;
+const italic = (plain: string): string => `\\fI${escaped(plain)}\\fR`;
+
+/** One line of roff from the Markdown of the tables. A full stop at its beginning would make it a request. */
+const text = (markdown: string): string =>
+  withoutLinks(markdown)
+    .replaceAll(/\s+/g, ' ')
+    .split('`')
+    .map((part, index) => (index % 2 === 0 ? escaped(part) : bold(part)))
+    .join('')
+    .replace(/^\./, '\\&.');
+
+/** What roff would read as its own, or set as a character that cannot be pasted into a shell. */
+const ESCAPES: Readonly<Record<string, string>> = { '\\': '\\e', '-': '\\-', "'": '\\(aq', '"': '\\(dq', '~': '\\(ti', '^': '\\(ha' };
+const escaped = (plain: string): string =>
+  plain.replaceAll(
+    /[\\'"~^-]|[^ -~]/gu,
+    char => ESCAPES[char] ?? `\\[u${char.codePointAt(0)!.toString(16).toUpperCase().padStart(4, '0')}]`,
+  );

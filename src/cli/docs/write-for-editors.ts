@@ -1,0 +1,17 @@
+// Run by the build, in the package's folder: the schemas and the manual page as files in the given folder.
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { COMMANDS } from '../commands/index.ts';
+import { SCHEMAS } from '../editors/choices.ts';
+import { schemaText } from '../editors/schema/print.ts';
+import { manualPage } from './manual-page.ts';
+
+const [folder = 'dist'] = process.argv.slice(2);
+const { version } = JSON.parse(readFileSync('package.json', 'utf8')) as { readonly version: string };
+
+const write = (name: string, text: string): void => {
+  mkdirSync(dirname(join(folder, name)), { recursive: true });
+  writeFileSync(join(folder, name), text);
+};
+for (const name of SCHEMAS) write(`schemas/${name}.json`, schemaText(name));
+write('man/kplay.1', manualPage(COMMANDS, { version, env: process.env }));

@@ -1,0 +1,13 @@
+import { group } from '../options/option.ts';
+import { yesNo } from '../options/value-types.ts';
+
+export const SCHEMAS = ['playbook', 'tasks', 'inventory', 'config'] as const;
+export type SchemaName = (typeof SCHEMAS)[number];
+
+export const SHELLS = ['bash', 'zsh', 'fish'] as const;
+export type Shell = (typeof SHELLS)[number];
+
+/** `kplay schema`. */
+export const schemaView = group({
+  settings: { type: yesNo, flag: '--settings', help: 'instead, the settings by which yaml-language-server finds them all' },
+});

@@ -1,0 +1,40 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileAt, isFolder } from '../../../model/file-at.ts';
+import { expandPath } from '../../options/value-types.ts';
+import { type Candidate, type Offer, offer } from './offer.ts';
+
+/** What cannot be read has nothing to offer, and a prompt is no place to say why: the command itself will. Bugs are thrown on. */
+export const orNothing = <T>(read: () => T): T | undefined => {
+  try {
+    return read();
+  } catch (error) {
+    if (error instanceof Error && 'code' in error) return undefined;
+    throw error;
+  }
+};
+
+/** The folders in a folder, and the files that are wanted; hidden ones only where a full stop is typed. */
+const entriesOf = (folder: string, typed: string, isWanted: (path: string) => boolean): readonly Candidate[] =>
+  (orNothing(() => readdirSync(folder)) ?? [])
+    .filter(name => name.startsWith(typed) && (typed !== '' || !name.startsWith('.')))
+    .flatMap(name => {
+      if (isFolder(join(folder, name))) return [{ name: `${name}/`, isUnfinished: true }];
+      return isWanted(join(folder, name)) ? [{ name }] : [];
+    });
+
+export const offerPaths = (text: string, cwd: string, isWanted: (path: string) => boolean = () => true): Offer => {
+  const start = text.lastIndexOf('/') + 1;
+  const typed = text.slice(start);
+  return offer(typed, entriesOf(expandPath(text.slice(0, start), cwd), typed, isWanted));
+};
+
+export const playbooksIn = (folder: string, typed: string): readonly Candidate[] =>
+  entriesOf(folder, typed, isPlaybook).filter(({ isUnfinished }) => !isUnfinished);
+
+/** By its looks, so that one with a mistake in it counts: a list with a play, or a vault. */
+export const isPlaybook = (path: string): boolean => {
+  if (!/\.(?:ya?ml|json)$/.test(path) || !fileAt(path)?.isFile()) return false;
+  const text = (orNothing(() => readFileSync(path, 'utf8')) ?? '').replaceAll(/^(?:[ \t]*#|---|%).*/gm, '').trimStart();
+  return text.startsWith('$ANSIBLE_VAULT;') || (/^[-[]/.test(text) && /\b(?:hosts|import_playbook)["']?\s*:/.test(text));
+};

@@ -1,0 +1,15 @@
+# Completion of kplay for bash. In ~/.bashrc: eval "$(kplay completion bash)"
+_kplay() {
+  local line ending=
+  COMPREPLY=()
+  # Where output goes is no word of kplay's.
+  if [[ ${3-} == *[\<\>] ]]; then compopt -o default; return 0; fi
+  # The first line says whether a space is to follow; the others are quoted already.
+  while IFS= read -r line; do
+    if [[ $ending ]]; then COMPREPLY+=("$line"); else ending=$line; fi
+  done < <(command kplay __complete bash "${COMP_LINE:0:COMP_POINT}" "${COMP_LINE:COMP_POINT}" \
+    "${2-${COMP_WORDS[COMP_CWORD]}}" "${COMP_TYPE-}" 2>/dev/null </dev/null)
+  [[ $ending != nospace ]] || compopt -o nospace 2>/dev/null
+  return 0
+}
+complete -F _kplay kplay

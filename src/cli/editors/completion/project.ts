@@ -1,0 +1,54 @@
+// Tab is pressed in folders that one has only entered. So files are read, and nothing is run: no inventory script or plugin, no program for a password, no template.
+import type { Inventory } from '../../../inventory/inventory.ts';
+import { loadInventory } from '../../../inventory/load.ts';
+import { KplayError } from '../../../model/errors.ts';
+import { fileAt } from '../../../model/file-at.ts';
+import { isProgram } from '../../../model/program.ts';
+import { type Config, loadConfig } from '../../options/config.ts';
+import type { Options } from '../../options/definitions/index.ts';
+import { machineInventory, merge } from '../../options/settings.ts';
+import { fromHome } from '../../options/value-types.ts';
+import type { System } from '../../system.ts';
+import { orNothing } from './files.ts';
+import type { Slot } from './position.ts';
+
+/** What the project and the rest of the line say. */
+export interface Project {
+  readonly flags: Options;
+  readonly config: Config;
+}
+
+export const projectOf = async (others: readonly Slot[], { cwd, env }: System): Promise<Project> => {
+  const flags: Record<string, unknown> = {};
+  for (const { flag, text } of others) {
+    if (!flag) continue;
+    const { key, option } = flag;
+    flags[key] = orNothing(() => option.type.fromArgument?.(asExpanded(text, env), flags[key], cwd));
+  }
+  const config = await loadConfig(cwd, env).catch((error: unknown) => {
+    if (error instanceof KplayError) return { inventory: [], warnings: [] };
+    throw error;
+  });
+  return { flags: Object.fromEntries(Object.entries(flags).filter(([, value]) => value !== undefined)), config };
+};
+
+/** With `~` and `$NAME` as the shell will make them. */
+export const asExpanded = (text: string, env: System['env']): string =>
+  fromHome(text).replaceAll(/\$(?:(\w+)|\{(\w+)\})/g, (whole, bare?: string, braced?: string) => env[bare ?? braced!] ?? whole);
+
+/** The hosts and groups of those sources that are plain files, or lists. */
+export const inventoryIn = ({ flags, config }: Project): Inventory | undefined => {
+  const settings = merge(flags, config);
+  return orNothing(() =>
+    loadInventory(settings.inventory ?? machineInventory(), {
+      ...settings,
+      enabled: settings.inventoryPlugins,
+      anyUnparsedFails: false,
+      passesOver: source => {
+        const found = fileAt(source);
+        // A pipe or a terminal would be waited for.
+        return found !== undefined && !found.isDirectory() && (!found.isFile() || isProgram(source));
+      },
+    }),
+  );
+};

@@ -1,0 +1,19 @@
+import { spawnSync } from 'node:child_process';
+import { join } from 'node:path';
+import type { CommandDefinition } from '../commands/index.ts';
+import { manualPage } from '../docs/manual-page.ts';
+import { KplayError } from '../../model/errors.ts';
+import { EXIT } from '../exit-codes.ts';
+import type { System } from '../system.ts';
+
+/** `kplay man`: the page as man(1) shows it on a terminal, and its source anywhere else. */
+export const showManual = (commands: readonly CommandDefinition[], system: System): number => {
+  const { stdout, home, env } = system;
+  if (!stdout.isTTY) {
+    stdout.write(manualPage(commands, system));
+    return 0;
+  }
+  const { error, status } = spawnSync('man', [join(home, 'dist/man/kplay.1')], { stdio: 'inherit', env });
+  if (error) throw new KplayError('E_FILE', 'man cannot be started', { cause: error, hint: 'install it, or read `kplay COMMAND --help`' });
+  return status === 0 ? 0 : EXIT.error;
+};

@@ -1,0 +1,40 @@
+import { described, MAPPING, only, ref, type Schema, tolerating, VALUES } from './values.ts';
+
+/** Those that say how a host is reached (src/engine/remote/address.ts). */
+const CONNECTION_VARIABLES = {
+  ansible_host: { description: 'The name or address to connect to.' },
+  ansible_port: described('The port to connect to.', ref('number')),
+  ansible_user: { description: 'The user to log in as.' },
+  ansible_password: { description: 'The password to log in with; keep it in a vault.' },
+  ansible_ssh_private_key_file: { description: 'The key to log in with.' },
+  ansible_ssh_common_args: { description: 'Arguments of ssh, such as a ProxyJump.' },
+  ansible_connection: { description: 'How the host is reached, such as `ssh` or `local`.' },
+  ansible_become: described('Run tasks as another user.', ref('boolean')),
+  ansible_become_user: { description: 'The user to become; root by default.' },
+  ansible_become_method: { description: 'How to become another user: `sudo` or `su`.' },
+  ansible_become_password: { description: 'The password that becoming needs; keep it in a vault.' },
+};
+
+/** One name may stand in place of a mapping. */
+const NAMES = ['object', 'string', 'null'];
+
+/** An inventory in YAML. What kplay would skip in it counts as a mistake. */
+export const inventorySchema = (): Schema => ({
+  type: ['object', 'null'],
+  // The configuration of a plugin lies among inventories, and has the plugin's keys.
+  if: { required: ['plugin'], properties: { plugin: { type: 'string' } } },
+  else: { properties: { all: described('The group of all hosts.', ref('group')) }, additionalProperties: ref('group') },
+  definitions: {
+    ...VALUES,
+    group: only({
+      hosts: {
+        description: 'Its hosts by name or range, such as `web[01:20]`, each with its variables.',
+        type: NAMES,
+        additionalProperties: ref('host'),
+      },
+      children: { description: 'Groups whose hosts belong to this one too.', type: NAMES, additionalProperties: ref('group') },
+      vars: { description: 'Variables of all its hosts.', type: NAMES, properties: CONNECTION_VARIABLES },
+    }),
+    host: tolerating({ enum: ['', false, 0, []] }, { ...MAPPING, properties: CONNECTION_VARIABLES }),
+  },
+});
