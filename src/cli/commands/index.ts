@@ -1,5 +1,6 @@
 import { Argument } from 'commander';
 import { IMAGE_SETS, type ImageSet } from '../../lab/images/sets.ts';
+import { SCHEMAS, type SchemaName, schemaView, SHELLS, type Shell } from '../editors/choices.ts';
 import * as command from '../options/definitions/commands.ts';
 import * as galaxy from '../options/definitions/galaxy.ts';
 import { becoming, connection, hosts, vaultPasswords } from '../options/definitions/hosts.ts';
@@ -217,6 +218,21 @@ export const COMMANDS: readonly CommandDefinition[] = [
   },
   { usage: 'vault', summary: 'encrypt and decrypt files as ansible-vault does', commands: VAULT_COMMANDS },
   { usage: 'lab', summary: 'throwaway hosts on this machine', commands: LAB_COMMANDS },
+  {
+    usage: 'schema',
+    summary: 'print a JSON Schema for editors',
+    argument: new Argument('[kind]', 'of which files').choices(SCHEMAS),
+    options: [schemaView],
+    run: async (system, kind: SchemaName | undefined, flags: object) =>
+      (await import('../editors/schema/print.ts')).printSchema(kind, flags, system),
+  },
+  {
+    usage: 'completion',
+    summary: 'print the script by which a shell completes command lines',
+    argument: new Argument('<shell>', 'which one').choices(SHELLS),
+    run: async (system, shell: Shell) => (await import('../editors/completion/script.ts')).printScript(shell, system),
+  },
+  { usage: 'man', summary: 'show the manual page', run: async system => (await import('../editors/man.ts')).showManual(COMMANDS, system) },
 ];
 
 export const nameOf = ({ usage }: CommandDefinition): string => usage.replace(/ .*/, '');
