@@ -61,6 +61,15 @@ test('runs outside the clone', async () => {
   expect(await kplay('run', '--help')).toContain('--check');
 });
 
+test('man and editors find their files', async () => {
+  const found = await exec('man', ['-w', 'kplay'], { env: { PATH: `${join(root, 'prefix/bin')}:/usr/bin:/bin` } });
+  expect(readFileSync(found.stdout.trim(), 'utf8')).toMatch(/^\.TH KPLAY 1 /);
+  const schemas = Object.keys((JSON.parse(await kplay('schema', '--settings')) as { 'yaml.schemas': object })['yaml.schemas']);
+  expect(readFileSync(schemas[0]!, 'utf8')).toBe(await kplay('schema', 'playbook'));
+  expect(schemas.filter(file => file.startsWith(root) && existsSync(file))).toHaveLength(4);
+  expect(await kplay('completion', 'zsh')).toMatch(/^#compdef kplay\n/);
+});
+
 test('runs a playbook', async () => {
   expect(await kplay('run', 'site.yml')).toMatch(/^localhost +: ok=1 +changed=1 /m);
   expect(existsSync(join(root, 'work/mark'))).toBe(true);
