@@ -40,7 +40,9 @@ const linesIn = (stdout: string): readonly Line[] =>
     .split('\n')
     .slice(0, -1)
     .map(line => JSON.parse(line) as Line);
-const numbersIn = (lines: readonly Line[]): readonly number[] => lines.map(({ message }) => Number.parseInt(message));
+/** A line with a rotation in its middle is stored as two, and the second holds only blanks. */
+const numbersIn = (lines: readonly Line[]): readonly number[] =>
+  lines.filter(({ message }) => message.trim() !== '').map(({ message }) => Number.parseInt(message));
 const upTo = (count: number): readonly number[] => Array.from({ length: count }, (_, index) => index + 1);
 /** Without a warning no host was asked. */
 const stored = async (...args: readonly string[]): Promise<readonly Line[]> => {
@@ -219,7 +221,8 @@ print(*(record.error() for record in consumer.consume(2, 20)))`;
       // Nothing starts them again there.
       await on('h5', 'docker pause kubelet');
       for (const container of ['kafka', 'opensearch']) await kill('h5', container);
-    }).finally(() => on('h5', 'docker unpause kubelet'));
+    });
+    await on('h5', 'docker unpause kubelet');
     expect(told(await platform(REMOVE))).toBe('');
   });
 });
