@@ -3,7 +3,7 @@ import type { VarsPlugins } from '../vars/host.ts';
 import type { Clock } from '../model/clock.ts';
 import type { Emit } from '../model/event.ts';
 import type { Catalog } from '../model/catalog.ts';
-import type { Connector } from '../model/session.ts';
+import type { Address, Connector } from '../model/session.ts';
 import type { Inventory } from '../inventory/inventory.ts';
 import type { CompileOptions, Files } from '../playbook/options.ts';
 import type { Selection } from '../playbook/select.ts';
@@ -30,6 +30,8 @@ export interface ConnectionDefaults {
   readonly becomeFlags?: string;
   /** Who is logged in as a user becomes that user all the same. */
   readonly becomeSameUser?: boolean;
+  /** Has the last word on every address, whatever variables say: gives the one to use, or fails. */
+  readonly fence?: (address: Address) => Address;
 }
 export interface RunOptions extends FactRules {
   /** Where group_vars and host_vars are looked for: beside the playbook (`top`), or in the first or all of the folders that a task's files are looked for in. */

@@ -49,7 +49,8 @@ export class Addresses {
     const { sshArgs, ...stated } = statedOf(delegation?.to ?? host, scope, keyword, this.defaults, delegation);
     const key = JSON.stringify([stated, sshArgs]);
     let address = this.#known.get(key);
-    if (!address) this.#known.set(key, (address = { ...stated, sshArgs: inOrder(sshArgs) }));
+    const { fence = same => same } = this.defaults;
+    if (!address) this.#known.set(key, (address = fence({ ...stated, sshArgs: inOrder(sshArgs) })));
     return address;
   }
 }
