@@ -4,7 +4,7 @@ import { sh } from '../shell/sh.ts';
 import { mirror } from './images/archive.ts';
 import { keyOf } from './images/cache.ts';
 import type { Lab } from './lab.ts';
-import { withLock } from './lock.ts';
+import { lockInTurn } from './lock.ts';
 import { exists, maySysResource } from './machine.ts';
 import { unmountUnder } from './mounts.ts';
 import { run } from './run.ts';
@@ -90,7 +90,7 @@ chmod 755 /usr/sbin/runc`;
  * The file system that hosts are overlays of. Made once and kept under a name that is the hash of all that went into it; another
  * recipe gives another base.
  */
-export const baseSystem = async (lab: Lab, kind: BaseKind, progress: (line: string) => void): Promise<string> => {
+export const baseSystem = async (lab: Lab, kind: BaseKind, progress: (line: string) => void, signal?: AbortSignal): Promise<string> => {
   const wrapped = !(await maySysResource());
   const recipe = {
     packages: PACKAGES[kind],
@@ -99,11 +99,11 @@ export const baseSystem = async (lab: Lab, kind: BaseKind, progress: (line: stri
   };
   const base = join(lab.cacheDir, `base-${keyOf([SUITE, recipe])}`);
   if (await exists(base)) return base;
-  return withLock(lab.cacheDir, async () => {
-    progress(`building the ${kind} base system, ${SUITE} with ${recipe.packages.length} packages (once, a minute or two)`);
-    await build(lab, base, recipe);
-    return base;
-  });
+  using _lock = await lockInTurn(lab.cacheDir, () => progress('waiting for another kplay, which builds a base system'), signal);
+  if (await exists(base)) return base;
+  progress(`building the ${kind} base system, ${SUITE} with ${recipe.packages.length} packages (once, a minute or two)`);
+  await build(lab, base, recipe);
+  return base;
 };
 
 interface Recipe {

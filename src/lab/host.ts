@@ -5,7 +5,7 @@ import { sh } from '../shell/sh.ts';
 import { BOOT, HOST_KEYS, USERS } from './base.ts';
 import { makeKey } from './keys.ts';
 import type { Host, Lab } from './lab.ts';
-import { keyOf, registryOf } from './lab.ts';
+import { hostnameOf, keyOf, registryOf } from './lab.ts';
 import { exists } from './machine.ts';
 import { mountsUnder } from './mounts.ts';
 import { run } from './run.ts';
@@ -38,7 +38,7 @@ const mountRoot = async ({ dir, root }: Host, base: string): Promise<void> => {
 const individualize = async (lab: Lab, host: Host): Promise<void> => {
   const docker = { '/etc/docker/daemon.json': `${JSON.stringify({ 'insecure-registries': [registryOf(lab)] })}\n` };
   const files = {
-    '/etc/hostname': `${host.name}\n`,
+    '/etc/hostname': `${hostnameOf(host)}\n`,
     '/etc/machine-id': `${randomUUID().replaceAll('-', '')}\n`,
     '/etc/hosts': `127.0.0.1 localhost\n::1 localhost\n`,
     [BOOT]: bootScript(lab, host),

@@ -9,7 +9,7 @@ import { images as buildImages } from './images/images.ts';
 import { inventoryIni, writeInventory } from './inventory.ts';
 import { makeKey } from './keys.ts';
 import type { Host, Lab } from './lab.ts';
-import { hostOf, keyOf, labHere, recordNetwork } from './lab.ts';
+import { asRecorded, hostOf, keyOf, labHere, recordHost, recordNetwork } from './lab.ts';
 import { withLock } from './lock.ts';
 import { exists, requireMachine } from './machine.ts';
 import { unmountUnder } from './mounts.ts';
@@ -46,23 +46,47 @@ export const up = async (options: UpOptions, progress: Progress, lab: Lab = labH
   const { count, from = 1, docker = false, registry = docker, bare = false } = options;
   if (!Number.isInteger(count) || count < 1) throw new KplayError('E_USAGE', `a lab has at least one host, not ${count}`);
   refuseAnother(lab);
-  const wanted = Array.from({ length: count }, (_, i) => hostOf(lab, from + i));
+  const hosts = Array.from({ length: count }, (_, i) => hostOf(lab, from + i));
+  await bootHosts({ hosts: hosts.map(host => ({ ...host, docker, bare })), registry }, progress, lab);
+  return hosts;
+};
+
+/** A host as it is to be. One that is new may have another name than its number gives it. */
+export interface Wanted extends Host {
+  readonly docker: boolean;
+  readonly bare: boolean;
+}
+interface Booting {
+  readonly hosts: readonly Wanted[];
+  readonly registry: boolean;
+  readonly signal?: AbortSignal;
+}
+
+/** `up` for hosts that differ. When it ends, well or not, nothing of it goes on. */
+export const bootHosts = async ({ hosts: wanted, registry, signal }: Booting, progress: Progress, lab: Lab): Promise<void> => {
   await requireMachine([...NEEDED, ...(registry ? (['docker-registry'] as const) : [])]);
-  return withLock(lab.dir, async () => {
-    const base = await baseSystem(lab, bare ? 'bare' : 'usual', progress);
+  await withLock(lab.dir, async () => {
+    const bases = new Map<string, string>();
+    for (const { dir, bare } of wanted) bases.set(dir, await baseSystem(lab, bare ? 'bare' : 'usual', progress, signal));
     await mkdir(lab.dir, { recursive: true });
     await makeKey(keyOf(lab), 'kplay-lab');
     await raiseBridge(lab);
     await recordNetwork(lab);
     if (registry) await startRegistry(lab);
-    await Promise.all(wanted.map(({ dir }) => mkdir(dir, { recursive: true })));
+    await allEnded(wanted.map(recordHost));
     const hosts = await hostsOf(lab);
-    await Promise.all(hosts.map(host => prepareHost(lab, host, base)));
+    // One that an interrupted `up` has left unfinished becomes like the first.
+    await allEnded(hosts.map(host => prepareHost(lab, host, bases.get(host.dir) ?? bases.get(wanted[0]!.dir)!)));
     await introduce(hosts);
     await writeInventory(lab, hosts);
-    await Promise.all(wanted.map(host => boot(lab, host, docker, progress)));
-    return wanted;
+    await allEnded(wanted.map(host => boot(lab, host, progress, signal)));
   });
+};
+
+/** Fails only when all have ended: what removes a lab must not meet what still builds it. */
+const allEnded = async (works: readonly Promise<void>[]): Promise<void> => {
+  await Promise.allSettled(works);
+  await Promise.all(works);
 };
 
 /** The hosts that are there have their addresses for good. */
@@ -74,10 +98,10 @@ const refuseAnother = ({ dir, gateway, refused }: Lab): void => {
 
 const NEEDED = ['systemd-nspawn', 'debootstrap', 'ssh-keygen', 'ssh', 'ip', 'iptables'] as const;
 
-const boot = async (lab: Lab, host: Host, docker: boolean, progress: Progress): Promise<void> => {
+const boot = async (lab: Lab, host: Wanted, progress: Progress, signal?: AbortSignal): Promise<void> => {
   const startedAt = performance.now();
   if (!(await isRunning(host))) await startHost(lab, host);
-  await untilReady(lab, host, docker);
+  await untilReady(lab, host, host.docker, signal);
   progress(`${host.name} ${host.address} is up (${((performance.now() - startedAt) / 1000).toFixed(1)} s)`);
 };
 
@@ -86,7 +110,7 @@ export const down = async (progress: Progress, lab: Lab = labHere()): Promise<vo
   await requireMachine(['ip', 'iptables']);
   await withLock(lab.dir, async () => {
     const hosts = await hostsOf(lab);
-    await Promise.all(hosts.map(stopHost));
+    await allEnded(hosts.map(stopHost));
     await Promise.all([registryService(lab), packagesService(lab)].map(stopServing));
     await removeBridge(lab);
     await unmountUnder(lab.dir);
@@ -131,7 +155,7 @@ const hostsOf = async (lab: Lab): Promise<readonly Host[]> => {
     .filter(name => /^h\d+$/.test(name))
     .map(name => Number(name.slice(1)))
     .toSorted((a, b) => a - b);
-  return numbers.map(number => hostOf(lab, number));
+  return numbers.map(number => asRecorded(hostOf(lab, number)));
 };
 
 /** The command line that logs in to a host of the lab, given as `h1` or `1`, as root. */

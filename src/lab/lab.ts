@@ -1,5 +1,5 @@
 import { existsSync, readFileSync } from 'node:fs';
-import { rename, writeFile } from 'node:fs/promises';
+import { mkdir, rename, writeFile } from 'node:fs/promises';
 import { isIPv4 } from 'node:net';
 import { join, resolve } from 'node:path';
 import { KplayError } from '../model/errors.ts';
@@ -21,12 +21,14 @@ export interface Lab {
   readonly refused?: string;
 }
 
+export type Env = Readonly<Record<string, string | undefined>>;
+
 /**
  * The lab that `kplay lab` means. KPLAY_LAB_DIR and KPLAY_CACHE say where it lives, KPLAY_LAB_NETWORK which addresses it takes if not
  * 10.89.0.0/24; labs with folders and networks of their own live side by side. A lab that is there has its network on record.
  */
-export const labHere = (env: Readonly<Record<string, string | undefined>> = process.env): Lab => {
-  const dir = resolve(env['KPLAY_LAB_DIR'] ?? '/var/lib/kplay-lab');
+export const labHere = (env: Env = process.env): Lab => {
+  const dir = labDirOf(env);
   const wanted = env['KPLAY_LAB_NETWORK'];
   const asked = parseNetwork(wanted ?? '10.89.0.0/24');
   const recorded = recordedIn(dir);
@@ -42,6 +44,8 @@ export const labHere = (env: Readonly<Record<string, string | undefined>> = proc
   };
 };
 
+export const labDirOf = (env: Env): string => resolve(env['KPLAY_LAB_DIR'] ?? '/var/lib/kplay-lab');
+
 const recordOf = (dir: string): string => join(dir, 'network');
 const recordedIn = (dir: string): string | undefined =>
   existsSync(recordOf(dir)) ? readFileSync(recordOf(dir), 'utf8').trim() : undefined;
@@ -54,16 +58,17 @@ export const recordNetwork = async ({ dir, network, prefix }: Lab): Promise<void
   await rename(unfinished, recordOf(dir));
 };
 
-const parseNetwork = (text: string): readonly [number, number] => {
+/** Address and length of the prefix. Fails with E_USAGE, which names the variable. */
+export const parseNetwork = (text: string, variable = 'KPLAY_LAB_NETWORK'): readonly [number, number] => {
   const [, address = '', length = ''] = /^(\d+\.\d+\.\d+\.\d+)\/(\d+)$/.exec(text) ?? [];
   const network = numeric(address);
   const prefix = Number(length);
   if (isIPv4(address) && prefix >= 8 && prefix <= 28 && network % 2 ** (32 - prefix) === 0) return [network, prefix];
-  throw new KplayError('E_USAGE', `KPLAY_LAB_NETWORK is no network: ${text}`, { hint: 'give one like 10.89.0.0/24' });
+  throw new KplayError('E_USAGE', `${variable} is no network: ${text}`, { hint: 'give one like 10.89.0.0/24' });
 };
 
-const numeric = (address: string): number => address.split('.').reduce((sum, octet) => sum * 256 + Number(octet), 0);
-const dotted = (address: number): string => [24, 16, 8, 0].map(shift => (address >>> shift) & 255).join('.');
+export const numeric = (address: string): number => address.split('.').reduce((sum, octet) => sum * 256 + Number(octet), 0);
+export const dotted = (address: number): string => [24, 16, 8, 0].map(shift => (address >>> shift) & 255).join('.');
 
 /** Whether an IPv4 address is one of the lab's. */
 export const isInside = ({ network, prefix }: Lab, address: string): boolean => {
@@ -96,6 +101,19 @@ export const hostOf = (lab: Lab, number: number): Host => {
   const address = dotted(lab.network + RESERVED + number);
   return { number, name, address, dir, root: join(dir, 'root'), machine: `${lab.bridge}-${name}` };
 };
+
+const nameFileOf = ({ dir }: Host): string => join(dir, 'name');
+/** Makes a host's folder. A host keeps the name that it was made with. */
+export const recordHost = async (host: Host): Promise<void> => {
+  const isNew = (await mkdir(host.dir, { recursive: true })) !== undefined;
+  if (isNew) await writeFile(nameFileOf(host), host.name);
+};
+export const asRecorded = (host: Host): Host => ({
+  ...host,
+  name: (existsSync(nameFileOf(host)) && readFileSync(nameFileOf(host), 'utf8')) || host.name,
+});
+/** Inventories take `_` in a name, and systemd does not. */
+export const hostnameOf = ({ name }: Host): string => name.replaceAll('_', '-');
 
 export const keyOf = (lab: Lab): string => join(lab.dir, 'id_ed25519');
 export const knownHostsOf = (lab: Lab): string => join(lab.dir, 'known_hosts');

@@ -1,21 +1,35 @@
 import { once } from 'node:events';
 import { createServer } from 'node:net';
+import { setTimeout as wait } from 'node:timers/promises';
 import { KplayError } from '../model/errors.ts';
 
-/**
- * Does the work while no other process does work under the same name, else refuses with E_LAB. The lock is an abstract socket (unix(7)):
- * the kernel drops it with its process, so nothing stale is ever left.
- */
-export const withLock = async <T>(name: string, work: () => Promise<T>): Promise<T> => {
+/** Undefined while another has the lock of this name. It is an abstract socket (unix(7)): the kernel drops it with its process, so nothing stale is ever left. */
+export const tryLock = async (name: string): Promise<Disposable | undefined> => {
   const lock = createServer();
   try {
     await once(lock.listen(`\0kplay-lab:${name}`), 'listening');
+    return { [Symbol.dispose]: () => void lock.close() };
   } catch (cause) {
-    throw new KplayError('E_LAB', `another kplay lab command is at work on ${name}`, { hint: 'wait until it is done', cause });
+    if ((cause as NodeJS.ErrnoException).code === 'EADDRINUSE') return undefined;
+    throw new KplayError('E_LAB', `${name} cannot be locked`, { cause });
   }
-  try {
-    return await work();
-  } finally {
-    lock.close();
+};
+
+/** Does the work while no other process does work under the same name, else refuses with E_LAB. */
+export const withLock = async <T>(name: string, work: () => Promise<T>): Promise<T> => {
+  using lock = await tryLock(name);
+  if (!lock) throw new KplayError('E_LAB', `another kplay lab command is at work on ${name}`, { hint: 'wait until it is done' });
+  return await work();
+};
+
+/** Waits for a lock, and says so once if it has to. */
+export const lockInTurn = async (name: string, onWait: () => void, signal?: AbortSignal): Promise<Disposable> => {
+  let lock = await tryLock(name);
+  if (!lock) onWait();
+  while (!lock) {
+    await wait(200);
+    signal?.throwIfAborted();
+    lock = await tryLock(name);
   }
+  return lock;
 };

@@ -26,10 +26,14 @@ export const sshTo = (lab: Lab, host: Host, command: readonly string[]): readonl
 const BOOT_TIMEOUT_MS = 90_000;
 
 /** Returns when the host has booted to the end and, if wanted, its container engine answers. */
-export const untilReady = async (lab: Lab, host: Host, docker: boolean): Promise<void> => {
+export const untilReady = async (lab: Lab, host: Host, docker: boolean, signal?: AbortSignal): Promise<void> => {
   await requireBehind(lab, host.address);
   const log = `what it said is in ${join(host.dir, 'log')}`;
-  await until(`${host.name} answers on port 22`, BOOT_TIMEOUT_MS, () => answers(host.address, 22), log);
+  const isUp = (): Promise<boolean> => {
+    signal?.throwIfAborted();
+    return answers(host.address, 22);
+  };
+  await until(`${host.name} answers on port 22`, BOOT_TIMEOUT_MS, isUp, log);
   const [file = '', ...args] = sshTo(lab, host, [docker ? `${BOOTED}${sh`systemctl enable --quiet --now docker`}` : BOOTED]);
   await run(file, args);
 };

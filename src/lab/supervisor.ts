@@ -4,6 +4,7 @@ import { sh } from '../shell/sh.ts';
 import { cgroupsFor, isSystemdMachine, makeCgroups, removeCgroups } from './cgroup.ts';
 import { DATA } from './host.ts';
 import type { Host, Lab } from './lab.ts';
+import { hostnameOf } from './lab.ts';
 import { exists } from './machine.ts';
 import { childrenOf, detach, kill, processesWith } from './processes.ts';
 import { until } from './wait.ts';
@@ -44,7 +45,7 @@ const nspawn = async (lab: Lab, host: Host): Promise<readonly string[]> => [
   '--boot',
   nspawnWord(host),
   `--machine=${host.machine}`,
-  `--hostname=${host.name}`,
+  `--hostname=${hostnameOf(host)}`,
   '--register=no',
   ...((await isSystemdMachine()) ? [] : ['--keep-unit']),
   `--network-bridge=${lab.bridge}`,
@@ -75,6 +76,7 @@ export const stopHost = async (host: Host): Promise<void> => {
 const recordOf = (host: Host): string => join(host.dir, 'cgroups.json');
 const leaveCgroups = async (host: Host): Promise<void> => {
   if (!(await exists(recordOf(host)))) return;
-  await removeCgroups(JSON.parse(await readFile(recordOf(host), 'utf8')) as readonly string[]);
+  // Empty where kplay was killed while it wrote, before it had made any.
+  await removeCgroups(JSON.parse((await readFile(recordOf(host), 'utf8')) || '[]') as readonly string[]);
   await rm(recordOf(host));
 };

@@ -1,9 +1,16 @@
 import { expect, test } from 'vitest';
-import { withLock } from '../../src/lab/lock.ts';
+import { lockInTurn, tryLock, withLock } from '../../src/lab/lock.ts';
 
 const name = `test-${process.pid}`;
 
 test('one at a time, and free again afterwards, even after a failure', async () => {
   await expect(withLock(name, () => withLock(name, () => Promise.resolve()))).rejects.toMatchObject({ code: 'E_LAB' });
   await expect(withLock(name, () => Promise.resolve('done'))).resolves.toBe('done');
+});
+
+test('who waits for it gets it when it is free, or gives up when told to', async () => {
+  const first = await lockInTurn(name, () => expect.unreachable());
+  await expect(lockInTurn(name, () => undefined, AbortSignal.abort('stop'))).rejects.toBe('stop');
+  using _second = await lockInTurn(name, () => first[Symbol.dispose]());
+  await expect(tryLock(name)).resolves.toBeUndefined();
 });

@@ -1,0 +1,92 @@
+import { mkdir, readdir, writeFile } from 'node:fs/promises';
+import { basename, dirname, join } from 'node:path';
+import { KplayError } from '../model/errors.ts';
+import { down, type Progress } from './index.ts';
+import { dotted, type Env, type Lab, labDirOf, labHere, numeric, parseNetwork } from './lab.ts';
+import { tryLock } from './lock.ts';
+import { exists, requireMachine } from './machine.ts';
+import { run } from './run.ts';
+
+// Each test has a lab of its own: a part of the tests' network, and a folder named for it beside that of the user's lab. Who holds the lock of the part
+// owns both, so a folder whose lock is free was left by a process that is gone.
+
+const NETWORKS = '10.89.24.0/22';
+const PREFIX = 26;
+/** What has room in a network of that size. */
+export const MOST_HOSTS = 52;
+
+/** A lab that nobody else has. It goes with all that is in it, unless it is kept. */
+export interface TestLab extends AsyncDisposable {
+  readonly lab: Lab;
+  keep(): Promise<void>;
+}
+
+const stemOf = (env: Env): string => `${labDirOf(env)}-test-`;
+const labAt = (address: string, env: Env): Lab =>
+  labHere({ ...env, KPLAY_LAB_DIR: `${stemOf(env)}${address}`, KPLAY_LAB_NETWORK: `${address}/${PREFIX}` });
+const keptMarkOf = ({ dir }: Lab): string => join(dir, 'kept');
+const quiet: Progress = () => undefined;
+
+/** Takes the first network that is free, and makes the lab's folder. No host boots yet. */
+export const reserveLab = async (env: Env): Promise<TestLab> => {
+  await requireMachine(['ip', 'iptables']);
+  const range = env['KPLAY_TEST_NETWORK'] ?? NETWORKS;
+  for (const address of partsOf(range)) {
+    const lock = await tryLock(address);
+    if (!lock) continue;
+    const lab = labAt(address, env);
+    if (!(await exists(lab.dir)) && !(await isInUse(lab))) return await owned(lab, lock);
+    lock[Symbol.dispose]();
+  }
+  throw new KplayError('E_LAB', `no network is free in ${range}`, {
+    hint: 'kplay test --down removes hosts that were kept; KPLAY_TEST_NETWORK names other addresses, like 10.90.0.0/22',
+  });
+};
+
+const partsOf = (range: string): readonly string[] => {
+  const [network, prefix] = parseNetwork(range, 'KPLAY_TEST_NETWORK');
+  if (prefix > PREFIX) throw new KplayError('E_USAGE', `KPLAY_TEST_NETWORK is too small: ${range}`, { hint: `a test takes a /${PREFIX}` });
+  return Array.from({ length: 2 ** (PREFIX - prefix) }, (_, i) => dotted(network + i * 2 ** (32 - PREFIX)));
+};
+
+/** Whether a device of this machine, up or not, has a network that shares addresses with the lab's. */
+const isInUse = async ({ network, prefix }: Lab): Promise<boolean> =>
+  [...(await run('ip', ['-4', '-o', 'address'])).matchAll(/ inet ([\d.]+)\/(\d+)/g)].some(([, address = '', length]) => {
+    const size = 2 ** (32 - Math.min(prefix, Number(length)));
+    return Math.floor(numeric(address) / size) === Math.floor(network / size);
+  });
+
+const owned = async (lab: Lab, lock: Disposable): Promise<TestLab> => {
+  await mkdir(lab.dir, { recursive: true }).catch((cause: unknown) => {
+    lock[Symbol.dispose]();
+    throw new KplayError('E_LAB', `${lab.dir} cannot be made`, { cause, hint: 'labs of tests lie beside KPLAY_LAB_DIR' });
+  });
+  return {
+    lab,
+    keep: () => writeFile(keptMarkOf(lab), ''),
+    async [Symbol.asyncDispose]() {
+      using _lock = lock;
+      // Once more, as Ctrl-C also ends the programs that `down` runs.
+      if (!(await exists(keptMarkOf(lab)))) await down(quiet, lab).catch(() => down(quiet, lab));
+    },
+  };
+};
+
+/** Removes the labs of tests that were killed, and if asked those that were kept. Gives the folders that would not go, each with why. */
+export const sweepLabs = async (env: Env, { kept }: { readonly kept: boolean }, progress: Progress): Promise<readonly string[]> => {
+  await requireMachine(['ip', 'iptables']);
+  const stem = stemOf(env);
+  const names = (await exists(dirname(stem))) ? await readdir(dirname(stem)) : [];
+  const addresses = names.filter(name => name.startsWith(basename(stem))).map(name => name.slice(basename(stem).length));
+  const stuck: string[] = [];
+  for (const address of addresses.filter(one => /^(\d+\.){3}(0|64|128|192)$/.test(one))) {
+    using lock = await tryLock(address);
+    const lab = labAt(address, env);
+    if (!lock || !(await exists(lab.dir)) || (!kept && (await exists(keptMarkOf(lab))))) continue;
+    await down(quiet, lab).then(
+      () => progress(`removed ${lab.dir}, the lab of an earlier test`),
+      ({ message, detail = '' }: KplayError) => stuck.push(`${lab.dir} cannot be removed: ${message} ${detail}`.trimEnd()),
+    );
+  }
+  return stuck;
+};
