@@ -1,0 +1,2 @@
+web_port: 8080
+web_root: /srv/web

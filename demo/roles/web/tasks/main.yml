@@ -1,0 +1,9 @@
+- name: Make the folder of pages
+  file: {path: "{{ web_root }}", state: directory, mode: "0755"}
+- name: Write the front page
+  copy: {content: "This is {{ inventory_hostname }}\n", dest: "{{ web_root }}/index.html", mode: "0644"}
+- name: Write the unit
+  template: {src: web.service.j2, dest: /etc/systemd/system/web.service, mode: "0644"}
+  notify: Restart the server
+- name: Run the server
+  systemd: {name: web, state: started, enabled: true}

@@ -1,0 +1,17 @@
+import { basename, join } from 'node:path';
+import { readYaml, yamlIn } from './fields.ts';
+
+export const isRole = (folder: string): boolean => yamlIn(join(folder, 'tasks'), 'main') !== undefined;
+
+/** What playbooks may call the role in a folder: by the folder, and as Galaxy would install it. */
+export const roleNames = (folder: string): readonly string[] => {
+  const meta = yamlIn(join(folder, 'meta'), 'main');
+  const info = meta === undefined ? undefined : readYaml(meta).get('galaxy_info');
+  const word = (key: string): string | undefined => {
+    const value = info?.get(key)?.value;
+    return typeof value === 'string' && /^[\w-]+$/.test(value) ? value : undefined;
+  };
+  const short = word('role_name') ?? basename(folder).replace(/^ansible-(role-)?(?=.)/, '');
+  const namespace = word('namespace') ?? word('author');
+  return [...new Set([basename(folder), short, ...(namespace === undefined ? [] : [`${namespace}.${short}`])])];
+};
