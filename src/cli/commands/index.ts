@@ -5,6 +5,7 @@ import * as galaxy from '../options/definitions/galaxy.ts';
 import { becoming, connection, hosts, vaultPasswords } from '../options/definitions/hosts.ts';
 import type { Options } from '../options/definitions/index.ts';
 import { adHoc, guardOverrides, job, lines, listings, oneRun, otherOutput, tasks, verbose } from '../options/definitions/run.ts';
+import { scenarios } from '../options/definitions/scenarios.ts';
 import type { OptionGroup } from '../options/option.ts';
 import { atLeast } from '../options/value-types.ts';
 import type { System } from '../system.ts';
@@ -144,6 +145,12 @@ export const COMMANDS: readonly CommandDefinition[] = [
     summary: 'run playbooks by cron or a timer: look for drift, and repair it',
     options: [vaultPasswords, hosts, connection, becoming, tasks, lines, job],
     run: async (system, names: string[], flags: Options) => (await import('./converge.ts')).convergePlaybooks(names, flags, system),
+  },
+  {
+    usage: 'test [scenario...]',
+    summary: 'try a playbook or a role on throwaway hosts: a first run, a second that changes nothing, checks',
+    options: [scenarios, vaultPasswords, lines],
+    run: async (system, names: string[], flags: Options) => (await import('./test.ts')).testScenarios(names, flags, system),
   },
   {
     usage: 'operate',
