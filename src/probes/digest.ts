@@ -1,5 +1,6 @@
 import { KplayError } from '../model/errors.ts';
 import type { ProbeKind } from '../model/probe.ts';
+import { interned } from '../model/text/interned.ts';
 import { cached } from '../shell/script-cache.ts';
 import { callInChunks, LINES_FUNCTION } from '../shell/path.ts';
 
@@ -50,7 +51,7 @@ const digest = (algorithm: Algorithm): ProbeKind<string | undefined> => {
       return subjects.map((subject, i): string | undefined | Error => {
         if (answers[i] === '-') return undefined;
         const [hex = ''] = /^[\da-f]+/.exec(answers[i] ?? '') ?? [];
-        if (hex.length === HEX_DIGITS[algorithm]) return hex;
+        if (hex.length === HEX_DIGITS[algorithm]) return interned(hex);
         return new KplayError('E_PROBE', `no ${algorithm} of ${subject}`, {
           hint: `the host needs ${tool}, and the file must be readable`,
         });

@@ -1,6 +1,7 @@
 import { dirname, isAbsolute, join } from 'node:path/posix';
 import type { ProbeKind } from '../model/probe.ts';
 import { KplayError } from '../model/errors.ts';
+import { interned } from '../model/text/interned.ts';
 import { cached } from '../shell/script-cache.ts';
 import { callInChunks, LINES_FUNCTION } from '../shell/path.ts';
 
@@ -88,8 +89,8 @@ export const parseNode = (line: string): Node | undefined => {
     bits: mode & 0o7777,
     uid: number(2),
     gid: number(3),
-    owner: owner === 'UNKNOWN' ? text(2) : owner,
-    group: group === 'UNKNOWN' ? text(3) : group,
+    owner: interned(owner === 'UNKNOWN' ? text(2) : owner),
+    group: interned(group === 'UNKNOWN' ? text(3) : group),
     sizeBytes: number(4),
     inode: number(5),
     dev: number(6),
@@ -100,7 +101,7 @@ export const parseNode = (line: string): Node | undefined => {
     atime,
     mtime,
     ctime,
-    ...(context !== '' && { context }),
+    ...(context !== '' && { context: interned(context) }),
   };
 };
 
@@ -202,7 +203,7 @@ const leads = (fields: string[], count: number): string[] => {
 };
 
 const parseChunk = (fields: string[], count: number, umask: number): readonly (Stat | Error)[] => {
-  const paths = fields.splice(0, count);
+  const paths = fields.splice(0, count).map(interned);
   const flagged = (fields.shift() ?? '').split(' ').slice(1);
   const nodes = (fields.shift() ?? '').split('\n');
   const links = flagged.filter(flags => flags.includes('L')).length;
@@ -215,6 +216,8 @@ const parseChunk = (fields: string[], count: number, umask: number): readonly (S
     const about = { path, umask, access: access('r', 'w', 'x'), ...(has('E') && { parent: access('R', 'W', 'X') }) };
     if (!has('e') && !has('L')) return about;
     const node = parseNode(nodes.shift() ?? '');
+    // Written out, as most are of this kind: an object that is made by spreading takes twice the memory.
+    if (!has('L') && node && about.parent) return { path, umask, access: about.access, parent: about.parent, node, target: node };
     if (!has('L')) return node ? { ...about, node, target: node } : about;
     const [linkTo = '', realPath = '', followed = ''] = [linksTo.shift(), realPaths.shift(), ends.shift()];
     const target = parseNode(followed);

@@ -1,5 +1,6 @@
 import type { Clock } from '../../model/clock.ts';
 import type { Probe, ProbeKind } from '../../model/probe.ts';
+import { interned } from '../../model/text/interned.ts';
 import type { LookAheadPolicy } from '../look-ahead-policy.ts';
 
 /** What an observation depends on: the machine, and the user, environment and folder of the probe. */
@@ -39,11 +40,16 @@ const RECENT_MS = 5_000;
  */
 const maxAgeMs = (hosts: number): number => Math.min(Math.max(RECENT_MS, hosts * 100), 600_000);
 
-const keyOf = ({ target, identity }: Viewpoint, kind: ProbeKind): string => `${target}\0${identity}\0${kind.name}`;
+const mapIn = <V>(outer: Map<string, Map<string, V>>, key: string): Map<string, V> => {
+  let inner = outer.get(key);
+  if (!inner) outer.set(key, (inner = new Map()));
+  return inner;
+};
 
 /** What was observed on every target, and whether it still counts (docs/look-ahead.md, rules 2, 3 and 5). */
 export class ObservationCache {
-  readonly #held = new Map<string, Map<string, Held>>();
+  /** By target, identity, kind and subject. */
+  readonly #held = new Map<string, Map<string, Map<string, Map<string, Held>>>>();
   readonly #epochs = new Map<string, number>();
   readonly #acting = new Set<Act>();
   #world = 0;
@@ -90,15 +96,13 @@ export class ObservationCache {
   }
 
   put(viewpoint: Viewpoint, { kind, subject }: Probe, stamp: Stamp, seen: unknown): void {
-    const key = keyOf(viewpoint, kind);
-    let subjects = this.#held.get(key);
-    if (!subjects) this.#held.set(key, (subjects = new Map()));
-    subjects.set(subject, { stamp, seen });
+    const subjects = mapIn(mapIn(mapIn(this.#held, viewpoint.target), viewpoint.identity), kind.name);
+    subjects.set(interned(subject), { stamp, seen });
   }
 
   /** The observation, if it still counts; it may be an Error. */
   get(viewpoint: Viewpoint, { kind, subject }: Probe): { readonly seen: unknown } | undefined {
-    const held = this.#held.get(keyOf(viewpoint, kind))?.get(subject);
+    const held = this.#subjects(viewpoint, kind)?.get(subject);
     return held && this.#valid(held.stamp) ? held : undefined;
   }
 
@@ -110,7 +114,7 @@ export class ObservationCache {
   outdate(viewpoint: Viewpoint, probes: readonly Probe[], tick: number): boolean {
     let some = false;
     for (const { kind, subject } of probes) {
-      const subjects = this.#held.get(keyOf(viewpoint, kind));
+      const subjects = this.#subjects(viewpoint, kind);
       const held = subjects?.get(subject);
       if (held && tick - held.stamp.tick > RECENT_MS) some = subjects!.delete(subject);
     }
@@ -122,6 +126,9 @@ export class ObservationCache {
     this.#held.clear();
   }
 
+  #subjects({ target, identity }: Viewpoint, kind: ProbeKind): Map<string, Held> | undefined {
+    return this.#held.get(target)?.get(identity)?.get(kind.name);
+  }
   #goesOn({ untilTick }: Act): boolean {
     return untilTick === undefined || this.#clock.tick() <= untilTick;
   }

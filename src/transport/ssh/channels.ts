@@ -1,4 +1,5 @@
 import type { Duplex } from 'node:stream';
+import type { ClientChannel } from 'ssh2';
 import { KplayError } from '../../model/errors.ts';
 import type { Channel } from '../../shell/channel.ts';
 import { LinkLost } from '../shell/link-lost.ts';
@@ -28,17 +29,22 @@ export const startProgram = ({ client, lostReason }: Login, { identity }: Hop, c
         const hint = 'sshd allows MaxSessions (10) channels in a connection; each identity takes one.';
         return reject(new KplayError('E_CONNECT', `${identity.inventoryName} opens no further channel: ${error.message}.`, { hint }));
       }
-      const closed = new Promise<string>(done => {
-        channel.once('close', (code?: number | null, signal?: string) => {
-          done(lostReason() ?? (code === undefined ? 'the channel was closed' : signal ? `ended by ${signal}` : `exit status ${code}`));
-        });
-      });
-      const close = (): void => {
-        channel.resume();
-        channel.stderr.resume();
-        channel.end();
-        channel.close();
-      };
-      resolve({ stdin: channel, stdout: channel, stderr: channel.stderr, closed, close });
+      resolve(channelOf(channel, lostReason));
     });
   });
+
+/** Apart from `startProgram`, so that the command is not kept as long as the channel. */
+const channelOf = (channel: ClientChannel, lostReason: Login['lostReason']): Channel => {
+  const closed = new Promise<string>(done => {
+    channel.once('close', (code?: number | null, signal?: string) => {
+      done(lostReason() ?? (code === undefined ? 'the channel was closed' : signal ? `ended by ${signal}` : `exit status ${code}`));
+    });
+  });
+  const close = (): void => {
+    channel.resume();
+    channel.stderr.resume();
+    channel.end();
+    channel.close();
+  };
+  return { stdin: channel, stdout: channel, stderr: channel.stderr, closed, close };
+};

@@ -88,7 +88,8 @@ interface Timeout {
 
 const createTimeout = (clock: Clock, limitMs: number, onTimeout: () => void): Timeout => {
   let waiting = new AbortController();
-  const stop = (): void => waiting.abort();
+  // Without a reason it would make an error, whose stack keeps all that is on it as long as the connection lasts.
+  const stop = (): void => waiting.abort('stopped');
   const start = (): void => {
     stop();
     waiting = new AbortController();

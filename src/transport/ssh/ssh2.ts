@@ -7,8 +7,8 @@ import keys from 'ssh2/lib/protocol/keyParser.js';
 import Protocol, { type Sign } from 'ssh2/lib/protocol/Protocol.js';
 
 // ssh2 keeps a few small buffers of a login as long as the connection lasts, and each keeps the whole pool that it is a slice of. With the default of Node.js,
-// that would be 64 KiB for each host.
-Buffer.poolSize = 8192;
+// that would be 64 KiB for each host, and with 8 KiB still 11 kB.
+Buffer.poolSize = 1024;
 
 /** The hashes of an RSA key's signature algorithms. With other keys, the key determines the hash. */
 const HASHES: Readonly<Record<string, string>> = { 'rsa-sha2-256': 'sha256', 'rsa-sha2-512': 'sha512', 'ssh-rsa': 'sha1' };
