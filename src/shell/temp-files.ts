@@ -24,10 +24,10 @@ export const TEMP_FILE_CLEANUP: readonly string[] = [
   '_kj() { _ka $$; _ko=.kplay.$$.$_ks; _kg=$_kc;',
   'while _ka "$_kg"; do case $_kx in *"(su"* | *"(sh)"*) _kg=$_kc ;; *) break ;; esac; done; [ -d "/proc/$_kg" ] || _kg=$$;',
   `for _kf in ${FOLDERS.join(' ')}; do [ -w "$_kf" ] && break; done; _kf=$_kf/$_ko.; echo "$_kg" >"\${_kf}act"; };`,
-  `_kw() { set --; for _kk in ${ALL}; do [ -w "$_kk" ] || continue;`,
-  '_kb=${_kk##*/.kplay.}; _kp=${_kb%%.*}; _kb=${_kb#*.}; _kb=${_kb%%.*}; _ki=0;',
+  `_kw() { set --; _ki=0; for _kk in ${ALL}; do [ -w "$_kk" ] || continue;`,
+  '_kb=${_kk##*/.kplay.}; _kp=${_kb%%.*}; _kb=${_kb#*.}; _kb=${_kb%%.*};',
   'case $_kb in part) [ "$(date +%s)" -lt "$_kp" ] && continue ;; esac;',
-  // A request that outlived its run may end first, so that nobody looks at half of what it does. That takes ten seconds at most, and only once.
+  // A request that outlived its run may end first, so that nobody looks at half of what it does. That takes ten seconds at most for all of them, and only once.
   'while [ ".kplay.$_kp.$_kb" = "$_ko" ] && break; _ka "$_kp" && [ "$_ks" = "$_kb" ]; do',
   'case $_kk in *.act) ;; *) continue 2 ;; esac; _kx=; read -r _kx <"$_kk"; _ka "${_kx:-1}" && continue 2;',
   '[ $_ki = 100 ] && break; sleep 0.1 || sleep 1; _ki=$((_ki + 1)); done;',

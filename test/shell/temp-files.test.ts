@@ -1,10 +1,10 @@
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdirSync, readdirSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { ScriptCache } from '../../src/shell/script-cache.ts';
-import { noteFolder, TEMP_PREFIX, makeTempFolder } from '../../src/shell/temp-files.ts';
+import { noteFolder, TEMP_FILE_CLEANUP, TEMP_PREFIX, makeTempFolder } from '../../src/shell/temp-files.ts';
 import { requestFrame, remoteShellCommand } from '../../src/shell/remote-shell.ts';
 import { quote, sh } from '../../src/shell/sh.ts';
 import { tempFolder, shells } from '../transport/_shells.ts';
@@ -79,4 +79,15 @@ describe.each(shells)('what a shell leaves on $name', ({ argv }) => {
     expect(next(sh`cat ${join(folder, 'end')}`)).toContain('ended');
     expect(notesOf(pid)).toEqual([]);
   });
+});
+
+test('many acts that outlive their runs are waited for together', () => {
+  const folder = tempFolder();
+  for (const pid of [process.pid, process.ppid]) {
+    const start = readFileSync(`/proc/${pid}/stat`, 'utf8').replace(/.*\) /, '').split(' ')[19];
+    writeFileSync(join(folder, `.kplay.${pid}.${start}.act`), 'gone\n');
+  }
+  const cleanup = TEMP_FILE_CLEANUP.join(' ').replace(/in \/var\/tmp\/.kplay[^;]*/, sh`in ${folder}/.kplay.*`);
+  const { stdout } = spawnSync('sh', ['-c', `sleep() { printf .; }; ${cleanup}`], { encoding: 'utf8' });
+  expect([stdout.length, readdirSync(folder)]).toEqual([100, []]);
 });
