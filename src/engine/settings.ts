@@ -1,7 +1,7 @@
 import type { AnswerEnd } from '../model/question.ts';
 import type { VarsPlugins } from '../vars/host.ts';
 import type { Clock } from '../model/clock.ts';
-import type { Emit } from '../model/event.ts';
+import type { Emit, Origin } from '../model/event.ts';
 import type { Catalog } from '../model/catalog.ts';
 import type { Connector } from '../model/session.ts';
 import type { Inventory } from '../inventory/inventory.ts';
@@ -38,6 +38,7 @@ export interface RunOptions extends FactRules {
   readonly varsPlugins?: (folder: string) => VarsPlugins | undefined;
   readonly run: string;
   readonly version: string;
+  readonly origin?: Origin;
   readonly playbooks: readonly Playbook[];
   readonly inventory: Inventory;
   /** Reads its sources again (`meta: refresh_inventory`). */

@@ -26,6 +26,8 @@ export interface TaskInfo {
   /** The role that an include_role names, as it is written. */
   readonly includes?: string;
   readonly handler: boolean;
+  /** Its own, and those of its blocks, roles and play. */
+  readonly tags?: readonly string[];
   /** A module does it that others wrote, as it is. */
   readonly foreign?: boolean;
   /** It only checks, whatever the run does. */
@@ -52,6 +54,15 @@ export interface Outcome {
   readonly durationMs: number;
 }
 
+/** Who started a run, where, and with what. */
+export interface Origin {
+  readonly controller: string;
+  readonly user: string;
+  readonly node: string;
+  /** The settings that choose hosts and tasks and say how hosts are reached; never a secret. */
+  readonly arguments: Fields;
+}
+
 /** What a host's time goes to. */
 export interface ProfilingSpan {
   /** `wait`: for a permit, a retry, a pause. `ahead`: for looks that later tasks will probably want; nobody waits for them. */
@@ -71,6 +82,7 @@ export type Event = { readonly time: string } & (
       readonly check: boolean;
       readonly diff: boolean;
       readonly version: string;
+      readonly origin?: Origin;
     }
   | {
       readonly type: 'play-start';

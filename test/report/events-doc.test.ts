@@ -15,7 +15,7 @@ type Documented = { readonly [T in Event['type']]: FieldsOf<Omit<Extract<Event, 
   readonly [T in keyof Holds]: FieldsOf<Holds[T]>;
 };
 const FIELDS: Documented = {
-  'run-start': { run: '', playbooks: '', plays: '', check: '', diff: '', version: '' },
+  'run-start': { run: '', playbooks: '', plays: '', check: '', diff: '', version: '', origin: '?' },
   'play-start': { play: '', name: '', hosts: '', check: '?', free: '?', at: '' },
   'no-hosts': { play: '', name: '', why: '' },
   'task-start': { task: '', hosts: '' },
@@ -36,7 +36,7 @@ const FIELDS: Documented = {
   stopped: { message: '', detail: '', hint: '', at: '?' },
   'run-end': { exitCode: '', durationMs: '' },
   Source: { file: '', line: '', col: '' },
-  Task: { id: '', play: '', name: '', action: '', role: '?', includes: '?', handler: '', foreign: '?', check: '?', at: '' },
+  Task: { id: '', play: '', name: '', action: '', role: '?', includes: '?', handler: '', tags: '?', foreign: '?', check: '?', at: '' },
   Outcome: {
     task: '',
     host: '',

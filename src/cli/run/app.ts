@@ -21,6 +21,7 @@ import { tuneGarbageCollection } from '../startup/gc-tuning.ts';
 import { openFactCache } from './kept-facts.ts';
 import { connectionDefaults, connectorOf } from './connections.ts';
 import { tellOfInventory } from './inventory-remarks.ts';
+import { originOf } from './origin.ts';
 import { Project } from './project.ts';
 import { askPrompts } from './prompts.ts';
 import { Stepper } from './stepper.ts';
@@ -159,6 +160,7 @@ const runOptions = (
   ...settings,
   run: randomBytes(6).toString('hex'),
   version,
+  origin: originOf(settings, project.extraVars.keys()),
   playbooks,
   inventory: project.inventory,
   refreshInventory: () => project.refreshInventory(),

@@ -36,6 +36,7 @@ export const run = async (given: RunOptions): Promise<{ readonly exitCode: numbe
     plays: playbooks.map(({ plays }) => plays.length),
     check: options.check,
     diff: options.diff,
+    ...(options.origin && { origin: options.origin }),
   });
   let interrupted = false;
   let stopped: KplayError | undefined;

@@ -140,7 +140,7 @@ export class RunContext {
     return this.#tasks;
   }
   taskInfo(task: Task, play: number, name: string, handler: boolean): TaskInfo {
-    const { action, at, args, role } = task;
+    const { action, at, args, role, tags } = task;
     const includes = action === 'include_role' ? (args.get('name') ?? args.get('role')) : undefined;
     return {
       id: this.nextTaskId(),
@@ -149,6 +149,7 @@ export class RunContext {
       action,
       handler,
       at,
+      ...(tags.length > 0 && { tags }),
       ...(role && { role: role.name }),
       ...(includes && { includes: String(includes.value) }),
       ...(isForeign(moduleOf(task, this.options.catalog)) && { foreign: true }),
