@@ -1,3 +1,4 @@
+import { isUtf8 } from 'node:buffer';
 import { randomBytes } from 'node:crypto';
 import { KplayError } from '../model/errors.ts';
 import { place, type Source } from '../model/source.ts';
@@ -36,6 +37,8 @@ export const encrypt = (plaintext: Uint8Array, { label, password }: Secret, salt
 /** Decrypts with the passwords of a run: first those of the label that the text bears, then the others in their order. */
 export class Vault {
   readonly secrets: readonly Secret[];
+  /** The texts that it has decrypted, for reports to hide; not those of a megabyte, which are data. */
+  readonly opened = new Set<string>();
   readonly #match: boolean;
   /** Keys are slow to derive, and the same text is read for every host. */
   readonly #keys = new Map<Secret, Map<string, Keys>>();
@@ -67,6 +70,7 @@ export class Vault {
     const others = this.#match ? [] : this.secrets.filter(secret => !isIts(secret));
     for (const secret of [...this.secrets.filter(isIts), ...others]) {
       const plaintext = unseal(envelope, this.#keysOf(secret, envelope.salt));
+      if (plaintext && plaintext.length < 1 << 20 && isUtf8(plaintext)) this.opened.add(plaintext.toString());
       if (plaintext) return { plaintext, label, secret };
     }
     throw this.#decryptionError(label, where);
