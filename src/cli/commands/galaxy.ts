@@ -18,6 +18,7 @@ import type { ValuesOf } from '../options/option.ts';
 import { galaxyPaths } from '../options/settings.ts';
 import { fromHome } from '../options/value-types.ts';
 import { listenForInterruption } from '../signals.ts';
+import { useProxy } from '../proxy.ts';
 import type { System } from '../system.ts';
 
 type Kind = 'roles' | 'collections';
@@ -103,10 +104,4 @@ const serverSettings = (flags: Options, config: Config, { cwd, env }: System): r
 const storedToken = ({ tokenPath = fromHome('~/.ansible/galaxy_token') }: Config): string | undefined => {
   const token = existsSync(tokenPath) ? parseYaml(readFileSync(tokenPath, 'utf8'), tokenPath).get('token')?.value : undefined;
   return token ? str(token) : undefined;
-};
-
-/** Node.js asks proxies only if it is told to; older versions cannot. */
-const useProxy = ({ env }: System): void => {
-  const { setGlobalProxyFromEnv } = process.getBuiltinModule('node:http') as { setGlobalProxyFromEnv?: (env: System['env']) => void };
-  if (['http_proxy', 'https_proxy', 'HTTP_PROXY', 'HTTPS_PROXY'].some(name => env[name])) setGlobalProxyFromEnv?.(env);
 };
