@@ -1,4 +1,6 @@
+import { stripVTControlCharacters } from 'node:util';
 import type { Event, Outcome, Status, TaskInfo } from '../model/event.ts';
+import { showUnseen } from '../model/unseen.ts';
 import { durationText } from './duration.ts';
 import { taskTitle } from './failure.ts';
 import type { Paint, Tone } from './paint.ts';
@@ -31,7 +33,8 @@ const GLYPHS: Readonly<Record<Status, readonly [glyph: string, tone: Tone]>> = {
 };
 /** Glyphs of past tasks on a row. */
 const MAX_GLYPHS = 24;
-const MAX_NAME_WIDTH = 28;
+/** What part of a row a name may take. */
+const NAME_SHARE = 0.4;
 
 /** The state of a play for the live view. The time is always given, never read. */
 export class LiveModel {
@@ -77,25 +80,27 @@ export class LiveModel {
   /** A line for the play and one for each host. If there are more hosts than rows, the busy ones are shown. */
   lines({ rows, columns }: Size, nowMs: number): string[] {
     const hosts = [...this.#hosts.values()];
-    const busy = hosts.filter(({ task }) => task !== undefined).length;
-    const task = this.#task === undefined ? '' : `  TASK [${taskTitle(this.#task)}]`;
-    const head = `${this.#paint('strong', `PLAY [${this.#name}]`)}${task}  ${hosts.length - busy}/${hosts.length} hosts  ${durationText(nowMs - this.#startedMs)}`;
+    const head = this.#head(hosts, { rows, columns }, nowMs);
     const notice = this.#notice === undefined ? [] : [this.#paint('warning', `[WARNING]: ${firstLine(this.#notice)}`)];
-    const availableRows = Math.max(1, rows - 1 - notice.length);
+    const availableRows = Math.max(1, rows - head.length - notice.length);
     const shown = hosts.length <= availableRows ? hosts : mostInteresting(hosts, availableRows - 1);
     const hidden = [...new Set(hosts).difference(new Set(shown))];
-    const width = Math.min(MAX_NAME_WIDTH, Math.max(...shown.map(({ name }) => name.length), 0));
+    const names = fittedNames(
+      shown.map(({ name }) => name),
+      Math.floor(columns * NAME_SHARE),
+    );
+    const width = Math.max(...names.map(name => name.length), 0);
     const trail = Math.min(MAX_GLYPHS, Math.max(...shown.map(host => host.pastStatuses.length), 0), Math.max(4, columns - width - 40));
     return [
-      head,
-      ...shown.map(host => this.#row(host, width, trail, nowMs)),
+      ...head,
+      ...shown.map((host, index) => this.#row(host, names[index]!.padEnd(width), trail, nowMs)),
       ...(hidden.length === 0 ? [] : [this.#paint('faint', hiddenHostsLine(hidden))]),
       ...notice,
     ];
   }
 
   /** The line that stays on screen when the play is over. */
-  summary(nowMs: number): { readonly line: string; readonly failed: boolean } {
+  summary(nowMs: number, columns = Infinity): { readonly line: string; readonly failed: boolean } {
     const failed = [...this.#hosts.values()].filter(host => host.failed !== undefined).length;
     const parts = [
       counted(this.#hosts.size, 'host'),
@@ -104,7 +109,23 @@ export class LiveModel {
       ...(failed === 0 ? [] : [this.#paint('failed', `${failed} failed`)]),
       durationText(nowMs - this.#startedMs),
     ];
-    return { line: `PLAY [${this.#name}]  ${parts.join(', ')}`, failed: failed > 0 };
+    const [play, said] = [`PLAY [${this.#name}]`, parts.join(', ')];
+    const fits = `${play}  ${stripVTControlCharacters(said)}`.length <= columns;
+    return { line: `${play}${fits ? '' : '\n'}  ${said}`, failed: failed > 0 };
+  }
+
+  /** One line, or two where that is too long. Names are cut, and never how far the task has come. */
+  #head(hosts: readonly LiveHost[], { rows, columns }: Size, nowMs: number): string[] {
+    const done = hosts.filter(({ task }) => task === undefined).length;
+    const failed = hosts.filter(host => host.failed !== undefined).length;
+    const progress = `  ${done}/${hosts.length} hosts${failed === 0 ? '' : `, ${failed} failed`}`;
+    const elapsed = `  ${durationText(nowMs - this.#startedMs)}`;
+    const title = (word: string, name: string, room = Infinity): string => `${word} [${truncate(firstLine(name), room - 7)}]`;
+    const task = (room?: number): string => (this.#task === undefined ? '' : title('TASK', taskTitle(this.#task), room));
+    const play = title('PLAY', this.#name, columns - elapsed.length);
+    const rest = `${this.#task === undefined ? '' : '  '}${task()}${progress}${elapsed}`;
+    if (play.length + rest.length <= columns || rows < 5) return [this.#paint('strong', play) + rest];
+    return [this.#paint('strong', play) + elapsed, (task(columns - progress.length) + progress).trimStart()];
   }
 
   #host(name: string): LiveHost {
@@ -127,16 +148,16 @@ export class LiveModel {
     if (hasFailed(outcome)) state.failed = message ?? (typeof result['msg'] === 'string' ? result['msg'] : status);
   }
 
-  #row(host: LiveHost, width: number, trail: number, nowMs: number): string {
+  #row(host: LiveHost, name: string, trail: number, nowMs: number): string {
     const marks = host.pastStatuses.slice(-trail);
     const painted = marks.map(status => this.#paint(GLYPHS[status][1], GLYPHS[status][0])).join('') + ' '.repeat(trail - marks.length);
-    return `${truncate(host.name, width).padEnd(width)}  ${painted}  ${this.#doing(host, nowMs)}`.trimEnd();
+    return `${name}  ${painted}  ${this.#doing(host, nowMs)}`.trimEnd();
   }
 
   #doing({ task, waitsFor, failed, sinceMs }: LiveHost, nowMs: number): string {
     if (task === undefined) return failed === undefined ? '' : this.#paint('failed', firstLine(failed));
     const elapsed = durationText(nowMs - sinceMs);
-    const elsewhere = task.id === this.#task?.id ? '' : `${taskTitle(task)}  `;
+    const elsewhere = task.id === this.#task?.id ? '' : `${firstLine(taskTitle(task))}  `;
     return waitsFor === undefined
       ? `${elsewhere}${this.#paint('faint', elapsed)}`
       : `${elsewhere}${elapsed}  ${this.#paint('warning', `waits for ${firstLine(waitsFor)}`)}`;
@@ -167,5 +188,16 @@ const hiddenHostsLine = (hidden: readonly LiveHost[]): string => {
   return `… ${hidden.length} more: ${parts.flatMap(([count, word]) => (count === 0 ? [] : [`${count} ${word}`])).join(', ')}`;
 };
 
-const truncate = (text: string, width: number): string => (text.length <= width ? text : `${text.slice(0, width - 1)}…`);
-const firstLine = (text: string): string => text.split('\n', 1)[0] ?? '';
+/** Names that are too long lose their domains, if that leaves them different, and then their middles: fleets count at either end. */
+const fittedNames = (names: readonly string[], width: number): readonly string[] => {
+  if (names.every(name => name.length <= width)) return names;
+  const bare = names.map(name => (/^[\d.]+$/.test(name) ? name : name.replace(/\..*/, '')));
+  const head = Math.floor(width / 3);
+  return (new Set(bare).size === names.length ? bare : names).map(name =>
+    name.length <= width ? name : `${name.slice(0, head)}…${name.slice(head + 1 - width)}`,
+  );
+};
+
+const truncate = (text: string, width: number): string => (text.length <= width ? text : `${text.slice(0, Math.max(1, width - 1))}…`);
+/** A host's control characters would move the cursor, and the next drawing would not cover this one. */
+const firstLine = (text: string): string => showUnseen(stripVTControlCharacters(text.split(/[\r\n]/, 1)[0] ?? '').replaceAll('\t', ' '));

@@ -1,12 +1,10 @@
 import { Listr, ListrLogger, ProcessOutput } from 'listr2';
-import type { Event, Outcome } from '../model/event.ts';
+import type { Event } from '../model/event.ts';
+import { LiveLines } from './live-lines.ts';
 import { LiveModel } from './live-model.ts';
-import { diffText } from './diff.ts';
-import { shortName } from './outcome-lines.ts';
 import { painter } from './paint.ts';
-import { type PlainOptions, plainReport } from './plain.ts';
+import type { PlainOptions } from './plain.ts';
 import type { Report } from './report.ts';
-import { hasFailed } from './event-text.ts';
 
 /** A terminal. */
 type Screen = NodeJS.WriteStream;
@@ -18,6 +16,8 @@ interface LiveOptions extends PlainOptions {
 
 /** Nobody reads more rows, however tall the terminal is. */
 const MAX_ROWS = 40;
+/** The columns that listr2 keeps for its pointer and at the right. */
+const LISTR_MARGIN = 4;
 /** Often enough to look alive, and cheap enough. */
 const REFRESH_MS = 500;
 
@@ -53,10 +53,12 @@ export const liveReport = (screen: Screen, options: LiveOptions): Report => {
     unprinted.push(work);
     if (unprinted.length === 1) void aside(printAll);
   };
-  const lines = plainReport(text => print(() => void screen.write(text)), { ...options, warn: text => print(() => warn(text)) });
+  const lines = new LiveLines(text => print(() => void screen.write(text)), { ...options, warn: text => print(() => warn(text)) });
+  const timer = setInterval(() => lines.release(now()), REFRESH_MS).unref();
   const finish = (): void => {
     if (!play) return;
-    const { line, failed } = play.summary(now());
+    lines.endPlay();
+    const { line, failed } = play.summary(now(), screen.columns - '✔ '.length);
     play = undefined;
     const paint = painter(color);
     print(() => void screen.write(`${failed ? paint('failed', '✖') : paint('ok', '✔')} ${line}\n`));
@@ -68,28 +70,24 @@ export const liveReport = (screen: Screen, options: LiveOptions): Report => {
       print(() => undefined);
     } else if (['no-hosts', 'playbook-end', 'recap', 'run-end'].includes(event.type)) finish();
     play?.handle(event);
-    if (isWorthReading(event, options)) lines.handle(event);
+    // A warning may be that of Ctrl-C, and after a second one nothing is printed any more.
+    if (event.type === 'warning' || event.type === 'unknown-outcome') lines.release();
+    lines.handle(event);
   };
   const close = async (): Promise<void> => {
+    clearInterval(timer);
     finish();
-    await lines.close();
     await aside(() => undefined);
   };
-  return { handle, close, aside };
+  const ask = <T>(question: () => Promise<T>): Promise<T> => {
+    lines.release();
+    return aside(question);
+  };
+  return { handle, close, aside: ask };
 };
 
 const textOf = (play: LiveModel, { rows = 24, columns = 80 }: Screen, nowMs: number): string =>
-  play.lines({ rows: Math.min(MAX_ROWS, rows - 2), columns }, nowMs).join('\n');
-
-const isWorthReading = (event: Event, { diff }: LiveOptions): boolean => {
-  if (event.type === 'outcome' || event.type === 'item') return isNotable(event.outcome, diff);
-  return ['no-hosts', 'playbook-end', 'recap', 'warning', 'unknown-outcome', 'stopped'].includes(event.type);
-};
-const isNotable = (outcome: Outcome, diff: boolean): boolean =>
-  outcome.status === 'changed' ||
-  hasFailed(outcome) ||
-  (shortName(outcome.task.action) === 'debug' && outcome.status === 'ok') ||
-  ((outcome.diff ?? diff) && diffText(outcome.changes, outcome.result) !== '');
+  play.lines({ rows: Math.min(MAX_ROWS, rows - 2), columns: columns - LISTR_MARGIN }, nowMs).join('\n');
 
 /** A text that is redrawn in place until it is cleared. */
 class Drawing {

@@ -35,6 +35,8 @@ export interface PlainOptions {
   readonly showsFailedPath?: boolean;
   /** Headings say where nothing is changed but only checked. */
   readonly marksChecks?: boolean;
+  /** Another recap than Ansible's. */
+  readonly recap?: (hosts: Readonly<Record<string, Counts>>, paint: Paint, columns?: number) => string[];
   /** Warnings go here, as Ansible sends them to stderr; by default among the lines. */
   readonly warn?: Write;
 }
@@ -127,7 +129,8 @@ class PlainLines {
 
   #recap(hosts: Readonly<Record<string, Counts>>): void {
     this.#banner('PLAY RECAP');
-    this.#print([...recapLines(hosts, this.#paint), '']);
+    const { recap = recapLines, columns } = this.#options;
+    this.#print([...recap(hosts, this.#paint, columns), '']);
   }
   #customStats(stats: Readonly<Record<string, Fields>>): void {
     if (this.#options.customStats !== true || Object.keys(stats).length === 0) return;

@@ -1,5 +1,5 @@
 import type { Counts, Event, Outcome, Status, TaskInfo, Untimed } from '../../src/model/event.ts';
-import type { Report } from '../../src/report/report.ts';
+import type { Report, Write } from '../../src/report/report.ts';
 
 /** Stamps events with made-up, rising times. */
 export const feed = (report: Report, events: readonly Untimed<Event>[]): void => {
@@ -50,3 +50,25 @@ export const counts = (more: Partial<Counts> = {}): Counts => ({
   ignored: 0,
   ...more,
 });
+
+export const fleet = (count: number): string[] =>
+  Array.from({ length: count }, (_, i) => `worker-${String(i + 1).padStart(4, '0')}.fra1.example.net`);
+export const runStart = (more: Partial<Extract<Event, { type: 'run-start' }>> = {}): Untimed<Event> => ({
+  type: 'run-start',
+  run: 'r',
+  playbooks: ['site.yml'],
+  plays: [1],
+  check: false,
+  diff: false,
+  version: '0',
+  ...more,
+});
+
+/** What a report writes of these events. */
+export const written = async (open: (write: Write) => Report, events: readonly Untimed<Event>[]): Promise<string> => {
+  let text = '';
+  const report = open(part => (text += part));
+  feed(report, events);
+  await report.close();
+  return text;
+};

@@ -26,7 +26,7 @@ test('a row a host: past tasks, what it does, for how long, what it waits for', 
     ],
   ).lines(big, START + 2500);
   expect(lines).toEqual([
-    'PLAY [p]  TASK [web : conf]  2/3 hosts  2.5 s',
+    'PLAY [p]  TASK [web : conf]  2/3 hosts, 1 failed  2.5 s',
     'a   ●',
     'bb  ✖  no space',
     'c      2.5 s  waits for permit etcd_quorum',
@@ -83,4 +83,23 @@ test.each([
   ['ignored', false, 'PLAY [p]  1 host, 1 task, 3.0 s'],
 ] as const satisfies (readonly [Status, boolean, string])[])('summary after %s', (status, failed, line) => {
   expect(board(['a'], [started(t1, 'a'), ended(t1, 'a', status)]).summary(START + 3000)).toEqual({ failed, line });
+});
+
+test('where the head is too long its names are cut, and not how far the task has come', () => {
+  const long = task(1, { name: 'x'.repeat(90) });
+  const lines = board(['a', 'b'], [started(long, 'a', 'b'), ended(long, 'a', 'failed')]).lines({ rows: 20, columns: 40 }, START);
+  expect(lines.slice(0, 2)).toEqual(['PLAY [p]  0.0 s', 'TASK [xxxxxxxxxxx…]  1/2 hosts, 1 failed']);
+});
+
+test.each([
+  [['w1.rack1.fra1.example.net', 'w2.rack1.fra1.example.net'], 200, ['w1.rack1.fra1.example.net', 'w2.rack1.fra1.example.net']],
+  [['w1.rack1.fra1.example.net', 'w2.rack1.fra1.example.net'], 50, ['w1', 'w2']],
+  [['prod-fra1-blue-worker-0001', 'prod-fra1-blue-worker-0002'], 40, ['prod-…orker-0001', 'prod-…orker-0002']],
+])('%o stay apart at %i columns', (hosts, columns, names) => {
+  expect(board(hosts, []).lines({ rows: 20, columns }, START).slice(1)).toEqual(names);
+});
+
+test('what a host says does not move the cursor', () => {
+  const lines = board(['a'], [ended(t1, 'a', 'failed', { message: '\u001b[2Ano\tspace\b\rleft' })]).lines(big, START);
+  expect(lines[1]).toBe('a  ✖  no space<U+0008>');
 });
