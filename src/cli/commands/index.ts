@@ -4,6 +4,7 @@ import * as command from '../options/definitions/commands.ts';
 import * as galaxy from '../options/definitions/galaxy.ts';
 import { becoming, connection, hosts, vaultPasswords } from '../options/definitions/hosts.ts';
 import type { Options } from '../options/definitions/index.ts';
+import { jobReports, testResults } from '../options/definitions/reports.ts';
 import { adHoc, guardOverrides, job, lines, listings, oneRun, otherOutput, tasks, verbose } from '../options/definitions/run.ts';
 import type { OptionGroup } from '../options/option.ts';
 import { atLeast } from '../options/value-types.ts';
@@ -136,13 +137,13 @@ export const COMMANDS: readonly CommandDefinition[] = [
   {
     usage: 'run <playbook...>',
     summary: 'run playbooks: paths, or names of playbooks in playbooks/ or in collections',
-    options: [vaultPasswords, hosts, tasks, guardOverrides, oneRun, listings, connection, becoming, lines, otherOutput],
+    options: [vaultPasswords, hosts, tasks, guardOverrides, oneRun, listings, connection, becoming, lines, otherOutput, testResults],
     run: async (system, names: string[], flags: Options) => (await import('./run.ts')).runPlaybooks(names, flags, system),
   },
   {
     usage: 'converge <playbook...>',
     summary: 'run playbooks by cron or a timer: look for drift, and repair it',
-    options: [vaultPasswords, hosts, connection, becoming, tasks, lines, job],
+    options: [vaultPasswords, hosts, connection, becoming, tasks, lines, job, jobReports],
     run: async (system, names: string[], flags: Options) => (await import('./converge.ts')).convergePlaybooks(names, flags, system),
   },
   {

@@ -4,6 +4,7 @@ import { galaxyServer } from './galaxy.ts';
 import { callbacks } from './callbacks.ts';
 import { factRules } from './facts.ts';
 import { becoming, connection, hosts, vaultPasswords } from './hosts.ts';
+import { testResults } from './reports.ts';
 import { taskRules } from './task-rules.ts';
 import { guardOverrides, lines, listings, oneRun, otherOutput, playbookRules, tasks } from './run.ts';
 
@@ -24,6 +25,7 @@ export const OPTIONS = {
   ...taskRules.options,
   ...lines.options,
   ...otherOutput.options,
+  ...testResults.options,
   ...galaxyServer.options,
   ...callbacks.options,
 } as const;
