@@ -55,7 +55,7 @@ export const failureLines = ({ host, item, task, at, message, stderr, stdout, hi
 export const stoppedLines = ({ detail, hint, at }: Extract<Event, { type: 'stopped' }>): string[] => [
   ...detail.split('\n').filter(line => line !== ''),
   ...(at ? [`at: ${place(at)}`] : []),
-  `hint: ${hint}`,
+  ...(hint === '' ? [] : [`hint: ${hint}`]),
 ];
 
 const streamLines = (title: string, body: string): string[] => {

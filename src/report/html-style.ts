@@ -28,9 +28,10 @@ code { color: var(--faint); font-weight: 400; overflow-wrap: anywhere; }
 pre { background: var(--code); border: 1px solid var(--line); border-radius: 6px; margin: 6px 0 0; padding: 10px 12px; overflow: auto; max-height: 460px; white-space: pre-wrap; overflow-wrap: anywhere; }
 .verdict, .badge { border-radius: 999px; font-weight: 600; padding: 2px 12px; background: var(--skipped-fill); color: var(--skipped); white-space: nowrap; }
 .badge { font-size: 12px; padding: 1px 9px; margin-left: 6px; }
-.verdict.good { background: var(--ok-fill); color: var(--ok); }
-.verdict.bad, .badge.failed, .badge.unreachable { background: var(--failed-fill); color: var(--failed); }
-.verdict.odd { background: var(--changed-fill); color: var(--changed); }
+.badge.ignored, .badge.rescued { background: var(--other-fill); color: var(--other); }
+.verdict.good, .badge.ok { background: var(--ok-fill); color: var(--ok); }
+.verdict.bad, .badge.failed, .badge.unreachable, .badge.unknown { background: var(--failed-fill); color: var(--failed); }
+.verdict.odd, .badge.changed { background: var(--changed-fill); color: var(--changed); }
 .facts { display: flex; flex-wrap: wrap; gap: 4px 28px; margin: 14px 0 0; }
 .facts dt { color: var(--faint); font-size: 12px; }
 .facts dd { margin: 0; font-weight: 500; }
@@ -41,10 +42,12 @@ pre { background: var(--code); border: 1px solid var(--line); border-radius: 6px
 .totals .failed b, .totals .unreachable b { color: var(--failed); } .totals .skipped b { color: var(--skipped); }
 .totals .rescued b, .totals .ignored b { color: var(--other); }
 .totals .none b { color: var(--faint); font-weight: 400; }
+a { color: inherit; }
 .failure, .change { background: var(--card); border: 1px solid var(--line); border-radius: 8px; padding: 14px 16px; margin: 0 0 12px; scroll-margin-top: 12px; }
 .failure { border-left: 4px solid var(--failed); }
-.failure:target, .change:target { outline: 2px solid var(--changed); }
-.message { margin: 6px 0 0; font-weight: 500; white-space: pre-wrap; overflow-wrap: anywhere; }
+.failure.ignored, .failure.rescued { border-left-color: var(--other); }
+.result:target, .failure:target, .change:target { outline: 2px solid var(--changed); }
+.message { margin: 6px 0 0; font-weight: 500; white-space: pre-wrap; overflow-wrap: anywhere; max-height: 460px; overflow-y: auto; }
 .where { margin: 2px 0 0; color: var(--faint); }
 .hint { margin: 10px 0 0; padding: 6px 12px; background: var(--changed-fill); border-radius: 6px; }
 .hint::before { content: "What to do: "; font-weight: 600; }
@@ -54,7 +57,23 @@ details { margin-top: 8px; }
 details.change { margin-top: 0; padding: 10px 16px 12px; }
 summary { cursor: pointer; color: var(--faint); font-size: 13px; }
 .change > summary { color: var(--text); font-size: 15px; }
-.hosts span { display: inline-block; background: var(--skipped-fill); border-radius: 4px; padding: 0 7px; margin: 2px 0 2px 4px; font-size: 12.5px; }
+.time { font-weight: 400; margin: 0 8px; }
+.hosts, .names, .time { color: var(--faint); font-size: 13px; overflow-wrap: anywhere; }
+.names { margin: 6px 0 0; max-height: 6em; overflow-y: auto; }
+.names span { white-space: nowrap; }
+.stream { max-height: 260px; }
+/* Scrolled to its end, where a command says why it failed. */
+.failure .stream { display: flex; flex-direction: column-reverse; }
+.arguments { display: grid; grid-template-columns: max-content 1fr; gap: 0 16px; margin: 6px 0 0; font-size: 13px; }
+.arguments dt { color: var(--faint); } .arguments dd { margin: 0; overflow-wrap: anywhere; }
+.task { background: var(--card); border: 1px solid var(--line); border-radius: 8px; padding: 6px 16px; margin: 0 0 6px; }
+.task > summary { color: var(--text); font-size: 14px; overflow-wrap: anywhere; }
+.task > .where, .result { scroll-margin-top: 48px; }
+.result { border-top: 1px solid var(--line); margin: 8px 0; padding-top: 8px; font-size: 14px; overflow-wrap: anywhere; }
+.result > .badge, .loop .badge { margin-left: 0; }
+.result .message { font-weight: 400; }
+.loop > :not(summary) { margin-left: 20px; }
+.turns { width: auto; font-size: 13px; font-variant-numeric: tabular-nums; }
 .play { margin: 18px 0 6px; }
 .play code { margin-left: 6px; }
 .scroll { overflow-x: auto; background: var(--card); border: 1px solid var(--line); border-radius: 8px; }
@@ -70,6 +89,9 @@ tbody th { font-weight: 500; }
 .grid .name { padding: 8px 0 6px; }
 .grid thead .took { padding-bottom: 4px; }
 .grid .name span { writing-mode: vertical-rl; transform: rotate(180deg); white-space: nowrap; max-height: 180px; overflow: hidden; text-overflow: ellipsis; display: inline-block; }
+.grid.counted td, .grid.counted .name { min-width: 92px; }
+.grid.counted .name span { writing-mode: initial; transform: none; }
+.grid th a { text-decoration: none; } .grid th a:hover { text-decoration: underline; }
 .grid td a { display: block; color: inherit; text-decoration: none; padding: 4px 0; }
 .grid td a:hover { outline: 2px solid currentColor; outline-offset: -2px; }
 .grid .took { position: relative; width: 96px; min-width: 96px; padding: 0 10px; text-align: right; font-weight: 400; color: var(--faint); font-variant-numeric: tabular-nums; white-space: nowrap; }
@@ -91,6 +113,9 @@ td.ignored, td.rescued, .legend .ignored, .legend .rescued { color: var(--other)
 .diff .skipped { color: var(--other); } .diff .faint { color: inherit; }
 .recap td, .recap thead th:not(:first-child) { text-align: right; font-variant-numeric: tabular-nums; }
 .recap td { font-weight: 600; } .recap td.none { color: var(--faint); font-weight: 400; }
+.long { max-height: 80vh; } .long thead th { position: sticky; top: 0; background: var(--card); }
+.recap details { margin: 0; font-weight: 400; } .recap small { color: var(--faint); font-weight: 400; margin-left: 8px; }
+.recap pre { color: var(--text); } .recap td { vertical-align: top; }
 .recap .bad th { color: var(--failed); }
 .warnings { background: var(--card); border: 1px solid var(--line); border-left: 4px solid var(--changed); border-radius: 8px; margin: 0; padding: 10px 16px 10px 32px; }
 main { padding-bottom: 60px; }

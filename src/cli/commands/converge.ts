@@ -1,23 +1,32 @@
 import { randomInt } from 'node:crypto';
 import { resolve } from 'node:path';
 import { realClock } from '../clock.ts';
+import type { Io } from '../io.ts';
 import { loadConfig } from '../options/config.ts';
 import type { Options } from '../options/definitions/index.ts';
+import type { jobReports } from '../options/definitions/reports.ts';
 import type { job } from '../options/definitions/run.ts';
 import type { ValuesOf } from '../options/option.ts';
 import { playbookPath, runSettings } from '../options/settings.ts';
 import { refuseWorldReadable } from '../vault/password.ts';
 import type { ConvergeSettings } from '../run/converge.ts';
 import { withReports } from '../run/reports.ts';
+import type { Listener } from '../run/shared-reports.ts';
 import type { System } from '../system.ts';
 import { passwordFilesOf, passwordSources } from '../vault/secrets.ts';
 
 const DAY_MS = 86_400_000;
 
-type ConvergeFlags = Options & ValuesOf<typeof job.options>;
+type ConvergeFlags = Options & ValuesOf<typeof job.options & typeof jobReports.options>;
 
 /** `kplay converge`. */
 export const convergePlaybooks = async (names: readonly string[], flags: ConvergeFlags, system: System): Promise<number> => {
+  if ((flags.textfile ?? flags.webhookFile) === undefined) return await runJob(names, flags, system);
+  const { announcingEnd } = await import('../run/announce.ts');
+  return await announcingEnd(names, flags, system, listener => runJob(names, flags, system, listener));
+};
+
+const runJob = async (names: readonly string[], flags: ConvergeFlags, system: System, listener?: Listener): Promise<number> => {
   const config = await loadConfig(system.cwd, system.env);
   const files = [flags.becomePasswordFile ?? config.becomePasswordFile, flags.passwordFile].filter(file => file !== undefined);
   for (const file of [...files, ...passwordFilesOf(passwordSources(flags, config, system.cwd))])
@@ -30,7 +39,7 @@ export const convergePlaybooks = async (names: readonly string[], flags: Converg
     jitterMs: flags.jitterMs ?? 0,
     ...(flags.afterwards !== undefined && { afterwards: playbookPath(flags.afterwards, flags, config, system) }),
   };
-  return await withReports(run, 'changes', system, async io => {
+  const work = async (io: Io, shared?: Listener): Promise<number> => {
     const [{ runPlaybooks }, { converge }, { runLog, removeOldLogs }] = await Promise.all([
       import('../run/app.ts'),
       import('../run/converge.ts'),
@@ -47,10 +56,12 @@ export const convergePlaybooks = async (names: readonly string[], flags: Converg
         clock: realClock,
         random: most => randomInt(most + 1),
         ...(log && { log }),
+        ...(shared && { shared }),
       });
     } finally {
       await log?.close();
       if (logDir !== undefined) removeOldLogs(logDir, keepLogs, realClock.now());
     }
-  });
+  };
+  return await withReports(run, 'changes', system, work, listener);
 };

@@ -1,21 +1,37 @@
-import { accessSync, constants, renameSync, writeFileSync } from 'node:fs';
+import { accessSync, chmodSync, constants, existsSync, realpathSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { KplayError } from '../../model/errors.ts';
 import type { Write } from '../../report/report.ts';
 
-/** Replaces the file in one step, so that a browser never shows half a page. Fails at once with E_FILE if the folder cannot be written to. */
-export const atomicFileWriter = (file: string): Write => {
-  try {
-    accessSync(dirname(file), constants.W_OK);
-  } catch (cause) {
-    throw new KplayError('E_FILE', `the report ${file} cannot be written`, {
-      cause,
-      hint: `is ${dirname(file)} a folder you may write to?`,
-    });
-  }
+/**
+ * Replaces the file in one step, so that no reader gets half of it. Fails at once with E_FILE if it cannot be written; a disk that is full by the end of the
+ * run is only warned of. Without a `mode` the umask counts.
+ */
+export const atomicFileWriter = (name: string, warn: (message: string) => void, mode?: number): Write => {
+  const file = writableFile(name);
   return text => {
     const temporaryFile = `${file}.${process.pid}.new`;
-    writeFileSync(temporaryFile, text);
-    renameSync(temporaryFile, file);
+    try {
+      writeFileSync(temporaryFile, text, { flush: true });
+      if (mode !== undefined) chmodSync(temporaryFile, mode);
+      renameSync(temporaryFile, file);
+    } catch (error) {
+      warn(`the report ${name} cannot be written: ${(error as Error).message}`);
+      if (existsSync(temporaryFile)) rmSync(temporaryFile);
+    }
   };
+};
+
+/** A link is followed, and no device is replaced by a file. */
+const writableFile = (name: string): string => {
+  const message = `the report ${name} cannot be written`;
+  const exists = existsSync(name);
+  if (exists && !statSync(name).isFile()) throw new KplayError('E_FILE', message, { hint: 'name a file: this is a folder or a device' });
+  const file = exists ? realpathSync(name) : name;
+  try {
+    accessSync(`${dirname(file)}/`, constants.W_OK);
+  } catch (cause) {
+    throw new KplayError('E_FILE', message, { cause, hint: `is ${dirname(file)} a folder you may write to?` });
+  }
+  return file;
 };

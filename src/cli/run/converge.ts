@@ -25,6 +25,8 @@ interface ConvergeDependencies {
   readonly random: (max: number) => number;
   /** Gets every event, including those of the check, which are not shown. */
   readonly log?: Report;
+  /** Gets them too, and why nothing more was done as a `stopped` event. */
+  readonly shared?: Pick<Report, 'handle'>;
 }
 
 /**
@@ -53,7 +55,7 @@ const runAfterwards = async (
   { run, afterwards }: ConvergeSettings,
   exitCode: number,
   io: Io,
-  { log: _log, ...dependencies }: ConvergeDependencies,
+  { log: _log, shared: _shared, ...dependencies }: ConvergeDependencies,
 ): Promise<void> => {
   if (afterwards === undefined || io.signal.aborted) return;
   const { limit: _limit, ...unlimited } = run;
@@ -117,7 +119,7 @@ interface RunSummary {
 const runOnce = async (
   settings: RunSettings,
   io: Io,
-  { run, clock, log }: ConvergeDependencies,
+  { run, clock, log, shared }: ConvergeDependencies,
   show: (event: Event) => void,
 ): Promise<RunSummary> => {
   const [hosts, changed] = [new Set<string>(), new Set<string>()];
@@ -125,6 +127,7 @@ const runOnce = async (
   const emit = (untimed: Untimed<Event>): void => {
     const event = { time: clock.now().toISOString(), ...untimed } as Event;
     log?.handle(event);
+    shared?.handle(event);
     show(event);
     if (event.type === 'play-start') for (const host of event.hosts) hosts.add(host);
     if (event.type !== 'outcome') return;
@@ -138,7 +141,9 @@ const runOnce = async (
   return { exitCode: refused ? EXIT.refused : exitCode, hosts, changed };
 };
 
-const warn = (message: string, io: Io, { log, clock }: ConvergeDependencies): void => {
+const warn = (message: string, io: Io, { log, shared, clock }: ConvergeDependencies): void => {
   io.emit({ type: 'warning', message });
-  log?.handle({ type: 'warning', time: clock.now().toISOString(), message });
+  const time = clock.now().toISOString();
+  log?.handle({ type: 'warning', time, message });
+  shared?.handle({ type: 'stopped', time, message, detail: '', hint: '' });
 };

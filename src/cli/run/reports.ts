@@ -8,6 +8,7 @@ import { listenForInterruption } from '../signals.ts';
 import type { System } from '../system.ts';
 import type { PluginUse } from './callbacks.ts';
 import { readSource } from './read-source.ts';
+import type { Listener } from './shared-reports.ts';
 
 /**
  * `lines`: as of a run; `changes`: only what changed or failed; `messages`: only those of debug tasks; `results`: as of an ad-hoc command; `result lines`: the
@@ -15,31 +16,46 @@ import { readSource } from './read-source.ts';
  */
 export type OutputStyle = 'lines' | 'changes' | 'messages' | 'results' | 'result lines' | 'none';
 
-/** Opens the reports, does the work, and closes them even if it fails. */
+/**
+ * Opens the reports, does the work, and closes them even if it fails. In the style `changes` not all events are emitted, so the work itself tells them to
+ * `shared`: the reports that others read, and the `listener`.
+ */
 export const withReports = async (
   settings: Settings,
   style: OutputStyle,
   system: System,
-  work: (io: Io) => Promise<number>,
+  work: (io: Io, shared?: Listener) => Promise<number>,
+  listener?: Listener,
 ): Promise<number> => {
   const plugins = style === 'none' ? undefined : (await import('./callbacks.ts')).pluginUse(settings, style === 'lines');
+  const isShared = (settings.report ?? settings.junit ?? listener) !== undefined;
+  const shared = isShared ? await (await import('./shared-reports.ts')).openSharedReports(settings, system, listener) : undefined;
   const reports = await openReports(settings, style, plugins, system);
   const emit: Emit = untimed => {
     const event = { time: new Date().toISOString(), ...untimed } as Event;
     for (const report of reports) report.handle(event);
+    if (style !== 'changes') shared?.handle(event);
   };
   const warn = (message: string): void => emit({ type: 'warning', message });
   const { signals, keeper, version } = system;
   const terminal = withAside(system.terminal, reports);
   const { signal, dispose } = listenForInterruption(signals, warn, system.stdout);
-  const diagnose = await diagnosticsPrinter(system, settings.color);
+  const print = await diagnosticsPrinter(system, settings.color);
+  const diagnose: Io['diagnose'] = diagnostics => {
+    print(diagnostics);
+    shared?.diagnosed(diagnostics);
+  };
   try {
     const resultsUnread = plugins === undefined && areResultsUnread(settings, style);
     const write: Write = text => void system.stdout.write(text);
-    return await work({ emit, resultsUnread, signal, diagnose, write, terminal, version, ...(keeper && { keeper }) });
+    return await work({ emit, resultsUnread, signal, diagnose, write, terminal, version, ...(keeper && { keeper }) }, shared);
+  } catch (error) {
+    shared?.failed(error);
+    throw error;
   } finally {
     dispose();
     for (const report of reports) await report.close();
+    await shared?.close();
   }
 };
 
@@ -55,6 +71,7 @@ const areResultsUnread = (settings: Settings, style: OutputStyle): boolean =>
   !settings.json &&
   settings.verbosity === 0 &&
   settings.report === undefined &&
+  settings.junit === undefined &&
   ![settings.stdoutCallback, ...settings.callbacksEnabled].some(name => RESULTS.includes(name));
 /** Callbacks that tell every result. */
 const RESULTS: readonly string[] = ['minimal', 'oneline', 'json', 'junit', 'log_plays'];
@@ -68,7 +85,6 @@ const openReports = async (
   const plugins = use && (await import('./callback-plugins.ts')).openPlugins(settings, use, system);
   return [
     plugins && use.lines ? undefined : await openMainReport(settings, printsAsRun(settings, style) ? 'lines' : style, system),
-    settings.report === undefined ? undefined : await openHtmlReport(settings.report),
     settings.profile ? await openProfileReport(settings, style, system) : undefined,
     plugins,
     ...(style === 'none' ? [] : (await import('./callbacks.ts')).openCallbacks(settings, style === 'lines', !plugins, system)),
@@ -115,11 +131,6 @@ const openChangesReport = async (write: Write, options: PlainOptions): Promise<R
   const [{ changesOnly }, { plainReport }] = await Promise.all([import('../../report/changes-only.ts'), import('../../report/plain.ts')]);
   const report = plainReport(write, options);
   return { ...report, handle: changesOnly(report.handle) };
-};
-
-const openHtmlReport = async (file: string): Promise<Report> => {
-  const [{ htmlReport }, { atomicFileWriter }] = await Promise.all([import('../../report/html.ts'), import('./atomic-file.ts')]);
-  return htmlReport(atomicFileWriter(file));
 };
 
 /** Printed after the recap; on stderr where a program may read stdout. */

@@ -5,6 +5,7 @@ import { taskTitle } from '../failure.ts';
 import { shortName, shownFields } from '../outcome-lines.ts';
 import { pythonJson } from '../python-json.ts';
 import type { Report } from '../report.ts';
+import { attributes, escaped } from '../xml.ts';
 
 export interface JunitOptions {
   readonly writeFile: (name: string, text: string) => void;
@@ -85,13 +86,4 @@ const caseXml = ({ name, className, seconds, verdict, message, output }: TestCas
   }[verdict];
   return `\t\t<testcase${attributes({ classname: className, name, time: seconds.toFixed(3) })}>\n\t\t\t${inner}\n\t\t</testcase>`;
 };
-const attributes = (values: Readonly<Record<string, string | number>>): string =>
-  Object.entries(values)
-    .map(([name, value]) => ` ${name}="${escaped(String(value)).replaceAll('\n', '&#10;')}"`)
-    .join('');
-
-const ENTITIES: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' };
-/** XML has no place for most control characters. */
-const escaped = (text: string): string =>
-  text.replaceAll(/[^\t\n\r\x20-\ud7ff\ue000-\ufffd\u{10000}-\u{10ffff}]/gu, '\ufffd').replaceAll(/[&<>"]/g, char => ENTITIES[char]!);
 const textOf = (value: Plain): string => (typeof value === 'string' ? value : pythonJson(value));

@@ -1,0 +1,63 @@
+import { type Diagnostic, KplayError } from '../../model/errors.ts';
+import type { Event } from '../../model/event.ts';
+import { place, type Source } from '../../model/source.ts';
+import type { Report } from '../../report/report.ts';
+import { withoutSecrets } from '../../report/secrets.ts';
+import type { Settings } from '../options/settings.ts';
+import type { System } from '../system.ts';
+import { atomicFileWriter } from './atomic-file.ts';
+import { KnownSecrets } from './known-secrets.ts';
+
+export type Listener = Pick<Report, 'handle'>;
+
+/** The reports that others read, as one. They learn of errors as a `stopped` event, lest yesterday's green file stand for today's run. */
+export interface SharedReports extends Report {
+  diagnosed(diagnostics: readonly Diagnostic[]): void;
+  failed(error: unknown): void;
+}
+
+/** Neither they nor the `listener` see a secret that kplay knows. Fails with E_FILE. */
+export const openSharedReports = async (settings: Settings, { stderr }: System, listener?: Listener): Promise<SharedReports> => {
+  const { report, junit } = settings;
+  const warn = (message: string): void => void stderr.write(`[WARNING]: ${message}\n`);
+  const reports = [
+    ...(report === undefined ? [] : [(await import('../../report/html.ts')).htmlReport(atomicFileWriter(report, warn))]),
+    ...(junit === undefined ? [] : [(await import('../../report/junit.ts')).junitReport(atomicFileWriter(junit, warn))]),
+  ];
+  const secrets = new KnownSecrets(settings);
+  const handle = (event: Event): void => {
+    const hide = secrets.hider();
+    const shown = hide ? withoutSecrets(event, hide) : event;
+    for (const one of [...reports, listener]) one?.handle(shown);
+  };
+  return {
+    handle,
+    diagnosed: diagnostics => {
+      const [first, ...others] = diagnostics.filter(({ severity }) => severity === 'error');
+      if (first) handle(stoppedEvent({ ...first, detail: others.map(({ at, message }) => `${place(at)}: ${message}`).join('\n') }));
+    },
+    failed: error => handle(stoppedBy(error)),
+    close: async () => {
+      for (const one of reports) await one.close();
+    },
+  };
+};
+
+/** Without its detail, which may be all that a password program printed. */
+export const stoppedBy = (error: unknown): Event =>
+  stoppedEvent(error instanceof KplayError ? { message: error.message, hint: error.hint, at: error.at } : { message: String(error) });
+
+interface Reason {
+  readonly message: string;
+  readonly detail?: string;
+  readonly hint?: string | undefined;
+  readonly at?: Source | undefined;
+}
+const stoppedEvent = ({ message, detail = '', hint = '', at }: Reason): Event => ({
+  type: 'stopped',
+  time: new Date().toISOString(),
+  message,
+  detail,
+  hint,
+  ...(at && { at }),
+});
