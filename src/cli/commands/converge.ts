@@ -11,7 +11,7 @@ import { playbookPath, runSettings } from '../options/settings.ts';
 import { refuseWorldReadable } from '../vault/password.ts';
 import type { ConvergeSettings } from '../run/converge.ts';
 import { withReports } from '../run/reports.ts';
-import type { Listener } from '../run/shared-reports.ts';
+import type { Listener } from '../share/shared-reports.ts';
 import type { System } from '../system.ts';
 import { passwordFilesOf, passwordSources } from '../vault/secrets.ts';
 
@@ -22,7 +22,7 @@ type ConvergeFlags = Options & ValuesOf<typeof job.options & typeof jobReports.o
 /** `kplay converge`. */
 export const convergePlaybooks = async (names: readonly string[], flags: ConvergeFlags, system: System): Promise<number> => {
   if ((flags.textfile ?? flags.webhookFile) === undefined) return await runJob(names, flags, system);
-  const { announcingEnd } = await import('../run/announce.ts');
+  const { announcingEnd } = await import('../share/announce.ts');
   return await announcingEnd(names, flags, system, listener => runJob(names, flags, system, listener));
 };
 

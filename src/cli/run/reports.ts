@@ -8,7 +8,7 @@ import { listenForInterruption } from '../signals.ts';
 import type { System } from '../system.ts';
 import type { PluginUse } from './callbacks.ts';
 import { readSource } from './read-source.ts';
-import type { Listener } from './shared-reports.ts';
+import type { Listener } from '../share/shared-reports.ts';
 
 /**
  * `lines`: as of a run; `changes`: only what changed or failed; `messages`: only those of debug tasks; `results`: as of an ad-hoc command; `result lines`: the
@@ -29,7 +29,7 @@ export const withReports = async (
 ): Promise<number> => {
   const plugins = style === 'none' ? undefined : (await import('./callbacks.ts')).pluginUse(settings, style === 'lines');
   const isShared = (settings.report ?? settings.junit ?? listener) !== undefined;
-  const shared = isShared ? await (await import('./shared-reports.ts')).openSharedReports(settings, system, listener) : undefined;
+  const shared = isShared ? await (await import('../share/shared-reports.ts')).openSharedReports(settings, system, listener) : undefined;
   const reports = await openReports(settings, style, plugins, system);
   const emit: Emit = untimed => {
     const event = { time: new Date().toISOString(), ...untimed } as Event;

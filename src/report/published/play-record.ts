@@ -1,8 +1,8 @@
-import type { Outcome, Status, TaskInfo } from '../model/event.ts';
-import { place, type Source } from '../model/source.ts';
-import { taskHostKey } from './event-text.ts';
-import { taskTitle } from './failure.ts';
-import { FEW_HOSTS, withoutHost } from './host-names.ts';
+import type { Outcome, Status, TaskInfo } from '../../model/event.ts';
+import { place, type Source } from '../../model/source.ts';
+import { taskHostKey } from '../event-text.ts';
+import { taskTitle } from '../failure.ts';
+import { FEW_HOSTS, withoutHost } from '../host-names.ts';
 import { type Output, outputOf, published } from './result-output.ts';
 
 /** A task with all batches of its play. */

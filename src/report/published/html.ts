@@ -3,7 +3,7 @@ import { STYLE } from './html-style.ts';
 import { TEMPLATE } from './html-template.ts';
 import { COUNTERS, type Page } from './html-page.ts';
 import { pageOf } from './html-page-builder.ts';
-import type { Report, Write } from './report.ts';
+import type { Report, Write } from '../report.ts';
 import { recordReport } from './run-record.ts';
 
 /** Writes the whole run as one HTML page when the report is closed. It has no scripts, and needs no other file. */

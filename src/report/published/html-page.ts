@@ -1,4 +1,4 @@
-import type { Counts } from '../model/event.ts';
+import type { Counts } from '../../model/event.ts';
 import type { Item, Result } from './play-record.ts';
 import type { Output } from './result-output.ts';
 import type { HostFacts } from './run-record.ts';

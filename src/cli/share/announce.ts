@@ -1,6 +1,6 @@
 import { basename } from 'node:path';
 import { KplayError } from '../../model/errors.ts';
-import { type Ending, EndingBuilder, metricsText } from '../../report/ending.ts';
+import { type Ending, EndingBuilder, metricsText } from '../../report/published/ending.ts';
 import type { Write } from '../../report/report.ts';
 import { EXIT } from '../exit-codes.ts';
 import { exitCodeOf } from '../known-errors.ts';
@@ -8,8 +8,8 @@ import type { jobReports } from '../options/definitions/reports.ts';
 import type { ValuesOf } from '../options/option.ts';
 import { useProxy } from '../proxy.ts';
 import type { System } from '../system.ts';
-import { atomicFileWriter } from './atomic-file.ts';
-import { whoAndWhere } from './origin.ts';
+import { atomicFileWriter } from '../run/atomic-file.ts';
+import { whoAndWhere } from '../run/origin.ts';
 import { type Listener, stoppedBy } from './shared-reports.ts';
 import { postJson, readWebhookUrl } from './webhook.ts';
 

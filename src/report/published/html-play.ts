@@ -1,9 +1,9 @@
-import { place } from '../model/source.ts';
-import { toneOfDiffLine } from './diff.ts';
-import { durationText } from './duration.ts';
-import { counted } from './event-text.ts';
-import { taskTitle } from './failure.ts';
-import { FEW_HOSTS, hostNames } from './host-names.ts';
+import { place } from '../../model/source.ts';
+import { toneOfDiffLine } from '../diff.ts';
+import { durationText } from '../duration.ts';
+import { counted } from '../event-text.ts';
+import { taskTitle } from '../failure.ts';
+import { FEW_HOSTS, hostNames } from '../host-names.ts';
 import type { Cell, PageChange, PagePlay, PageResult, PageTask } from './html-page.ts';
 import { isFailure, LISTED_HOSTS, type PlayRecord, type Result, type TaskRecord, type Turn } from './play-record.ts';
 

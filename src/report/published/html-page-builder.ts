@@ -1,6 +1,6 @@
-import { durationText } from './duration.ts';
-import { fileName } from './event-text.ts';
-import { stoppedLines } from './failure.ts';
+import { durationText } from '../duration.ts';
+import { fileName } from '../event-text.ts';
+import { stoppedLines } from '../failure.ts';
 import { COUNTERS, type Page } from './html-page.ts';
 import { playOnPage } from './html-play.ts';
 import { LISTED_HOSTS } from './play-record.ts';

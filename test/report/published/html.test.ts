@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import type { Event, Outcome, Untimed } from '../../src/model/event.ts';
-import { htmlReport } from '../../src/report/html.ts';
-import { counts, ended, feed, fleet, item, play, runStart, started, task } from './_events.ts';
-import { eventfulRun } from './_run.ts';
+import type { Event, Outcome, Untimed } from '../../../src/model/event.ts';
+import { htmlReport } from '../../../src/report/published/html.ts';
+import { counts, ended, feed, fleet, item, play, runStart, started, task } from '../_events.ts';
+import { eventfulRun } from '../_run.ts';
 
 const pagesOf = async (events: readonly Untimed<Event>[]): Promise<string[]> => {
   const pages: string[] = [];

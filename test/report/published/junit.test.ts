@@ -1,10 +1,10 @@
 import { execFileSync } from 'node:child_process';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { Event, Untimed } from '../../src/model/event.ts';
-import { junitReport } from '../../src/report/junit.ts';
-import { ended, fleet, play, runStart, started, task, written } from './_events.ts';
-import { eventfulRun } from './_run.ts';
+import type { Event, Untimed } from '../../../src/model/event.ts';
+import { junitReport } from '../../../src/report/published/junit.ts';
+import { ended, fleet, play, runStart, started, task, written } from '../_events.ts';
+import { eventfulRun } from '../_run.ts';
 
 interface Element {
   readonly tag: string;

@@ -1,6 +1,6 @@
-import type { Event, Outcome, TaskInfo } from '../model/event.ts';
-import { isFields } from '../model/json.ts';
-import type { Fields, Plain } from '../model/module.ts';
+import type { Event, Outcome, TaskInfo } from '../../model/event.ts';
+import { isFields } from '../../model/json.ts';
+import type { Fields, Plain } from '../../model/module.ts';
 
 /** What stands for a secret, as in Ansible's results. */
 export const HIDDEN = '********';

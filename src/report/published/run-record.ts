@@ -1,9 +1,9 @@
-import type { Counts, Event, Outcome } from '../model/event.ts';
-import { isFields } from '../model/json.ts';
-import type { Fields } from '../model/module.ts';
-import { warningText } from './event-text.ts';
+import type { Counts, Event, Outcome } from '../../model/event.ts';
+import { isFields } from '../../model/json.ts';
+import type { Fields } from '../../model/module.ts';
+import { warningText } from '../event-text.ts';
 import { LISTED_HOSTS, PlayRecord, type Room } from './play-record.ts';
-import type { Report, Write } from './report.ts';
+import type { Report, Write } from '../report.ts';
 import { clipped, fieldsText, gathersFacts, published } from './result-output.ts';
 
 type Of<T extends Event['type']> = Extract<Event, { type: T }>;

@@ -2,10 +2,10 @@ import { type Diagnostic, KplayError } from '../../model/errors.ts';
 import type { Event } from '../../model/event.ts';
 import { place, type Source } from '../../model/source.ts';
 import type { Report } from '../../report/report.ts';
-import { withoutSecrets } from '../../report/secrets.ts';
+import { withoutSecrets } from '../../report/published/secrets.ts';
 import type { Settings } from '../options/settings.ts';
 import type { System } from '../system.ts';
-import { atomicFileWriter } from './atomic-file.ts';
+import { atomicFileWriter } from '../run/atomic-file.ts';
 import { KnownSecrets } from './known-secrets.ts';
 
 export type Listener = Pick<Report, 'handle'>;
@@ -21,8 +21,8 @@ export const openSharedReports = async (settings: Settings, { stderr }: System, 
   const { report, junit } = settings;
   const warn = (message: string): void => void stderr.write(`[WARNING]: ${message}\n`);
   const reports = [
-    ...(report === undefined ? [] : [(await import('../../report/html.ts')).htmlReport(atomicFileWriter(report, warn))]),
-    ...(junit === undefined ? [] : [(await import('../../report/junit.ts')).junitReport(atomicFileWriter(junit, warn))]),
+    ...(report === undefined ? [] : [(await import('../../report/published/html.ts')).htmlReport(atomicFileWriter(report, warn))]),
+    ...(junit === undefined ? [] : [(await import('../../report/published/junit.ts')).junitReport(atomicFileWriter(junit, warn))]),
   ];
   const secrets = new KnownSecrets(settings);
   const handle = (event: Event): void => {

@@ -1,11 +1,11 @@
-import { counted, fileName } from './event-text.ts';
-import { stoppedLines, taskTitle } from './failure.ts';
-import { hostNames } from './host-names.ts';
+import { counted, fileName } from '../event-text.ts';
+import { stoppedLines, taskTitle } from '../failure.ts';
+import { hostNames } from '../host-names.ts';
 import { isFailure, LISTED_HOSTS, type PlayRecord, type Result, type Said, type TaskRecord } from './play-record.ts';
-import type { Report, Write } from './report.ts';
+import type { Report, Write } from '../report.ts';
 import { clipped, type Output } from './result-output.ts';
 import { recordReport, type RunRecord } from './run-record.ts';
-import { type Attributes, attributes, escaped } from './xml.ts';
+import { type Attributes, attributes, escaped } from '../xml.ts';
 
 interface TestCase {
   readonly name: string;

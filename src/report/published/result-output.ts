@@ -1,10 +1,10 @@
-import type { Outcome } from '../model/event.ts';
-import { isFields } from '../model/json.ts';
-import type { Fields } from '../model/module.ts';
-import { diffText } from './diff.ts';
-import { failureOf } from './failure.ts';
-import { shortName } from './outcome-lines.ts';
-import { pythonJson } from './python-json.ts';
+import type { Outcome } from '../../model/event.ts';
+import { isFields } from '../../model/json.ts';
+import type { Fields } from '../../model/module.ts';
+import { diffText } from '../diff.ts';
+import { failureOf } from '../failure.ts';
+import { shortName } from '../outcome-lines.ts';
+import { pythonJson } from '../python-json.ts';
 import { HIDDEN, withoutEvidentSecrets, withoutNamedSecrets } from './secrets.ts';
 
 /** What a task, or an item of its loop, said on a host. Each text may be empty, and has a limit. */

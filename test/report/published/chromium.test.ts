@@ -4,9 +4,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { expect, onTestFinished, test } from 'vitest';
-import { htmlReport } from '../../src/report/html.ts';
-import { feed } from './_events.ts';
-import { eventfulRun } from './_run.ts';
+import { htmlReport } from '../../../src/report/published/html.ts';
+import { feed } from '../_events.ts';
+import { eventfulRun } from '../_run.ts';
 
 const chromium = ['chromium', 'chromium-browser', 'google-chrome'].find(name => spawnSync(name, ['--version']).status === 0) ?? '';
 

@@ -6,8 +6,8 @@ import { join } from 'node:path';
 import { json } from 'node:stream/consumers';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { withInventoryLock } from '../../../src/cli/run/inventory-lock.ts';
-import { postJson } from '../../../src/cli/run/webhook.ts';
-import type { Ending } from '../../../src/report/ending.ts';
+import { postJson } from '../../../src/cli/share/webhook.ts';
+import type { Ending } from '../../../src/report/published/ending.ts';
 import { folder, kplay, started } from '../_kplay.ts';
 
 const site = (task: string): string => `- hosts: all\n  gather_facts: false\n  tasks:\n    - ${task}\n`;

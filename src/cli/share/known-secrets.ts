@@ -1,5 +1,5 @@
 import { parseDocument, visit } from 'yaml';
-import { HIDDEN, namesSecret } from '../../report/secrets.ts';
+import { HIDDEN, namesSecret } from '../../report/published/secrets.ts';
 import type { Settings } from '../options/settings.ts';
 
 /** Shorter values of a vault are `true`, `root` and port numbers, which are all over a report. */

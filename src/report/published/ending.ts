@@ -1,7 +1,7 @@
-import type { Event } from '../model/event.ts';
-import { place } from '../model/source.ts';
-import { counted, hasFailed } from './event-text.ts';
-import { failureOf } from './failure.ts';
+import type { Event } from '../../model/event.ts';
+import { place } from '../../model/source.ts';
+import { counted, hasFailed } from '../event-text.ts';
+import { failureOf } from '../failure.ts';
 import { published } from './result-output.ts';
 
 /** How a `kplay converge` ended. It is the body of the webhook, which docs/reports.md explains. */
