@@ -84,9 +84,11 @@ export class Permits {
     this.#keep(act.host, [...(this.#held.get(act.host) ?? []), ...taken]);
   }
 
-  /** Would the act be permitted as things are? Nothing is held or handed over. Throws E_GUARD when it would be refused. */
-  async wouldAcquire(act: Act): Promise<void> {
-    for (const required of requiredPermits(act, this.#options)) this.#judge(required, await this.#settle(act, required, new Set()));
+  /** Would the act be permitted as things are? Nothing is held or handed over. Gives the guards' names, or throws E_GUARD. */
+  async wouldAcquire(act: Act): Promise<readonly string[]> {
+    const all = requiredPermits(act, this.#options);
+    for (const required of all) this.#judge(required, await this.#settle(act, required, new Set()));
+    return all.map(({ guard }) => guard.name);
   }
 
   /** At the end of what carries the guard: the host must be healthy before the next one may go down. Throws E_GUARD when it is not. */

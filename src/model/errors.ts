@@ -26,6 +26,7 @@ const ERROR_CODES = {
   E_HOST_KEY: { retryable: false, why: 'the host key is unknown, revoked or not the one on record' },
   E_BECOME: { retryable: false, why: 'becoming another user failed' },
   E_GUARD: { retryable: false, why: 'a disruption permit was refused' },
+  E_PLAN: { retryable: false, why: 'things are not as a plan has them' },
   E_ROLLING: { retryable: false, why: 'a rolling play must not go on' },
   E_GALAXY: { retryable: false, why: 'a role or a collection cannot be installed' },
   E_LAB: { retryable: false, why: 'the lab cannot be built on this machine' },

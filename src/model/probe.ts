@@ -30,7 +30,7 @@ type Several<Seen> = string extends keyof Seen ? never : { readonly [Name in key
 /** Probes of any shape. */
 export type ProbeTree = Probe | undefined | readonly ProbeTree[] | { readonly [name: string]: ProbeTree };
 
-const isProbe = (tree: object): tree is Probe => 'kind' in tree && 'subject' in tree;
+export const isProbe = (tree: object): tree is Probe => 'kind' in tree && 'subject' in tree;
 
 export const probesIn = (tree: ProbeTree): readonly Probe[] => {
   if (tree === undefined) return [];

@@ -5,7 +5,7 @@ import type { Vars } from './layered.ts';
 /** How a run deals with facts. */
 export interface FactRules {
   /** Keeps facts from run to run. */
-  readonly factCache?: FactCache;
+  readonly factCache?: Pick<FactCache, 'read' | 'write' | 'remove'>;
   /** Left out: each fact is a variable, too. */
   readonly injectFacts?: boolean;
 }

@@ -150,7 +150,11 @@ export class HostRunner implements HostRun {
     if (!cursor.handler && host.passesOver(task)) return;
     const { role } = task;
     if (role && !task.implicit && !cursor.handler && !role.allowDuplicates && host.hasDoneRole(role.key)) return;
-    const next = await this.together(cursor.path, round => this.#turn(task, round, cursor));
+    const { batch } = this;
+    const next = await this.together(cursor.path, round => {
+      const take = (): Promise<Next | undefined> => this.#turn(task, round, cursor);
+      return batch.context.options.overseer?.turn({ batch, host, task, round, cursor }, take) ?? take();
+    });
     await next?.();
   }
 
@@ -198,7 +202,7 @@ export class HostRunner implements HostRun {
       batch.context.options.emit({ type: 'host-start', task: info, host: host.name });
       const includedTasks: TaskRun['includedTasks'] = (...include) => tasksOf(prefetchInclude(batch, ...include));
       const taskRun = { host, task, info, upcoming: () => upcoming(cursor.remaining), includedTasks };
-      return runDebugged(batch, taskRun, each => batch.runner.run(each));
+      return runDebugged(batch, taskRun, each => batch.context.options.overseer?.run(batch.runner, each) ?? batch.runner.run(each));
     };
     const forAll = batch.play.strategy === 'linear' && batch.runner.keywords(host, task).flag('runOnce');
     const once = forAll || (batch.play.strategy === 'linear' && batch.runner.bypassesHostLoop(task));

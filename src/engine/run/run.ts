@@ -41,7 +41,9 @@ export const run = async (given: RunOptions): Promise<{ readonly exitCode: numbe
   let stopped: KplayError | undefined;
   try {
     await runPlays(context, states);
-    await removeClaims(context.guardsUsed.values(), host => tookPart(states.get(host)) && !states.get(host)?.unreachable);
+    // A plan changes nothing, not even that.
+    if (context.options.overseer?.foresees !== true)
+      await removeClaims(context.guardsUsed.values(), host => tookPart(states.get(host)) && !states.get(host)?.unreachable);
   } catch (error) {
     interrupted = signal.aborted || (error instanceof KplayError && error.code === 'E_INTERRUPTED');
     if (error instanceof KplayError && error.code === 'E_ROLLING') stopped = error;

@@ -7,6 +7,7 @@ import { isTemplate } from '../../template/language/syntax.ts';
 import type { Scope } from '../../value/scope.ts';
 import { str } from '../../value/repr.ts';
 import type { Value } from '../../value/value.ts';
+import { isNotYetKnown } from './overseer.ts';
 import type { Templating } from './templating.ts';
 import { type Keyword, truthy } from '../remote/address.ts';
 
@@ -60,7 +61,7 @@ export class Keywords {
     try {
       return this.text(name);
     } catch (error) {
-      if (error instanceof KplayError) return name.value;
+      if (error instanceof KplayError || isNotYetKnown(error)) return name.value;
       throw error;
     }
   }

@@ -37,7 +37,11 @@ export const moduleRuntime = (runner: TaskRunner, taskRun: TaskRun, scope: Layer
     permit: (module, changes) => {
       const image = changes.find(change => change.key === 'image')?.after;
       const act = { ...intended(module), ask: ask(), waiting, ...(image && { image: String(image).split(' ')[0] }) };
-      return context.measure(host.name)({ on: 'wait' }, () => permits[check ? 'wouldAcquire' : 'acquire'](act));
+      return context.measure(host.name)({ on: 'wait' }, async () => {
+        if (!check) return permits.acquire(act);
+        const answer = permits.wouldAcquire(act);
+        await (options.overseer?.guards?.(host, answer) ?? answer);
+      });
     },
   };
 };

@@ -15,7 +15,7 @@ import type { HostState } from './host-state.ts';
 import type { Observer } from '../remote/observer.ts';
 import type { ObservationCache } from '../remote/observation-cache.ts';
 import type { LookAheadPolicy } from '../look-ahead-policy.ts';
-import type { RunOptions } from '../settings.ts';
+import type { OverseenOptions } from './overseer.ts';
 import type { Targets } from '../remote/targets.ts';
 import { OMIT } from '../../value/omit.ts';
 import type { Value } from '../../value/value.ts';
@@ -29,7 +29,7 @@ const BREATH_MS = 50;
 
 /** What all plays of one run share. */
 export class RunContext {
-  readonly options: RunOptions;
+  readonly options: OverseenOptions;
   readonly lookAhead: LookAheadPolicy;
   readonly targets: Targets;
   readonly templating: Templating;
@@ -59,7 +59,7 @@ export class RunContext {
   #tasks = 0;
   #breathedMs = 0;
 
-  constructor(options: RunOptions, parts: Pick<RunContext, 'lookAhead' | 'targets' | 'observations' | 'observer' | 'hosts'>) {
+  constructor(options: OverseenOptions, parts: Pick<RunContext, 'lookAhead' | 'targets' | 'observations' | 'observer' | 'hosts'>) {
     this.options = options;
     this.checks = new Checks(options.catalog.foreign);
     this.addresses = new Addresses(options.connection);
@@ -69,7 +69,7 @@ export class RunContext {
     this.targets = parts.targets;
     const keepsUndefined = options.errorOnUndefinedVars === false;
     this.templating = templating(options.templar, {
-      speculative: false,
+      speculative: options.overseer?.foresees === true,
       keepsUndefined,
       warn: message => this.warnOnce(message),
       ...(options.strict && { differ: difference => this.#warn(difference) }),

@@ -172,7 +172,7 @@ export class TaskRunner {
   async #attempts(given: TaskRun, scope: LayeredScope): Promise<Result> {
     const { host, info } = given;
     const { templating: templar } = this.context;
-    const { emit, catalog } = this.context.options;
+    const { emit, catalog, overseer } = this.context.options;
     const condition = unmet(given.task.when, scope, templar);
     if (condition !== undefined) return skipped(condition);
     const task = withPackageManager(given.task, scope, value => templar.resolve(value, scope, given.task.at), catalog);
@@ -184,7 +184,7 @@ export class TaskRunner {
     const { value: args, tainted } = withTaint(scope, () => givenArguments(task, definition, templar, scope, this.context.checks));
     const attempts = Math.max(1, (keywords.number(task.retries) ?? (task.until ? 3 : 0)) + 1);
     for (let attempt = 1; ; attempt++) {
-      const raw = await execute(this, taskRun, scope, definition, args, tainted).catch((error: unknown) => {
+      const raw = await (overseer?.execute ?? execute)(this, taskRun, scope, definition, args, tainted).catch((error: unknown) => {
         // The expressions of assert are the task's own, too.
         if (definition.kind === 'action' && isUnevaluated(error)) throw error;
         return failure(error);
