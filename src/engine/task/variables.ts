@@ -161,9 +161,9 @@ export class Variables {
   }
 
   #ofHost(state: HostState, task?: Task): VariableSources {
-    const { inventory, extraVars, varsRoot } = this.#context.options;
+    const { inventory, extraVars, varsRoot, overseer } = this.#context.options;
     const host = inventory.host(state.name) ?? this.#stranger(state.name);
-    return {
+    const sources = {
       host: this.#context.hostVariables(foldersOf(varsRoot, this.play.folder, task)).layers(host),
       facts: state.facts,
       includeVars: state.included,
@@ -171,6 +171,7 @@ export class Variables {
       untaintedFacts: state.ownFacts,
       extraVars,
     };
+    return overseer?.variables?.(state, sources) ?? sources;
   }
 
   /** Somebody's delegate whom no inventory names: what is said of `all` counts for it, too. */
@@ -263,7 +264,7 @@ export class Variables {
       playbookDir: this.play.folder,
       omit: this.#context.omit,
       ansibleVersion: ANSIBLE_CORE[options.templar.version],
-      checkMode: options.check,
+      checkMode: options.check && options.overseer?.foresees !== true,
       diffMode: options.diff,
       forks: options.forks,
       verbosity: options.verbosity,
