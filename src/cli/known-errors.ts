@@ -10,6 +10,7 @@ const EXIT_BY_ERROR: Partial<Record<ErrorCode, number>> = {
   E_SYNTAX: EXIT.doesNotParse,
   E_ARGS: EXIT.doesNotParse,
   E_BUSY: EXIT.refused,
+  E_PLAN: EXIT.refused,
   E_INTERRUPTED: EXIT.interrupted,
 };
 

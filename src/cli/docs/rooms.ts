@@ -30,6 +30,10 @@ export const ROOMS: Readonly<Record<string, Room>> = {
     holds: 'runs plays over hosts',
     imports: ['model', 'value', 'vault', 'template', 'inventory', 'vars', 'playbook', 'shell', 'guard', 'http'],
   },
+  plan: {
+    holds: 'what a run would do, and runs that are held to it',
+    imports: ['model', 'value', 'vault', 'yaml', 'vars', 'playbook', 'probes', 'engine'],
+  },
   operate: { holds: 'keeps clusters as objects of Kubernetes declare them', imports: ['model', 'kubernetes'] },
   logs: { holds: 'log lines, from the store or from hosts', imports: ['model', 'shell', 'http', 'kubernetes'] },
   galaxy: { holds: 'roles and collections, fetched and installed', imports: ['model', 'value', 'yaml', 'template'] },
@@ -50,6 +54,7 @@ export const ROOMS: Readonly<Record<string, Room>> = {
       'tasks',
       'transport',
       'engine',
+      'plan',
       'guard',
       'galaxy',
       'report',

@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
+import type { OverseenOptions } from '../../engine/task/overseer.ts';
 import type { SemanticsVersion } from '../../model/semantics.ts';
 import type { Vault } from '../../vault/vault.ts';
 import { findPlaybook } from '../run/find-playbook.ts';
@@ -43,6 +44,8 @@ export interface RunSettings extends Settings {
   readonly isListing: boolean;
   /** A check asks guards too. */
   readonly asksGuards?: boolean;
+  /** Puts a plan between the run and its tasks. */
+  readonly oversee?: (options: OverseenOptions) => OverseenOptions;
 }
 
 /** Asks for passwords last, once all else is known to be right. */

@@ -98,7 +98,7 @@ const checkAndRun = async (settings: RunSettings, project: Project, io: Io, onCo
   using stepper = settings.step ? new Stepper(io) : undefined;
   const options = runOptions(settings, project, playbooks, compiled[0]!.options, io);
   if (settings.flushCache) for (const { name } of project.inventory.match('all', project.limit).hosts) options.factCache?.remove(name);
-  return await startRun({ ...options, answers, ...(stepper && { confirm: stepper.confirm }) });
+  return await startRun({ ...(settings.oversee?.(options) ?? options), answers, ...(stepper && { confirm: stepper.confirm }) });
 };
 
 const startRun = async (options: RunOptions): Promise<number> => {
