@@ -1,0 +1,79 @@
+import { randomBytes } from 'node:crypto';
+import { resolve } from 'node:path';
+import { KplayError } from '../../model/errors.ts';
+import { HEAD, keptOptions, type PlanFile, readPlan, refuseUnwritable, writePlan } from '../../plan/file.ts';
+import { isRefused, planText } from '../../report/plan.ts';
+import { EXIT } from '../exit-codes.ts';
+import { loadConfig } from '../options/config.ts';
+import type { Options } from '../options/definitions/index.ts';
+import type { planning } from '../options/definitions/plan.ts';
+import type { ValuesOf } from '../options/option.ts';
+import { playbookPath, runSettings } from '../options/settings.ts';
+import { withInventoryLock } from '../run/inventory-lock.ts';
+import { followPlan, makePlan } from '../run/plan.ts';
+import { withReports } from '../run/reports.ts';
+import type { System } from '../system.ts';
+
+/** `kplay plan`. */
+export const planPlaybooks = async (
+  names: readonly string[],
+  flags: Options & ValuesOf<typeof planning.options>,
+  system: System,
+): Promise<number> => {
+  const { output, asJson = false, runsReadOnly = false } = flags;
+  const config = await loadConfig(system.cwd, system.env);
+  const settings = { ...(await runSettings(names, flags, config, system)), asksGuards: true };
+  const { playbooks, inventory, extraVars, limit, diff, color, verbosity } = settings;
+  if (output !== undefined) refuseUnwritable(output);
+  return await withReports(settings, 'none', system, async io => {
+    for (const message of config.warnings) io.emit({ type: 'warning', message });
+    const how = { diff, runsReadOnly, salt: randomBytes(16).toString('base64url') };
+    const { exitCode, plan } = await makePlan({ ...settings, verbosity: 0 }, how, io);
+    if (!plan) return exitCode;
+    const fromHere = (given: string): string => (isFile(given) ? `@${resolve(system.cwd, given.slice(1))}` : given);
+    const options = keptOptions({
+      ...flags,
+      inventory,
+      extraVars: extraVars.filter(isFile).map(fromHere),
+      limit: limit && fromHere(limit),
+    });
+    const givenVars = extraVars.filter(one => !isFile(one)).length;
+    const file: PlanFile = { ...HEAD, madeAt: new Date().toISOString(), playbooks: [...playbooks], options, givenVars, ...how, ...plan };
+    const view = { color, columns: system.stdout.columns, cwd: system.cwd, showsAll: verbosity > 0 };
+    io.write(asJson ? `${JSON.stringify(file)}\n` : planText(plan, view));
+    if (output !== undefined) writePlan(output, file);
+    return exitCode === 0 && plan.tasks.some(({ prospects }) => prospects.some(isRefused)) ? EXIT.refused : exitCode;
+  });
+};
+const isFile = (given: string): boolean => given.startsWith('@');
+
+/** `kplay run --plan`. What is given on the command line beats what the plan has kept, and must come to the same. */
+export const runPlan = async (path: string, names: readonly string[], flags: Options, system: System): Promise<number> => {
+  const plan = readPlan(path);
+  const config = await loadConfig(system.cwd, system.env);
+  refuseUnfit(
+    path,
+    plan,
+    names.map(name => playbookPath(name, flags, config, system)),
+    flags,
+  );
+  const { extraVars = [] } = plan.options;
+  const given = flags.extraVars ?? [];
+  const all = { ...(plan.options as Options), ...flags, extraVars: given.some(isFile) ? given : [...extraVars, ...given] };
+  const settings = await runSettings(plan.playbooks, all, config, system);
+  return await withReports(settings, 'lines', system, io => {
+    for (const message of config.warnings) io.emit({ type: 'warning', message });
+    return withInventoryLock(settings.inventory, 'run', () => followPlan(path, plan, settings, io, system.cwd));
+  });
+};
+
+const refuseUnfit = (path: string, plan: PlanFile, playbooks: readonly string[], { extraVars = [] }: Options): void => {
+  if (plan.appliedAt !== undefined)
+    throw new KplayError('E_PLAN', `${path} was run already, at ${plan.appliedAt}`, { hint: 'see what is left to do with kplay plan' });
+  if (playbooks.length > 0 && playbooks.join('\0') !== plan.playbooks.join('\0'))
+    throw new KplayError('E_USAGE', `${path} is a plan of ${plan.playbooks.join(', ')}`, { hint: 'with --plan no playbook need be named' });
+  if (plan.givenVars > 0 && extraVars.every(isFile))
+    throw new KplayError('E_USAGE', `${path} was made with values of -e, which a plan does not keep as they may be secret`, {
+      hint: 'give the same -e again; files (-e @FILE) are remembered',
+    });
+};

@@ -1,0 +1,80 @@
+import { isNotYetKnown, type OverseenOptions } from '../../engine/task/overseer.ts';
+import { KplayError } from '../../model/errors.ts';
+import type { Deviation, Plan } from '../../model/plan.ts';
+import { deviationsOf } from '../../plan/deviations.ts';
+import { type PlanFile, writePlan } from '../../plan/file.ts';
+import { Follower } from '../../plan/follower.ts';
+import { Planner, type PlannerOptions } from '../../plan/planner.ts';
+import { WatchedVault } from '../../plan/secrets.ts';
+import { deviationLines } from '../../report/plan.ts';
+import { EXIT } from '../exit-codes.ts';
+import type { Io } from '../io.ts';
+import type { RunSettings } from '../options/settings.ts';
+import { runPlaybooks } from './app.ts';
+
+const MOST_DEVIATIONS = 5;
+
+/** Runs playbooks in check mode for a plan; there is none if they do not parse, or the user has stopped it. Only warnings are reported. */
+export const makePlan = async (
+  settings: RunSettings,
+  options: PlannerOptions,
+  io: Io,
+): Promise<{ readonly exitCode: number; readonly plan?: Plan }> => {
+  const [planner, vault] = [new Planner(options), new WatchedVault(settings.vault)];
+  let hosts: readonly string[] | undefined;
+  const emit: Io['emit'] = event => {
+    if (event.type === 'recap') hosts = Object.keys(event.hosts);
+    if (event.type === 'warning') io.emit({ ...event, message: vault.censor(event.message) });
+  };
+  const oversee = ({ ask: _ask, factCache, ...given }: OverseenOptions): OverseenOptions => ({
+    ...given,
+    overseer: planner,
+    // Facts that the plan kept would be there for the run, which then gathers none.
+    ...(factCache && { factCache: { read: host => factCache.read(host), write: () => undefined, remove: () => undefined } }),
+  });
+  const checking = { ...settings, vault, check: true, diff: options.diff, profile: false, oversee };
+  const exitCode = await runPlaybooks(checking, { ...io, emit, resultsUnread: true }).catch((error: unknown) => {
+    if (!isNotYetKnown(error)) throw error;
+    throw new KplayError('E_TEMPLATE', `a play's own keywords need what only a run knows: ${error.message}`, {
+      hint: 'give the value with -e, or plan the playbooks one after the other',
+    });
+  });
+  return hosts === undefined || exitCode === EXIT.interrupted ? { exitCode } : { exitCode, plan: planner.plan(hosts, vault.censor) };
+};
+
+/** `kplay run --plan`: plans once more, and only if that gives the same plan does it run, task by task held to it. */
+export const followPlan = async (path: string, plan: PlanFile, settings: RunSettings, io: Io, cwd: string): Promise<number> => {
+  // What vars_prompt asks is answered once, for the look and for the run.
+  const answers: string[] = [];
+  const noting: Io['terminal']['ask'] = async (...question) => answers[answers.push(await io.terminal.ask(...question)) - 1]!;
+  const repeating: Io['terminal']['ask'] = async (...question) => answers.shift() ?? io.terminal.ask(...question);
+  const diagnose: Io['diagnose'] = found => found.some(({ severity }) => severity === 'error') && io.diagnose(found);
+  const now = await makePlan(settings, plan, { ...io, diagnose, emit: () => undefined, terminal: { ...io.terminal, ask: noting } });
+  if (!now.plan) return now.exitCode;
+  const deviations = deviationsOf(plan, now.plan);
+  if (deviations.length > 0) throw refusal(path, deviations, cwd);
+  writePlan(path, { ...plan, appliedAt: new Date().toISOString() });
+  const vault = new WatchedVault(settings.vault);
+  const explain = (deviation: Deviation): KplayError =>
+    new KplayError('E_PLAN', vault.censor(`not as planned: ${deviationLines(deviation, cwd).join('\n')}`), {
+      hint: 'this was not done: see what is left with kplay plan',
+    });
+  const overseer = new Follower(plan, { ...plan, explain });
+  const emit: Io['emit'] = event => {
+    overseer.notice(event);
+    io.emit(event);
+  };
+  return await runPlaybooks(
+    { ...settings, vault, oversee: options => ({ ...options, overseer }) },
+    { ...io, emit, terminal: { ...io.terminal, ask: repeating } },
+  );
+};
+
+const refusal = (path: string, deviations: readonly Deviation[], cwd: string): KplayError => {
+  const left = deviations.slice(MOST_DEVIATIONS).flatMap(({ hosts }) => hosts).length;
+  const lines = deviations.slice(0, MOST_DEVIATIONS).flatMap(deviation => deviationLines(deviation, cwd));
+  return new KplayError('E_PLAN', `things are not as they were when ${path} was made; nothing was changed`, {
+    detail: [...lines, ...(left > 0 ? [`and ${left} more hosts`] : [])].join('\n'),
+    hint: 'make the plan anew with kplay plan; --limit leaves hosts out of it',
+  });
+};
