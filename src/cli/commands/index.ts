@@ -1,9 +1,10 @@
-import { Argument } from 'commander';
+import { Argument, type Command } from 'commander';
 import { IMAGE_SETS, type ImageSet } from '../../lab/images/sets.ts';
 import * as command from '../options/definitions/commands.ts';
 import * as galaxy from '../options/definitions/galaxy.ts';
 import { becoming, connection, hosts, vaultPasswords } from '../options/definitions/hosts.ts';
 import type { Options } from '../options/definitions/index.ts';
+import { planned, planning } from '../options/definitions/plan.ts';
 import { adHoc, guardOverrides, job, lines, listings, oneRun, otherOutput, tasks, verbose } from '../options/definitions/run.ts';
 import type { OptionGroup } from '../options/option.ts';
 import { atLeast } from '../options/value-types.ts';
@@ -134,10 +135,20 @@ const LAB_COMMANDS: readonly CommandDefinition[] = [
 
 export const COMMANDS: readonly CommandDefinition[] = [
   {
-    usage: 'run <playbook...>',
+    usage: 'run [playbook...]',
     summary: 'run playbooks: paths, or names of playbooks in playbooks/ or in collections',
-    options: [vaultPasswords, hosts, tasks, guardOverrides, oneRun, listings, connection, becoming, lines, otherOutput],
-    run: async (system, names: string[], flags: Options) => (await import('./run.ts')).runPlaybooks(names, flags, system),
+    options: [vaultPasswords, hosts, tasks, guardOverrides, oneRun, planned, listings, connection, becoming, lines, otherOutput],
+    run: async (system, names: string[], { plan, ...flags }: Options & { plan?: string }, typed: Command) => {
+      if (plan !== undefined) return (await import('./plan.ts')).runPlan(plan, names, flags, system);
+      if (names.length === 0) typed.error("error: missing required argument 'playbook'", { code: 'commander.missingArgument' });
+      return (await import('./run.ts')).runPlaybooks(names, flags, system);
+    },
+  },
+  {
+    usage: 'plan <playbook...>',
+    summary: 'show what a run would do, and change nothing',
+    options: [planning, vaultPasswords, hosts, tasks, guardOverrides, connection, becoming, lines],
+    run: async (system, names: string[], flags: Options) => (await import('./plan.ts')).planPlaybooks(names, flags, system),
   },
   {
     usage: 'converge <playbook...>',
