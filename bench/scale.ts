@@ -21,11 +21,12 @@ const progress = (line: string): void => void process.stderr.write(`${line}\n`);
 
 const sshd = await startSshd('0.0.0.0');
 const trees = join(sshd.dir, 'hosts.d');
-const kplay = (inventory: string, ...more: readonly string[]): Promise<Ran> => {
+const command = (name: 'run' | 'plan', inventory: string, ...more: readonly string[]): Promise<Ran> => {
   const root = `root=${trees}/{{ inventory_hostname }}`;
   const playbook = join(home, 'bench/playbooks/files.yml');
-  return timed({ argv: [join(home, 'bin/kplay'), 'run', playbook, '-i', inventory, '-e', root, '-f', flags.forks, '-T', '60', ...more] });
+  return timed({ argv: [join(home, 'bin/kplay'), name, playbook, '-i', inventory, '-e', root, '-f', flags.forks, '-T', '60', ...more] });
 };
+const kplay = (inventory: string, ...more: readonly string[]): Promise<Ran> => command('run', inventory, ...more);
 
 /**
  * kplay sets up the first host; the others get the same from here, as 45 acts on each would take long, and kplay mends what is left, which is one
@@ -53,6 +54,13 @@ const measure = async (hosts: number, ...args: readonly [inventory: string, ...m
   const changed = changedInRecap(stdout);
   if (changed > 0) throw new Error(`a converged run changed ${changed} tasks`);
   return { hosts, seconds, cpu: own.cpu, megabytes: own.peakBytes / 2 ** 20, targetCpu: sshd.cpu() - before };
+};
+
+/** Seconds of `kplay plan -o` on the same converged hosts. */
+const measurePlan = async (...args: readonly [inventory: string, ...more: string[]]): Promise<number> => {
+  const { seconds, stdout } = await command('plan', ...args, '-o', join(sshd.dir, 'plan.json'));
+  if (!stdout.startsWith('Nothing to do')) throw new Error(`the plan of converged hosts is not empty:\n${stdout}`);
+  return seconds;
 };
 
 const tell = ({ hosts, seconds, cpu, megabytes, targetCpu }: Measured, more: readonly string[]): void => {
@@ -83,6 +91,7 @@ const HEAD = [
   'median host s',
   'slowest s',
   'requests a host',
+  'plan s',
 ];
 const table = async (counts: readonly number[]): Promise<void> => {
   console.log(`${row(HEAD)}\n${row(HEAD.map(() => '---:'))}`);
@@ -99,23 +108,26 @@ const table = async (counts: readonly number[]): Promise<void> => {
     measured.push(one);
     // Of a fleet the time is enough.
     if (count > MOST_SPREAD) {
-      tell(one, ['', '', '']);
+      tell(one, ['', '', '', '']);
       goals.push(atMost(`memory for ${count} hosts`, one.megabytes, 500, megabytes));
       continue;
     }
+    const plan = await measurePlan(...args);
     const { median, slowest, requests } = spreadOf((await kplay(...args, '--json', '--profile')).stdout);
-    tell(one, [median.toFixed(2), `${slowest.toFixed(2)} (${times(slowest / median)})`, requests.toFixed(1)]);
-    if (count === MOST_SPREAD) goals.push(...goalsFor(one, slowest / median));
+    const spread = [median.toFixed(2), `${slowest.toFixed(2)} (${times(slowest / median)})`, requests.toFixed(1)];
+    tell(one, [...spread, `${plan.toFixed(1)} (${times(plan / one.seconds)})`]);
+    if (count === MOST_SPREAD) goals.push(...goalsFor(one, slowest / median, plan / one.seconds));
   }
   tellFit(measured);
   console.log(goalsLine(goals));
 };
 const MOST_SPREAD = 1000;
 const megabytes = (value: number): string => `${value.toFixed(0)} MB`;
-const goalsFor = ({ hosts, cpu, megabytes: used }: Measured, slowest: number): readonly Goal[] => [
+const goalsFor = ({ hosts, cpu, megabytes: used }: Measured, slowest: number, plan: number): readonly Goal[] => [
   atMost(`${hosts} hosts over ssh: processor time of each`, (cpu * 1000) / hosts, 25, value => `${value.toFixed(1)} ms`),
   atMost('the same: memory', used, 250, megabytes),
   atMost('the same: the slowest host over the median one', slowest, 3, times),
+  atMost('the same: `kplay plan` over the run', plan, 1.1, times),
 ];
 
 try {
