@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { resolve } from 'node:path';
 import { KplayError } from '../../model/errors.ts';
 import { HEAD, keptOptions, type PlanFile, readPlan, refuseUnwritable, writePlan } from '../../plan/file.ts';
-import { isRefused, planText } from '../../report/plan.ts';
+import { isRefused, planText } from '../../report/plan/text.ts';
 import { EXIT } from '../exit-codes.ts';
 import { loadConfig } from '../options/config.ts';
 import type { Options } from '../options/definitions/index.ts';

@@ -6,7 +6,7 @@ import { type PlanFile, writePlan } from '../../plan/file.ts';
 import { Follower } from '../../plan/follower.ts';
 import { Planner, type PlannerOptions } from '../../plan/planner.ts';
 import { WatchedVault } from '../../plan/secrets.ts';
-import { deviationLines } from '../../report/plan.ts';
+import { deviationLines } from '../../report/plan/text.ts';
 import { EXIT } from '../exit-codes.ts';
 import type { Io } from '../io.ts';
 import type { RunSettings } from '../options/settings.ts';

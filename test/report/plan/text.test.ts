@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { Plan, Prospect } from '../../src/model/plan.ts';
-import { planText } from '../../src/report/plan.ts';
+import type { Plan, Prospect } from '../../../src/model/plan.ts';
+import { planText } from '../../../src/report/plan/text.ts';
 
 const VIEW = { color: false, cwd: '/p', showsAll: false };
 const at = (line: number) => ({ file: '/p/site.yml', line, col: 7 });

@@ -1,11 +1,11 @@
 import { relative } from 'node:path';
-import type { Plain } from '../model/module.ts';
-import type { Deviation, Plan, PlannedChange, PlannedTask, Prospect, Until } from '../model/plan.ts';
-import type { Source } from '../model/source.ts';
-import { lineWidth, wrapText } from '../model/text/wrap-text.ts';
-import { showUnseen } from '../model/unseen.ts';
-import { diffText, paintDiff } from './diff.ts';
-import { painter, type Tone } from './paint.ts';
+import type { Plain } from '../../model/module.ts';
+import type { Deviation, Plan, PlannedChange, PlannedTask, Prospect, Until } from '../../model/plan.ts';
+import type { Source } from '../../model/source.ts';
+import { lineWidth, wrapText } from '../../model/text/wrap-text.ts';
+import { showUnseen } from '../../model/unseen.ts';
+import { diffText, paintDiff } from '../diff.ts';
+import { painter, type Tone } from '../paint.ts';
 
 export interface PlanView {
   readonly color: boolean;
