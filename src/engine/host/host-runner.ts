@@ -155,7 +155,11 @@ export class HostRunner implements HostRun {
     if (!cursor.handler && host.passesOver(task)) return;
     const { role } = task;
     if (role && !task.implicit && !cursor.handler && !role.allowDuplicates && host.hasDoneRole(role.key)) return;
-    const next = await this.together(cursor.path, round => this.#turn(task, round, cursor));
+    const { batch } = this;
+    const next = await this.together(cursor.path, round => {
+      const take = (): Promise<Next | undefined> => this.#turn(task, round, cursor);
+      return batch.context.options.overseer?.turn({ batch, host, task, round, cursor }, take) ?? take();
+    });
     await next?.();
   }
 
@@ -204,7 +208,7 @@ export class HostRunner implements HostRun {
       const includedTasks: TaskRun['includedTasks'] = (...include) => tasksOf(prefetchInclude(batch, ...include));
       const company = (): Company => companyOf(batch, task, round, cursor);
       const taskRun = { host, task, info, upcoming: () => upcoming(cursor.remaining), includedTasks, chain: this.#chain, company };
-      return runDebugged(batch, taskRun, each => batch.runner.run(each));
+      return runDebugged(batch, taskRun, each => batch.context.options.overseer?.run(batch.runner, each) ?? batch.runner.run(each));
     };
     const forAll = batch.play.strategy === 'linear' && batch.runner.keywords(host, task).flag('runOnce');
     const once = forAll || (batch.play.strategy === 'linear' && batch.runner.bypassesHostLoop(task));
