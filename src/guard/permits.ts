@@ -4,7 +4,7 @@ import { claim, type OwnClaims, withdraw } from './claiming.ts';
 import type { GuardClient, Granted, Peers, Refused, FinalVerdict } from './guard.ts';
 import type { GuardUse } from './stale-claims.ts';
 import { PermitQueue } from './permit-queue.ts';
-import { type Groups, type IntendedAct, type Scope, type RequiredPermit, requiredPermits } from './required-permits.ts';
+import { type Groups, guardNamed, type IntendedAct, type Scope, type RequiredPermit, requiredPermits } from './required-permits.ts';
 
 const GATE_MS = 120_000;
 const SETTLE_MS = 10_000;
@@ -24,6 +24,22 @@ interface HeldPermit extends RequiredPermit {
   readonly ownClaims: OwnClaims;
   /** Lets the next host in. */
   readonly free: () => void;
+  /** A run that was cut off got it: what was in service then counts. */
+  readonly isRetaken?: true;
+}
+
+/** A permit whose host has yet to be seen healthy, as a journal keeps it. */
+export interface OwedPermit extends Pick<Granted, 'down' | 'idle'> {
+  readonly guard: string;
+  readonly group: string;
+  readonly on: string;
+}
+/** Keeps permits beyond the end of a run. */
+export interface PermitLedger {
+  granted(host: string, permit: OwedPermit): void;
+  healthy(permit: Pick<OwedPermit, 'guard' | 'on'>): void;
+  /** Those of the run that is resumed, unless they were taken again. */
+  owed(): readonly OwedPermit[];
 }
 
 export interface PermitOptions extends Groups {
@@ -32,6 +48,7 @@ export interface PermitOptions extends Groups {
   /** `guard@host`: refusals that somebody has taken upon themselves. */
   readonly overrides: ReadonlySet<string>;
   readonly onOverride: (message: string) => void;
+  readonly ledger?: PermitLedger | undefined;
   readonly clock: Clock;
   readonly signal: AbortSignal;
   /** The host goes on alone, or rejoins the others. */
@@ -70,7 +87,7 @@ export class Permits {
         if (!held) await this.#leaveOther(act.host, required);
         const permit = held ?? (await this.#turn(act, required));
         if (!held) taken.push(permit);
-        if (await this.#isGranted(act, permit)) continue;
+        if (await this.#isGrantedBehindOwed(act, permit)) continue;
         // It is down already: by itself, or by what was done with the permit.
         if (!held) await this.#free(taken.pop()!);
       }
@@ -82,6 +99,26 @@ export class Permits {
       throw error;
     }
     this.#keep(act.host, [...(this.#held.get(act.host) ?? []), ...taken]);
+    for (const { guard, group, on, granted } of taken)
+      this.#options.ledger?.granted(act.host, { guard: guard.name, group, on, down: granted.down, idle: granted.idle });
+  }
+
+  /** A host of a resumed run goes on alone as it did, and must be healthy at the end. This permits no act: for each one the guard is asked anew. */
+  async retake(host: string, owed: OwedPermit, scope: Scope, ask: GuardClient): Promise<void> {
+    const { required, granted } = fromLedger(owed, scope);
+    const permit = await this.#turn({ ask, waiting: () => undefined }, required);
+    this.#keep(host, [...(this.#held.get(host) ?? []), { ...permit, granted, isRetaken: true }]);
+  }
+
+  /** No host goes down while another one that had the permit before the run was cut off may still be. */
+  async #isGrantedBehindOwed(act: Act, held: HeldPermit): Promise<boolean> {
+    const { ledger, overrides } = this.#options;
+    const { guard, group, on } = held;
+    if (!(await this.#isGranted(act, held))) return false;
+    const others = (ledger?.owed() ?? []).filter(owed => owed.guard === guard.name && owed.group === group && owed.on !== on);
+    if (!guard.exclusive || others.length === 0 || overrides.has(`${guard.name}@${on}`)) return true;
+    for (const owed of others) await this.#gate({ ...held, on: owed.on, granted: fromLedger(owed, held.scope).granted }, act.waiting);
+    return this.#isGranted(act, held);
   }
 
   /** Would the act be permitted as things are? Nothing is held or handed over. Throws E_GUARD when it would be refused. */
@@ -107,7 +144,7 @@ export class Permits {
     for (const held of this.#held.get(host) ?? []) await this.#give(host, held);
   }
 
-  async #turn({ ask, waiting }: Act, required: RequiredPermit): Promise<HeldPermit> {
+  async #turn({ ask, waiting }: Pick<Act, 'ask' | 'waiting'>, required: RequiredPermit): Promise<HeldPermit> {
     const { guard, group } = required;
     const wait = (): void => waiting(`waits for the ${guard.name} permit`);
     const free = guard.exclusive ? await this.#turns.take(`${guard.name} ${group}`, wait) : (): void => undefined;
@@ -124,7 +161,7 @@ export class Permits {
     if (peers) verdict = await this.#settleAlone(act, held, peers);
     const granted = this.#judge(held, verdict);
     // What was in service when the permit was given must be so again at its end, however far down it is by now.
-    if (granted) held.granted = { ...granted, idle: before === undefined ? granted.idle : before.idle };
+    if (granted) held.granted = { ...granted, idle: (before ?? (held.isRetaken ? held.granted : granted)).idle };
     return granted !== undefined;
   }
 
@@ -210,7 +247,10 @@ export class Permits {
     const until = clock.tick() + GATE_MS;
     for (;;) {
       const { healthy, why } = await guard.health(on, group, ask, granted);
-      if (healthy) return guard.takeBack?.(on, group, ask);
+      if (healthy) {
+        await guard.takeBack?.(on, group, ask);
+        return this.#options.ledger?.healthy({ guard: guard.name, on });
+      }
       if (clock.tick() > until)
         throw new KplayError('E_GUARD', `${guard.name}: ${on} did not come back within ${GATE_MS / 1000} s: ${why}`, {
           hint: `look at ${on} (docker logs, journalctl); nothing else was taken down`,
@@ -237,5 +277,10 @@ export class Permits {
     free();
   }
 }
+
+const fromLedger = ({ guard, group, on, down, idle }: OwedPermit, scope: Scope): { required: RequiredPermit; granted: Granted } => ({
+  required: { guard: guardNamed(guard)!, group, on, scope },
+  granted: { permit: 'granted', down, idle },
+});
 
 const isAlone = (held: readonly HeldPermit[]): boolean => held.some(({ guard }) => guard.exclusive);
