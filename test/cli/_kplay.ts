@@ -28,7 +28,13 @@ export const folder = (files: Readonly<Record<string, string>>): string => {
 };
 
 type Env = Readonly<Record<string, string>>;
-const envOf = (cwd: string, env: Env): NodeJS.ProcessEnv => ({ PATH: process.env['PATH'], HOME: cwd, XDG_CACHE_HOME: CACHE, ...env });
+const envOf = (cwd: string, env: Env): NodeJS.ProcessEnv => ({
+  PATH: process.env['PATH'],
+  HOME: cwd,
+  XDG_CACHE_HOME: CACHE,
+  XDG_STATE_HOME: CACHE,
+  ...env,
+});
 
 /** Runs kplay as a process of its own; what it says of `cwd` is shortened to `.`. */
 export const kplay = (cwd: string, args: readonly string[], env: Env = {}): Promise<Ran> => {

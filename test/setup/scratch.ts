@@ -8,6 +8,8 @@ const scratch = mkdtempSync(join(tmpdir(), 'kplay-test-'));
 chmodSync(scratch, 0o1777);
 const before = process.env['TMPDIR'];
 process.env['TMPDIR'] = scratch;
+// Journals of runs go there, too.
+process.env['XDG_STATE_HOME'] = join(scratch, 'state');
 
 afterAll(() => {
   if (before === undefined) delete process.env['TMPDIR'];

@@ -231,3 +231,28 @@ export const retention: ValueType<Retention> = {
     return ageMs === undefined ? { runs: wholeNumber(value, 1) } : { ageMs };
   },
 };
+export const keptRuns: ValueType<Retention> = {
+  schema: z =>
+    z.union([
+      z
+        .int()
+        .min(0)
+        .transform(runs => ({ runs })),
+      z
+        .string()
+        .regex(/^\d+[smhd]$/)
+        .transform(time => ({ ageMs: inMs(time)! })),
+    ]),
+  inConfig: 'a time such as `30d`, or a number of runs',
+  toConfig: keep => ('runs' in keep ? String(keep.runs) : `${keep.ageMs / UNITS_MS.d}d`),
+};
+
+/** Of an option whose argument may be left out. */
+export const textOrNone: ValueType<string | true> = {};
+export const taskPlaces: ValueType<readonly string[]> = {
+  fromArgument(value, before = []) {
+    if (!/^.+:\d+(?:@.+)?$/.test(value))
+      throw new InvalidArgumentError('It must name a task as the question did, such as site.yml:12 or site.yml:12@h1.');
+    return [...before, value];
+  },
+};

@@ -72,20 +72,21 @@ const realpathOf = (path: string): string => {
   }
 };
 /** Padded to the greatest length: some versions of Node.js do that by themselves, and all have to use the same name. */
-const addressOf = (name: string): string => `\0${name}`.padEnd(108, '\0');
+export const addressOf = (name: string): string => `\0${name}`.padEnd(108, '\0');
 
 /** Names of all abstract sockets of this machine (/proc/net/unix, proc(5)). */
 const abstractSockets = (): readonly string[] => [
   ...new Set([...readFileSync('/proc/net/unix', 'utf8').matchAll(/ @(\S+?)@*$/gm)].map(([, name = '']) => name)),
 ];
 
-const describeHolder = (holder: Holder, since: string): string => {
+const describeHolder = (holder: Holder, since: string): string => `kplay ${holder} of ${userName()}, pid ${process.pid}, since ${since}`;
+export const userName = (): string => {
   const { SUDO_USER, LOGNAME, USER } = process.env;
-  return `kplay ${holder} of ${SUDO_USER ?? LOGNAME ?? USER ?? `uid ${process.getuid?.()}`}, pid ${process.pid}, since ${since}`;
+  return SUDO_USER ?? LOGNAME ?? USER ?? `uid ${process.getuid?.()}`;
 };
 
 /** Who holds a lock, undefined if nobody does. */
-const askHolder = async (name: string): Promise<string | undefined> => {
+export const askHolder = async (name: string): Promise<string | undefined> => {
   const socket = connect(addressOf(name));
   const timeout = AbortSignal.timeout(1000);
   timeout.addEventListener('abort', () => socket.destroy(new Error('no answer')));
