@@ -11,6 +11,7 @@ import type { Playbook, Prompt, RawVars } from '../playbook/types.ts';
 import type { Templar } from '../template/templar.ts';
 import type { Value } from '../value/value.ts';
 import type { FactRules } from '../vars/facts.ts';
+import type { Journal } from './journal/journal.ts';
 import type { LookAheadPolicy } from './look-ahead-policy.ts';
 
 /** Defaults of the command line and the config; variables and keywords override them as in Ansible. */
@@ -103,6 +104,8 @@ export interface RunOptions extends FactRules {
   readonly guards: ReadonlyMap<string, string>;
   /** `guard@host`: refusals that the user has overridden. */
   readonly overrides: ReadonlySet<string>;
+  /** Left out: nothing is noted, and the run cannot be resumed. */
+  readonly journal?: Journal;
   readonly emit: Emit;
   readonly signal: AbortSignal;
   readonly lookAhead?: LookAheadPolicy;

@@ -44,6 +44,8 @@ export interface Outcome {
   readonly changes: Changes;
   /** The task's own keyword `diff`, which beats the run's. */
   readonly diff?: boolean;
+  /** A resumed run tells it from its journal, and did nothing for it. */
+  readonly replayed?: boolean;
   /** Short failure text; full stderr is in `result`. */
   readonly message?: string;
   readonly hint?: string;
@@ -132,7 +134,7 @@ export type Event = { readonly time: string } & (
     }
   /** After an interruption: acts whose outcome nobody saw. */
   | { readonly type: 'unknown-outcome'; readonly task: TaskInfo; readonly host: string }
-  /** A rolling play ended before its last batch, and the run with it. */
+  /** A rolling play ended before its last batch, and the run with it; or a resumed run has a question that nobody answered. */
   | { readonly type: 'stopped'; readonly message: string; readonly detail: string; readonly hint: string; readonly at?: Source }
   | { readonly type: 'run-end'; readonly exitCode: number; readonly durationMs: number }
 );

@@ -1,25 +1,46 @@
-import { loadConfig } from '../options/config.ts';
+import { KplayError } from '../../model/errors.ts';
+import { EXIT } from '../exit-codes.ts';
+import { type Resuming, withJournal } from '../journal/settings.ts';
+import { type Config, loadConfig } from '../options/config.ts';
 import type { Options } from '../options/definitions/index.ts';
 import { withInventoryLock } from '../run/inventory-lock.ts';
 import { withReports } from '../run/reports.ts';
-import { runSettings } from '../options/settings.ts';
+import { playbookPath, runSettings } from '../options/settings.ts';
 import type { System } from '../system.ts';
 import { openingText } from './version.ts';
 
 /** `kplay run`. */
 export const runPlaybooks = async (names: readonly string[], flags: Options, system: System): Promise<number> => {
+  if (names.length === 0 && flags.resume === undefined) {
+    system.stderr.write("error: missing required argument 'playbook'\n(--help lists what there is)\n");
+    return EXIT.wrongCommandLine;
+  }
   const config = await loadConfig(system.cwd, system.env);
-  const settings = await runSettings(names, flags, config, system);
+  if (flags.resume !== undefined) {
+    const { resume } = await import('../journal/resume.ts');
+    const pathOf = (name: string): string => playbookPath(name, flags, config, system);
+    return await resume({ names, flags, pathOf }, system, (...before) => runWith(config, system, ...before));
+  }
+  if (flags.runAgain ?? flags.takeAsDone) throw new KplayError('E_USAGE', '--run-again and --take-as-done answer questions of --resume');
+  return await runWith(config, system, names, flags);
+};
+
+const runWith = async (config: Config, system: System, names: readonly string[], flags: Options, resuming?: Resuming): Promise<number> => {
+  const settings = withJournal(await runSettings(names, flags, config, system), 'run', flags, system, resuming);
   const { semantics, semanticsBy } = settings;
   if (semantics === '2.19' && semanticsBy !== undefined)
     system.stderr.write(
       `Templates and conditions are those of ansible-core 2.19, as ${semanticsBy} has it (--semantics says otherwise).\n`,
     );
-  return await withReports(settings, settings.isListing ? 'none' : 'lines', system, async io => {
+  const exitCode = await withReports(settings, settings.isListing ? 'none' : 'lines', system, async io => {
     if (!settings.json) io.write(openingText('run', settings.verbosity, config, system));
     for (const message of config.warnings) io.emit({ type: 'warning', message });
     const app = await import('../run/app.ts');
     const work = (): Promise<number> => app.runPlaybooks(settings, io);
     return await (settings.check || settings.isListing ? work() : withInventoryLock(settings.inventory, 'run', work));
   });
+  // For people only: scripts expect what Ansible prints.
+  if (exitCode !== 0 && exitCode !== EXIT.refused && system.terminal.stderr && settings.journalling)
+    (await import('../journal/resume.ts')).tellHowToResume(settings.journalling, system);
+  return exitCode;
 };

@@ -1,7 +1,8 @@
 import { existsSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
 import type { SemanticsVersion } from '../../model/semantics.ts';
-import type { Vault } from '../../vault/vault.ts';
+import { Vault } from '../../vault/vault.ts';
+import type { JournalSettings } from '../journal/settings.ts';
 import { findPlaybook } from '../run/find-playbook.ts';
 import type { System } from '../system.ts';
 import { declineInKeeper, readPassword } from '../vault/password.ts';
@@ -43,6 +44,8 @@ export interface RunSettings extends Settings {
   readonly isListing: boolean;
   /** A check asks guards too. */
   readonly asksGuards?: boolean;
+  /** Left out: it writes no journal. */
+  readonly journalling?: JournalSettings;
 }
 
 /** Asks for passwords last, once all else is known to be right. */
@@ -71,6 +74,12 @@ export const hostSettings = async (
   if (system.keeper && ((merged.keepMs ?? 0) === 0 || merged.step)) system.keeper.decline();
   const asked = readsPasswords ? await passwords(merged, flags, system) : {};
   return { ...(await inventorySettings(flags, config, system, folder)), ...asked, color: isColored(merged, system) };
+};
+
+/** For showing a run that is over. No config has a say: its callbacks would tell of the run a second time. */
+export const viewSettings = (flags: Options, system: System): Settings => {
+  const merged = { ...DEFAULTS, ...flags };
+  return { ...merged, ...galaxyPaths(merged), semantics: '2.18', inventory: [], vault: new Vault(), color: isColored(merged, system) };
 };
 
 /** Vault passwords are asked for whatever is to be done: nothing can be read without them. */

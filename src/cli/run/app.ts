@@ -1,4 +1,5 @@
 import { randomBytes } from 'node:crypto';
+import { Secrets } from '../../engine/journal/secrets.ts';
 import { run } from '../../engine/run/run.ts';
 import type { RunOptions } from '../../engine/settings.ts';
 import { DEFAULT_GUARDS } from '../../guard/required-permits.ts';
@@ -17,6 +18,9 @@ import type { Value } from '../../value/value.ts';
 import { realClock } from '../clock.ts';
 import { EXIT } from '../exit-codes.ts';
 import type { Io } from '../io.ts';
+import { WatchedVault } from '../journal/known-secrets.ts';
+import { requireExtraVars } from '../journal/settings.ts';
+import { runJournalled } from '../journal/write.ts';
 import { tuneGarbageCollection } from '../startup/gc-tuning.ts';
 import { openFactCache } from './kept-facts.ts';
 import { connectionDefaults, connectorOf } from './connections.ts';
@@ -27,7 +31,12 @@ import { Stepper } from './stepper.ts';
 import type { RunSettings, Settings } from '../options/settings.ts';
 
 /** `kplay run`: checks everything that can be checked without a host, then runs or lists it. */
-export const runPlaybooks = async (settings: RunSettings, io: Io): Promise<number> => {
+export const runPlaybooks = async (given: RunSettings, io: Io): Promise<number> => {
+  const { journalling } = given;
+  const secrets = new Secrets();
+  const settings = journalling ? { ...given, vault: new WatchedVault(given.vault, secrets) } : given;
+  const start: Start = options =>
+    journalling ? runJournalled({ ...settings, journalling }, options, secrets, startRun) : startRun(options);
   let isCompiled = false;
   // What Python says is seen where kplay was typed.
   const project = new Project(settings, {
@@ -35,13 +44,16 @@ export const runPlaybooks = async (settings: RunSettings, io: Io): Promise<numbe
     onPython: () => void (isCompiled || io.keeper?.decline()),
   });
   try {
-    return await checkAndRun(settings, project, io, () => (isCompiled = true));
+    if (journalling) requireExtraVars(journalling, project.extraVars);
+    return await checkAndRun(settings, project, io, () => (isCompiled = true), start);
   } finally {
     project.close();
   }
 };
 
-const checkAndRun = async (settings: RunSettings, project: Project, io: Io, onCompiled: () => void): Promise<number> => {
+type Start = (options: RunOptions) => Promise<number>;
+
+const checkAndRun = async (settings: RunSettings, project: Project, io: Io, onCompiled: () => void, start: Start): Promise<number> => {
   const compiled = settings.playbooks.map(file => {
     const folder = folderOf(file);
     const options = {
@@ -98,7 +110,7 @@ const checkAndRun = async (settings: RunSettings, project: Project, io: Io, onCo
   using stepper = settings.step ? new Stepper(io) : undefined;
   const options = runOptions(settings, project, playbooks, compiled[0]!.options, io);
   if (settings.flushCache) for (const { name } of project.inventory.match('all', project.limit).hosts) options.factCache?.remove(name);
-  return await startRun({ ...options, answers, ...(stepper && { confirm: stepper.confirm }) });
+  return await start({ ...options, answers, ...(stepper && { confirm: stepper.confirm }) });
 };
 
 const startRun = async (options: RunOptions): Promise<number> => {

@@ -8,8 +8,9 @@ import type { Report } from '../../report/report.ts';
 import type { Retention } from '../options/value-types.ts';
 
 /** `2026-11-21T03-00-00Z-<run>`, so that names sort by time. */
-const NAME = /^(\d{4}-\d\d-\d\dT)(\d\d)-(\d\d)-(\d\dZ)-[0-9a-f]+\.(?:ndjson|log)$/;
-const nameOf = (time: string, run: string): string => `${time.replace(/\.\d+/, '').replaceAll(':', '-')}-${run}`;
+const NAME = /^(\d{4}-\d\d-\d\dT)(\d\d)-(\d\d)-(\d\dZ)-[0-9a-f]+\.(?:ndjson|log|html)$/;
+export const isLogName = (name: string): boolean => NAME.test(name) && name.endsWith('.ndjson');
+export const nameOf = (time: string, run: string): string => `${time.replace(/\.\d+/, '').replaceAll(':', '-')}-${run}`;
 const startTimeOf = (name: string): number => Date.parse(name.replace(NAME, '$1$2:$3:$4'));
 
 /**

@@ -114,7 +114,7 @@ export class Batch {
 
   /** Respects --forks and the task's `throttle`. A host that holds a permit does not wait: hosts that wait for its permit may take up all places. */
   limited<T>(host: HostState, task: Task, work: () => Promise<T>): Promise<T> {
-    if (this.permits.isAlone(host.name)) return work();
+    if (this.permits.isAlone(host.name) || this.context.options.journal?.owed(host.name).length) return work();
     const most = this.runner.keywords(host, task).number(task.throttle) ?? 0;
     if (most <= 0) return this.#parts.limit(work);
     const throttle = this.#throttles.get(task) ?? pLimit(most);

@@ -13,14 +13,17 @@ import { followedBy, type Remaining, type Cursor, type Failure, type Next, tasks
 import type { TaskRun } from '../task/task-run.ts';
 import { syncDisks } from '../remote/disk-sync.ts';
 import { GATHERED, gathered, storeResult } from '../task/result/store.ts';
+import { type Stumble, Trail } from './trail.ts';
 
 /** Takes one host through one batch of a play, in step with the others. */
 export class HostRunner implements HostRun {
   readonly batch: Batch;
   readonly host: HostState;
+  readonly #trail: Trail;
   constructor(batch: Batch, host: HostState) {
     this.batch = batch;
     this.host = host;
+    this.#trail = new Trail(batch.context.options.journal, host);
   }
 
   async run(): Promise<void> {
@@ -38,6 +41,7 @@ export class HostRunner implements HostRun {
       if (!(error instanceof HostFailed || error instanceof HostEnded)) throw error;
       host.failed ||= error instanceof HostFailed;
       if (host.failed) batch.fail(host, undefined, { fields: { failed: true }, changes: [], message: error.message });
+      if (error instanceof HostFailed) this.#trail.end(error.setback);
       batch.broken ||= error instanceof HostFailed && error.fatal;
       host.leave();
     } finally {
@@ -53,7 +57,9 @@ export class HostRunner implements HostRun {
     try {
       await this.nodes(nodes, cursor);
     } catch (error) {
-      if (error instanceof HostFailed && this.batch.forceHandlers) await this.flush([index, 1]);
+      if (!(error instanceof HostFailed && this.batch.forceHandlers)) throw error;
+      error.setback ??= this.#trail.stumble().setback;
+      await this.flush([index, 1]);
       throw error;
     }
     await this.flush([index, 1]);
@@ -102,6 +108,8 @@ export class HostRunner implements HostRun {
   async #block(block: Block, cursor: Cursor): Promise<void> {
     const always: Remaining = { nodes: block.always, from: 0, ...followedBy(cursor.remaining) };
     let failure: HostFailed | undefined;
+    let stumble: Stumble | undefined;
+    const began = this.#trail.steps;
     let { clearings } = this.host;
     const part = async (nodes: readonly Node[], number: number, rescued: boolean, remaining: Remaining | undefined): Promise<void> => {
       try {
@@ -109,6 +117,7 @@ export class HostRunner implements HostRun {
       } catch (error) {
         if (!(error instanceof HostFailed)) throw error;
         failure = error;
+        stumble ??= this.#trail.stumble(error.setback);
         ({ clearings } = this.host);
         // Lists of the play's hosts leave it out from here on, in an `always` already.
         if (!rescued) this.host.leave();
@@ -118,6 +127,7 @@ export class HostRunner implements HostRun {
     if (failure && block.rescue.length > 0) {
       failure = undefined;
       await part(block.rescue, 1, cursor.rescued, always);
+      if (!failure) stumble = undefined;
     }
     try {
       await part(block.always, 2, cursor.rescued, cursor.remaining);
@@ -127,7 +137,7 @@ export class HostRunner implements HostRun {
       throw ended;
     }
     // After `meta: clear_host_errors` in `always` the host goes on behind the block.
-    if (failure && this.host.clearings === clearings) throw failure;
+    if (failure && this.host.clearings === clearings) throw Object.assign(failure, { setback: this.#trail.behindBlock(stumble!, began) });
     if (block.guard && block.guard !== cursor.guard) await this.#leave(block.guard);
   }
 
@@ -164,6 +174,7 @@ export class HostRunner implements HostRun {
       if (batch.failsWithOthers(host)) throw new HostFailed('another host failed under any_errors_fatal');
     };
     const round = await batch.arrive(host.name, position);
+    this.#trail.beginTask();
     let taken: T;
     try {
       if (batch.stops(host)) throw new HostEnded('another host of the batch failed');
@@ -197,7 +208,7 @@ export class HostRunner implements HostRun {
     const work = async (): Promise<Result> => {
       batch.context.options.emit({ type: 'host-start', task: info, host: host.name });
       const includedTasks: TaskRun['includedTasks'] = (...include) => tasksOf(prefetchInclude(batch, ...include));
-      const taskRun = { host, task, info, upcoming: () => upcoming(cursor.remaining), includedTasks };
+      const taskRun = { host, task, info, once, upcoming: () => upcoming(cursor.remaining), includedTasks };
       return runDebugged(batch, taskRun, each => batch.runner.run(each));
     };
     const forAll = batch.play.strategy === 'linear' && batch.runner.keywords(host, task).flag('runOnce');

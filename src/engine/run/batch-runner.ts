@@ -68,6 +68,7 @@ const batchFor = (
     guardsUsed: context.guardsUsed,
     overrides: options.overrides,
     onOverride: message => context.warnOnce(message),
+    ledger: options.journal,
     clock: options.clock,
     signal: options.signal,
     alone: { detach: host => batch.lockstep.detach(host), attach: host => batch.lockstep.attach(host) },

@@ -80,13 +80,16 @@ interface Place {
 
 const rollBatch = async (playRun: PlayRun, rolling: Rolling, place: Place): Promise<BatchResult['end']> => {
   const { batch } = place;
-  const { check } = playRun.context.options;
+  const { check, journal } = playRun.context.options;
+  const began = batch.map(({ name }) => journal?.steps(name) ?? 0);
   const { end, begun, failures: atWork } = await runBatch(playRun, batch, { of: 'play', together: true });
   const isGated = !check && begun.size > 0 && atWork.size === 0;
   const failures = isGated ? await passGate(playRun, rolling, place) : atWork;
   if (failures.size === 0) return end;
   const started = batch.filter(({ name }) => begun.has(name));
   const rollback = check ? undefined : await rollBack(playRun, rolling, started, failures);
+  if (rolling.rollback.length > 0)
+    for (const [index, { name }] of batch.entries()) journal?.setBack(name, { from: 0, to: 0, undone: began[index]! });
   const whole = { done: namesOf(place.before), untouched: namesOf(place.after) };
   throw afterRollback(rolling, { ...whole, failures, rollback, batch: namesOf(batch) });
 };
@@ -97,7 +100,8 @@ const passGate = async (playRun: PlayRun, rolling: Rolling, { batch, soakMs }: P
   const gate: Phase = { of: 'gate', together: true };
   const { failures } = await again(playRun, batch, gate);
   if (failures.size > 0 || soakMs === 0) return failures;
-  await soak(playRun, rolling, batch, soakMs);
+  // A resumed run does not wait again where it has waited.
+  if (!batch.every(({ name }) => playRun.context.options.journal?.isReplaying(name))) await soak(playRun, rolling, batch, soakMs);
   return (await again(playRun, batch, gate)).failures;
 };
 

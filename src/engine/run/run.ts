@@ -9,13 +9,14 @@ import { ObservationCache } from '../remote/observation-cache.ts';
 import { listenForStats } from './custom-stats.ts';
 import { runPlay } from './play.ts';
 import { startingAt } from './start-at.ts';
+import { Unanswered } from '../journal/questions.ts';
 import { LOOK_AHEAD_POLICY } from '../look-ahead-policy.ts';
 import type { RunOptions } from '../settings.ts';
 import { Targets } from '../remote/targets.ts';
 import { syncDisks } from '../remote/disk-sync.ts';
 
-/** Ansible's exit codes; unreachable hosts outrank failed ones. 130: interrupted. */
-export const EXIT = { ok: 0, failed: 2, unreachable: 4, interrupted: 130 } as const;
+/** Ansible's exit codes; unreachable hosts outrank failed ones. 6: a resumed run has a question. 130: interrupted. */
+export const EXIT = { ok: 0, failed: 2, unreachable: 4, unanswered: 6, interrupted: 130 } as const;
 
 /**
  * Runs playbooks: the whole sequence in one place. Everything a user can see leaves through `emit`. Throws KplayError for what ends the
@@ -24,7 +25,7 @@ export const EXIT = { ok: 0, failed: 2, unreachable: 4, interrupted: 130 } as co
 export const run = async (given: RunOptions): Promise<{ readonly exitCode: number }> => {
   const stats = listenForStats(given.emit);
   const options = { ...given, emit: untilEnd(stats.emit) };
-  const { clock, signal, emit, playbooks } = options;
+  const { clock, emit, playbooks } = options;
   const started = clock.tick();
   const states = new Map<string, HostState>();
   const context = contextOf(options, states);
@@ -37,15 +38,13 @@ export const run = async (given: RunOptions): Promise<{ readonly exitCode: numbe
     check: options.check,
     diff: options.diff,
   });
-  let interrupted = false;
-  let stopped: KplayError | undefined;
+  let cut: Cut | undefined;
   try {
     await runPlays(context, states);
     await removeClaims(context.guardsUsed.values(), host => tookPart(states.get(host)) && !states.get(host)?.unreachable);
   } catch (error) {
-    interrupted = signal.aborted || (error instanceof KplayError && error.code === 'E_INTERRUPTED');
-    if (error instanceof KplayError && error.code === 'E_ROLLING') stopped = error;
-    else if (!interrupted) throw error;
+    cut = cutBy(error, options);
+    if (!cut) throw error;
   } finally {
     // For machines that tasks were only delegated to.
     await syncDisks(context);
@@ -53,10 +52,23 @@ export const run = async (given: RunOptions): Promise<{ readonly exitCode: numbe
     for (const unknown of context.inFlight.values()) emit({ type: 'unknown-outcome', ...unknown });
     const custom = stats.told();
     emit({ type: 'recap', hosts: recapOf(options, states), ...(Object.keys(custom).length > 0 && { custom }) });
-    if (stopped) emit(told(stopped));
-    emit({ type: 'run-end', exitCode: exitCode(states, interrupted, stopped), durationMs: clock.tick() - started });
+    if (cut?.stopped) emit(cut.stopped);
+    emit({ type: 'run-end', exitCode: cut?.exitCode ?? exitCode(states), durationMs: clock.tick() - started });
   }
-  return { exitCode: exitCode(states, interrupted, stopped) };
+  return { exitCode: cut?.exitCode ?? exitCode(states) };
+};
+
+/** How a run ends before its playbooks do. */
+interface Cut {
+  readonly exitCode: number;
+  readonly stopped?: Untimed<Event> | undefined;
+}
+const cutBy = (error: unknown, { signal, journal }: RunOptions): Cut | undefined => {
+  const known = error instanceof KplayError ? error : undefined;
+  const stopped = known?.code === 'E_ROLLING' ? told(known) : undefined;
+  if (signal.aborted || known?.code === 'E_INTERRUPTED') return { exitCode: EXIT.interrupted, stopped };
+  if (error instanceof Unanswered) return { exitCode: EXIT.unanswered, stopped: journal?.resumed?.questions.stopped() };
+  return stopped && { exitCode: EXIT.failed, stopped };
 };
 
 /** A prefetch may fail after the run has ended: nothing follows `run-end`. */
@@ -82,7 +94,7 @@ const runPlays = async (context: RunContext, states: ReadonlyMap<string, HostSta
       startAt = undefined;
       if ((await runPlay(context, play, number)) === 'ended') break;
     }
-    if (exitCode(states, false, undefined) !== EXIT.ok) return;
+    if (exitCode(states) !== EXIT.ok) return;
   }
   if (startAt !== undefined)
     options.emit({ type: 'warning', message: `no task is called '${startAt}' (--start-at-task), so nothing was run` });
@@ -135,9 +147,7 @@ const recapOf = ({ inventory }: RunOptions, states: ReadonlyMap<string, HostStat
 };
 const tookPart = (state: HostState | undefined): boolean => Object.values(state?.counts ?? {}).some(count => count > 0);
 
-const exitCode = (states: ReadonlyMap<string, HostState>, interrupted: boolean, stopped: KplayError | undefined): number => {
-  if (interrupted) return EXIT.interrupted;
-  if (stopped) return EXIT.failed;
+const exitCode = (states: ReadonlyMap<string, HostState>): number => {
   const hosts = [...states.values()];
   if (hosts.some(({ unreachable }) => unreachable)) return EXIT.unreachable;
   return hosts.some(({ failed }) => failed) ? EXIT.failed : EXIT.ok;

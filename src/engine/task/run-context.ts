@@ -97,6 +97,10 @@ export class RunContext {
     }
     return known;
   }
+  /** To be called before an act of a task is sent to a host, in that task's turn or ahead of it. */
+  noteAct(host: string, task: Task): void {
+    this.options.journal?.acting(host, task);
+  }
   /** Measures one host's work, with --profile. */
   measure(host: string): Measure {
     return this.options.profile === true ? measureFor(host, this.options) : unmeasured;

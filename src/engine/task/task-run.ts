@@ -13,6 +13,8 @@ export interface TaskRun {
   readonly upcoming: () => Iterable<Task>;
   /** The tasks that one execution of an include would add. Throws where `scope` does not know that yet. */
   readonly includedTasks: (include: Task, vars: RawVars, scope: Scope, templar: Templating) => Iterable<Task>;
+  /** It runs once for all hosts that have come to it. */
+  readonly once?: boolean;
   /** In a loop: how many of its items have begun. */
   readonly begun?: number;
   /** In a loop: aborted when it has ended. */

@@ -8,7 +8,7 @@ import { isTemplate } from '../../template/language/syntax.ts';
 import { withTaint } from '../../value/scope.ts';
 import { execute } from './execute.ts';
 import { givenArguments } from './arguments.ts';
-import { type Condition, judge, unmet, withResult } from './conditions.ts';
+import { type Condition, unmet, withResult } from './conditions.ts';
 import type { RunContext } from './run-context.ts';
 import { delegated } from './delegation.ts';
 import type { HostState } from './host-state.ts';
@@ -18,7 +18,6 @@ import {
   type About,
   combine,
   failure,
-  isChanged,
   isFailed,
   isHidden,
   isSkipped,
@@ -32,6 +31,8 @@ import {
 import { withPackageManager } from '../package-manager.ts';
 import { type PlannedContext, plannedContext } from './execution-context.ts';
 import type { ExecutionContext } from '../remote/targets.ts';
+import { journalled } from './resume/step.ts';
+import { AFRESH, type Start, withRetries } from './retries.ts';
 import type { TaskRun } from './task-run.ts';
 import type { Variables } from './variables.ts';
 import { moduleOf } from '../../playbook/whose-module.ts';
@@ -133,7 +134,7 @@ export class TaskRunner {
       const outcome = outcomeOf(taskRun.info, taskRun.host.name, result, statusOf(result, false));
       emit({ type: 'item', outcome, item: isHidden(result) ? HIDDEN_ITEM : label });
       if (loop.breakWhen && unmet(loop.breakWhen, after, templar) === undefined) break;
-      if (loop.pause && index + 1 < items.length)
+      if (loop.pause && index + 1 < items.length && !result.isReplayed)
         await this.context.wait(taskRun.host.name, (this.keywords(taskRun.host, taskRun.task, inner).number(loop.pause) ?? 0) * 1000);
     }
     return combine(results);
@@ -170,43 +171,26 @@ export class TaskRunner {
 
   /** `when`, then one execution, or as many as `until` and `retries` ask for. */
   async #attempts(given: TaskRun, scope: LayeredScope): Promise<Result> {
-    const { host, info } = given;
+    const { host } = given;
     const { templating: templar } = this.context;
-    const { emit, catalog } = this.context.options;
+    const { journal, catalog } = this.context.options;
     const condition = unmet(given.task.when, scope, templar);
     if (condition !== undefined) return skipped(condition);
     const task = withPackageManager(given.task, scope, value => templar.resolve(value, scope, given.task.at), catalog);
     const taskRun = { ...given, task };
-    const keywords = this.keywords(host, task, scope);
-    keywords.check();
+    this.keywords(host, task, scope).check();
     const definition = this.#definition(taskRun, scope);
     if (!definition) throw new KplayError('E_SYNTAX', `couldn't resolve module/action '${task.action}'`, { at: task.at });
     const { value: args, tainted } = withTaint(scope, () => givenArguments(task, definition, templar, scope, this.context.checks));
-    const attempts = Math.max(1, (keywords.number(task.retries) ?? (task.until ? 3 : 0)) + 1);
-    for (let attempt = 1; ; attempt++) {
-      const raw = await execute(this, taskRun, scope, definition, args, tainted).catch((error: unknown) => {
+    const once = (): Promise<Result> =>
+      execute(this, taskRun, scope, definition, args, tainted).catch((error: unknown) => {
         // The expressions of assert are the task's own, too.
         if (definition.kind === 'action' && isUnevaluated(error)) throw error;
         return failure(error);
       });
-      if (raw.isFinal || raw.unevaluated) return raw;
-      const counted = attempts > 1 && !isUnreachable(raw) ? { ...raw, fields: { ...raw.fields, attempts: attempt } } : raw;
-      const result = judge(task, scope, counted, templar);
-      if (isChanged(result)) result.note?.();
-      if (attempts === 1 || isUnreachable(result)) return result;
-      const good = task.until ? unmet(task.until, withResult(task, scope, result), templar) === undefined : !isFailed(result);
-      if (good) return result;
-      // Ansible leaves the last attempt out: `retries: 2` makes three attempts and reports two.
-      if (attempt === attempts) return { ...result, fields: { ...result.fields, attempts: attempts - 1, failed: true } };
-      emit({
-        type: 'host-wait',
-        task: info,
-        host: host.name,
-        reason: `retry ${attempt} of ${attempts - 1}`,
-        retriesLeft: attempts - attempt,
-      });
-      await this.context.wait(host.name, Math.max(0, keywords.number(task.delay) ?? 5) * 1000);
-    }
+    const attempts = (start: Start): Promise<Result> => withRetries(this, taskRun, scope, once, start);
+    if (!journal || args instanceof KplayError) return attempts(AFRESH);
+    return journalled({ runner: this, taskRun, scope, definition, args }, journal, attempts);
   }
 
   /** Where kplay has no such connection, a plugin of Ansible's leads to the host, and so all that runs there is run by Ansible. */
@@ -233,7 +217,13 @@ export class TaskRunner {
     const place = this.plannedContext(host, task, scope);
     const address = { ...place.address, ...(timeoutMs !== undefined && { timeoutMs }) };
     const measure = this.context.measure(host.name);
-    return place.on(await this.context.targets.reach(address, measure, host.name), measure);
+    const where = place.on(await this.context.targets.reach(address, measure, host.name), measure);
+    this.context.options.journal?.secrets.add(
+      `password of ${address.name}`,
+      [address.password ?? null, where.become?.password ?? null],
+      'met',
+    );
+    return where;
   }
   plannedContext(host: HostState, task: Task, scope: LayeredScope): PlannedContext {
     const { addresses } = this.context;

@@ -80,6 +80,41 @@ export const oneRun = group({
   strict: { type: type.yesNo, flag: '--strict', help: 'warn where the other semantics would give another value', default: false },
 });
 
+export const resuming = group(
+  {
+    resume: {
+      type: type.textOrNone,
+      flag: '--resume [run]',
+      help: 'go on with that run, or with the last one of this folder',
+      conflicts: ['check', 'listHosts', 'listTasks', 'listTags', 'syntaxCheck'],
+    },
+    runAgain: {
+      type: type.taskPlaces,
+      flag: '--run-again <file:line>',
+      help: 'a command in doubt is to run; with @HOST on one',
+      default: [],
+    },
+    takeAsDone: { type: type.taskPlaces, flag: '--take-as-done <file:line>', help: 'it is not', default: [] },
+    keepRuns: {
+      type: type.keptRuns,
+      config: 'keep_runs',
+      docs: 'how long journals are kept, or how many; 0 writes none (journal.md)',
+      default: { ageMs: 30 * 86_400_000 } as type.Retention,
+    },
+  },
+  'After a kill or a failure (docs/journal.md):',
+);
+
+/** `kplay runs`. */
+export const runsView = group({
+  host: { type: type.text, flag: '--host <host>', help: 'only runs in which this host took part' },
+  failed: { type: type.yesNo, flag: '--failed', help: 'only those that did not end well' },
+  changed: { type: type.yesNo, flag: '--changed', help: 'only those that changed something' },
+  sinceMs: { type: type.duration, flag: '--since <time>', help: 'only those of the last 90m, 12h, 7d' },
+  most: { type: type.atLeast(1), flag: '-n, --most <n>', help: 'how many, the latest first', flagDefault: 20 },
+  asJson: { type: type.yesNo, flag: '--json', help: 'a line of JSON for each' },
+});
+
 export const listings = group(
   {
     listHosts: { type: type.yesNo, flag: '--list-hosts', help: 'list hosts', default: false },
@@ -173,6 +208,15 @@ export const otherOutput = group({
   json: { type: type.yesNo, flag: '--json', help: 'events as NDJSON on stdout (docs/events.md)', default: false },
   report: { type: type.path, flag: '--report <file>', help: 'write the run as one HTML page' },
   profile: { type: type.yesNo, flag: '--profile', help: 'say at the end where the time went (docs/performance.md)', default: false },
+});
+
+/** `kplay runs show`. */
+export const runView = group({
+  verbosity,
+  color: lines.options.color,
+  json: otherOutput.options.json,
+  report: otherOutput.options.report,
+  open: { type: type.yesNo, flag: '--open', help: 'open that page in a browser' },
 });
 
 /** `kplay converge`. */

@@ -24,6 +24,8 @@ export interface Result {
   readonly unevaluated?: true;
   /** `failed_when` and its like do not count. */
   readonly isFinal?: true;
+  /** It is from the journal: nothing was done for it now. */
+  readonly isReplayed?: true;
   /** In a loop: the result of each item. */
   readonly items?: readonly Result[];
   /** Facts as the template values they are, where JSON would lose what they are (set_fact). */
@@ -126,6 +128,7 @@ export const combine = (items: readonly Result[]): Result => {
     },
     changes: items.flatMap(({ changes }) => changes),
     items,
+    ...(!skippedAll && items.every(item => item.isReplayed ?? isSkipped(item)) && { isReplayed: true }),
     about: {
       ignoreErrors: failed.every(item => item.about?.ignoreErrors ?? false),
       ignoreUnreachable: items.filter(isUnreachable).every(item => item.about?.ignoreUnreachable ?? false),
@@ -190,6 +193,7 @@ export const outcomeOf = (task: TaskInfo, host: string, result: Result, status: 
     durationMs,
     ...(delegate !== undefined && { delegate }),
     ...(diff !== undefined && { diff }),
+    ...(result.isReplayed && { replayed: true }),
     ...(bad && { message: message ?? String(fields['msg'] ?? '') }),
     ...(bad && hint !== undefined && { hint }),
     ...(bad && code !== undefined && { code }),

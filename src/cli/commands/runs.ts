@@ -1,0 +1,103 @@
+import { KplayError } from '../../model/errors.ts';
+import type { Event } from '../../model/event.ts';
+import { durationText } from '../../report/duration.ts';
+import { EXIT } from '../exit-codes.ts';
+import { eventsIn } from '../journal/events.ts';
+import { isAtWork } from '../journal/lock.ts';
+import { type KeptRun, keptRuns, runNamed, sittingsOf } from '../journal/read.ts';
+import { journalFolder } from '../journal/settings.ts';
+import type { Options } from '../options/definitions/index.ts';
+import type { runsView } from '../options/definitions/run.ts';
+import type { ValuesOf } from '../options/option.ts';
+import { viewSettings } from '../options/settings.ts';
+import { withReports } from '../run/reports.ts';
+import type { System } from '../system.ts';
+
+type Search = ValuesOf<typeof runsView.options> & { readonly most: number };
+
+/** `kplay runs`. */
+export const listRuns = async (words: readonly string[], search: Search, { env, stdout, stderr }: System): Promise<number> => {
+  const found: (KeptRun & { readonly state: string })[] = [];
+  for (const run of keptRuns(journalFolder(env))) {
+    if (found.length === search.most || Date.parse(run.head.time) < Date.now() - (search.sinceMs ?? Infinity)) break;
+    try {
+      if (matches(run, words, search)) found.push({ ...run, state: await stateOf(run) });
+    } catch (error) {
+      if (!(error instanceof KplayError)) throw error;
+      stderr.write(`[WARNING]: not searched: ${error.message}\n`);
+    }
+  }
+  if (search.asJson) for (const run of found) stdout.write(`${JSON.stringify(summaryOf(run))}\n`);
+  else if (found.length > 0) stdout.write(tableOf([HEADINGS, ...found.map(rowOf)]));
+  else stderr.write(`No such run in ${journalFolder(env)}.\n`);
+  return 0;
+};
+
+const STATES: Readonly<Record<number, string>> = { 0: 'ok', [EXIT.refused]: 'stopped', [EXIT.interrupted]: 'interrupted' };
+const stateOf = async ({ head, end, isCut }: KeptRun): Promise<string> => {
+  if (end) return STATES[end.exitCode] ?? 'failed';
+  return (await isAtWork(head.run)) ? 'running' : isCut ? 'unknown' : 'killed';
+};
+
+/** Each word is in a playbook's path, or all the others are in one outcome: in its host, task, status or message. */
+const matches = (run: KeptRun, words: readonly string[], { host, failed, changed }: Search): boolean => {
+  if (failed && run.end?.exitCode === 0) return false;
+  const about = [run.head.run, run.head.user, ...run.head.playbooks].join('\n').toLowerCase();
+  const others = words.map(word => word.toLowerCase()).filter(word => !about.includes(word));
+  if (others.length === 0 && host === undefined && !changed) return true;
+  const fits = (event: Event): boolean => {
+    if (event.type !== 'outcome' || (host ?? event.outcome.host) !== event.outcome.host) return false;
+    const { host: name, task, status, message, changes, result } = event.outcome;
+    const text = [name, task.role, task.name, task.action, status, message, result['stderr'], ...changes.map(({ path }) => path)];
+    return (!changed || status === 'changed') && others.every(word => text.join('\n').toLowerCase().includes(word));
+  };
+  return sittingsOf(run).some(({ lines }) => [...eventsIn(lines)].some(fits));
+};
+
+const summaryOf = ({ path, head, end, state }: KeptRun & { readonly state: string }): object => {
+  const { run, time, command, user, controller, cwd, playbooks, check, version } = head;
+  return { run, time, state, command, user, controller, cwd, playbooks, check, version, ...end, type: undefined, path };
+};
+
+const HEADINGS = ['RUN', 'BEGUN (UTC)', 'STATE', 'TOOK', 'HOSTS', 'CHANGED', 'FAILED', 'PLAYBOOK'];
+const rowOf = ({ head, end, state }: KeptRun & { readonly state: string }): readonly string[] => [
+  head.run,
+  head.time.slice(0, 16).replace('T', ' '),
+  state,
+  end ? durationText(end.durationMs) : '',
+  ...[end?.hosts, end?.changed, end?.failed].map(count => String(count ?? '')),
+  `${head.playbookNames.join(' ')}${head.check ? ' (check)' : head.command === 'converge' ? ' (converge)' : ''}`,
+];
+const tableOf = (rows: readonly (readonly string[])[]): string => {
+  const widths = HEADINGS.map((_, column) => Math.max(...rows.map(row => row[column]!.length)));
+  return rows
+    .map(
+      row =>
+        `${row
+          .map((cell, column) => cell.padEnd(widths[column]!))
+          .join('  ')
+          .trimEnd()}\n`,
+    )
+    .join('');
+};
+
+/** `kplay runs show`: the last sitting, which tells all that the ones before it did. */
+export const showRun = async (id: string | undefined, flags: Options & { readonly open?: boolean }, system: System): Promise<number> => {
+  const folder = journalFolder(system.env);
+  const [run] = id === undefined ? keptRuns(folder) : [runNamed(folder, id)];
+  if (!run) throw new KplayError('E_USAGE', `there is no run in ${folder}`);
+  const { head, lines } = sittingsOf(run).at(-1)!;
+  const state = await stateOf(run);
+  const page = flags.report ?? (flags.open ? run.path.replace(/\.ndjson$/, '.html') : undefined);
+  const settings = viewSettings({ ...flags, ...(page !== undefined && { report: page }) }, system);
+  // Nothing is live about it.
+  const still = { ...system, env: { ...system.env, CI: 'true' } };
+  await withReports(settings, page === undefined ? 'lines' : 'none', still, async io => {
+    if (!settings.json)
+      io.write(`Run ${head.run} of ${head.playbookNames.join(', ')} by ${head.user} in ${head.cwd}, begun ${run.head.time}: ${state}\n`);
+    for (const event of eventsIn(lines)) io.emit(event);
+    return 0;
+  });
+  if (flags.open) await (await import('../journal/browser.ts')).openInBrowser(page!, system);
+  return 0;
+};

@@ -1,0 +1,60 @@
+import type { OwedPermit } from '../../guard/permits.ts';
+import type { Fields } from '../../model/module.ts';
+
+/**
+ * Names a step: one execution of a task, or of one item of its loop, with all its retries. Steps are known by what they do and not by where they are written,
+ * so that a playbook may be put right before it is resumed. Equal ones are told apart by their order.
+ */
+export interface StepName {
+  readonly host: string;
+  /** A digest of module, arguments and delegate. */
+  readonly key: string;
+  /** It runs once for all hosts, whichever of them comes first. */
+  readonly once?: true;
+  /** Where it must not run twice: a digest of what its task is called. */
+  readonly command?: string;
+}
+
+/** How a step ended. */
+export interface Ending {
+  readonly changed?: true;
+  readonly failed?: true;
+  readonly skipped?: true;
+  /** It set facts. */
+  readonly isRead?: true;
+  /** All of the result, with secrets masked, where somebody reads it and no_log does not hide it. */
+  readonly result?: Fields;
+}
+
+/** A host has failed for good. Numbers count its steps since the run was begun or last resumed. */
+export interface Setback {
+  /** The first step of the task that failed, and the first one behind it. */
+  readonly from: number;
+  readonly to: number;
+  /** The first step that a rescue, an `always` or a rollback may have undone. */
+  readonly undone?: number;
+}
+
+/** What the engine writes into a journal, beside the events; docs/journal.md. */
+export type Entry =
+  /** A command is next. This is on the disk before it is sent. */
+  | ({ readonly type: 'intent' } & StepName)
+  | ({ readonly type: 'act' } & StepName)
+  /** An attempt under `until` has ended, and another one follows. */
+  | ({ readonly type: 'retry' } & StepName)
+  | ({ readonly type: 'permit'; readonly permit: OwedPermit } & StepName)
+  /** Without `ended` nothing new is known: it was replayed, the host was not reached, or a guard refused. */
+  | ({ readonly type: 'step'; readonly ended?: Ending } & StepName)
+  /** An act of a task is sent before that task's turn. */
+  | { readonly type: 'ahead'; readonly host: string; readonly task: string }
+  | { readonly type: 'healthy'; readonly guard: string; readonly on: string }
+  | ({ readonly type: 'setback'; readonly host: string } & Setback);
+
+/** Where entries go. None of this throws: a run goes on without its journal. */
+export interface EntrySink {
+  write(entry: Entry): void;
+  /** Returns when all that was written would outlive the process. */
+  flush(): void;
+  /** Resolves when it would outlive a power cut. */
+  sync(): Promise<void>;
+}

@@ -1,0 +1,152 @@
+import type { Fields } from '../../../model/module.ts';
+import { digest, writtenOf } from '../../journal/digest.ts';
+import type { Ending, StepName } from '../../journal/entry.ts';
+import type { Journal, Resumed } from '../../journal/journal.ts';
+import type { PastStep } from '../../journal/past.ts';
+import type { Doubt } from '../../journal/questions.ts';
+import { execute } from '../execute.ts';
+import { guardClientFor } from '../module-runtime.ts';
+import { failure, isChanged, isFailed, isHidden, isSkipped, isUnreachable, type Result } from '../result/result.ts';
+import { AFRESH, type Start } from '../retries.ts';
+import { assumedResult, endingOf, learnSecrets, resultOf } from './ending.ts';
+import { changesByActing, type Execution, isEvaluated, isNoLog, setsByChance, stepName } from './execution.ts';
+import { adoptJob, canAdopt, leftJobOf } from './left-job.ts';
+
+type Attempts = (start: Start) => Promise<Result>;
+
+/**
+ * Runs an execution and notes it in the journal. A resumed run goes through the playbook from its start, and here gives back what each step had come to: so
+ * registers, handlers, rescues and includes come out as they did.
+ */
+export const journalled = async (execution: Execution, journal: Journal, attempts: Attempts): Promise<Result> => {
+  const { host, task } = execution.taskRun;
+  const noLog = isNoLog(execution);
+  if (!isEvaluated(execution) || setsByChance(execution)) return new Step(execution, journal, noLog).take(attempts);
+  const result = await attempts(AFRESH);
+  learnSecrets(journal.secrets, host.name, task, result, noLog);
+  return result;
+};
+
+class Step {
+  readonly #execution: Execution;
+  readonly #journal: Journal;
+  readonly #noLog: boolean;
+  readonly #name: StepName;
+  readonly #past: PastStep | undefined;
+
+  constructor(execution: Execution, journal: Journal, noLog: boolean) {
+    this.#execution = execution;
+    this.#journal = journal;
+    this.#noLog = noLog;
+    this.#name = stepName(execution, journal, noLog);
+    this.#past = journal.resumed?.past.take(this.#name);
+  }
+
+  async take(attempts: Attempts): Promise<Result> {
+    const { secrets, resumed } = this.#journal;
+    const { taskRun, args, definition } = this.#execution;
+    if (definition.kind === 'module') secrets.addLikely(this.#name.host, args as Fields);
+    this.#journal.begin(this.#name, taskRun.task);
+    try {
+      return (resumed && (await this.#fromPast(resumed))) ?? (await this.#run(attempts));
+    } catch (error) {
+      return this.#end({ ...failure(error), unevaluated: true });
+    }
+  }
+
+  /** Undefined where the step has to run. */
+  async #fromPast({ past, questions }: Resumed): Promise<Result | undefined> {
+    const { runner, taskRun, scope } = this.#execution;
+    const { host, task, info } = taskRun;
+    for (const permit of this.#past ? past.owed(this.#past) : []) {
+      await runner.permits.retake(host.name, permit, task.guard ?? 'play', guardClientFor(runner, taskRun, scope));
+      past.settle(permit);
+    }
+    const replayed = this.#holds() ? this.#recorded() : undefined;
+    if (replayed) return this.#replay(replayed);
+    const doubt = this.#name.command === undefined ? undefined : this.#doubt(past);
+    if (doubt === undefined) return undefined;
+    const isProven = doubt === 'open' && (await this.#isProven());
+    if (!isProven && (await questions.answer({ host: host.name, task: info, doubt })) === 'again') return undefined;
+    const result = this.#recorded() ?? assumedResult(task, this.#past?.ended);
+    this.#journal.end(this.#name, endingOf(this.#journal.secrets, task, result, false));
+    return { ...result, isReplayed: true };
+  }
+
+  /** A handler that has run has not run for what was changed since. */
+  #holds(): boolean {
+    const [journal, past, { host }] = [this.#journal, this.#past, this.#name];
+    if (!past?.ended || past.redo) return false;
+    return !this.#execution.taskRun.info.handler || (!journal.hasChanged(host) && journal.resumed!.past.changedIn(host) <= past.endedIn);
+  }
+  #recorded(): Result | undefined {
+    const ended = this.#past?.ended;
+    return ended && resultOf(this.#journal.secrets, this.#execution.taskRun.task, ended);
+  }
+  async #replay(result: Result): Promise<Result> {
+    const job = leftJobOf(this.#execution, result);
+    if (job !== undefined) await adoptJob(this.#execution, job);
+    this.#journal.end(this.#name);
+    return { ...result, isReplayed: true };
+  }
+
+  #doubt(past: Resumed['past']): Doubt | undefined {
+    if (!this.#past) return past.takeNamesake(this.#name) ? 'changed' : undefined;
+    const { isOpen, actedIn, ended, redo } = this.#past;
+    if (isOpen) return 'open';
+    if (actedIn === 0 || !ended || redo === 'failed') return undefined;
+    return redo ?? (this.#holds() ? 'hidden' : 'notified');
+  }
+  /** By `creates` or `removes` the host itself tells that a command has done its work, though not what it printed. */
+  async #isProven(): Promise<boolean> {
+    const { runner, taskRun, scope, definition, args } = this.#execution;
+    const { async: _async, ...task } = taskRun.task;
+    const canTell = ['command', 'shell'].includes(definition.name) && (args['creates'] ?? args['removes']) !== undefined;
+    if (!canTell || task.register !== undefined) return false;
+    const checking = { ...taskRun, task: { ...task, checkMode: { value: true, at: task.at } } };
+    const seen = await execute(runner, checking, scope, definition, args, true);
+    return !isChanged(seen) && !isSkipped(seen) && !isFailed(seen);
+  }
+
+  async #run(attempts: Attempts): Promise<Result> {
+    const [journal, name] = [this.#journal, this.#name];
+    const announce = async (): Promise<void> => {
+      if (name.command === undefined) return;
+      await journal.intend(name);
+      const { definition, taskRun } = this.#execution;
+      // These begin their work where no act is seen.
+      if (taskRun.task.async || definition.kind === 'foreign-action') journal.acting(name.host, taskRun.task);
+    };
+    await announce();
+    const between: Start['between'] = async delay => {
+      journal.retrying(name);
+      await delay();
+      await announce();
+    };
+    const result = await attempts({ attempts: this.#past?.attempts ?? 0, hasChanged: this.#hasChanged(), between });
+    learnSecrets(journal.secrets, name.host, this.#execution.taskRun.task, result, this.#hides(result));
+    // It may have run only for the secrets that its record lacks.
+    const replayed = this.#holds() && !journal.hasActed(name.host) && !isUnreachable(result) ? this.#recorded() : undefined;
+    return replayed ? this.#replay(replayed) : this.#end(result);
+  }
+  #hasChanged(): boolean {
+    const { resumed, secrets } = this.#journal;
+    if (!resumed || this.#name.command !== undefined || !changesByActing(this.#execution)) return false;
+    return this.#past?.hasChanged ?? resumed.past.hasSentAhead(this.#name.host, digest(writtenOf(this.#execution.taskRun.task), secrets));
+  }
+
+  #end(result: Result): Result {
+    // Neither is an answer that may be given again unasked.
+    const isOpen = isUnreachable(result) || result.code === 'E_GUARD';
+    this.#journal.end(this.#name, isOpen ? undefined : this.#ending(result));
+    return result;
+  }
+  #ending(result: Result): Ending {
+    const job = leftJobOf(this.#execution, result);
+    const isLost = job !== undefined && !canAdopt(this.#execution, job);
+    return endingOf(this.#journal.secrets, this.#execution.taskRun.task, result, this.#hides(result) || isLost);
+  }
+  #hides(result: Result): boolean {
+    return this.#noLog || isHidden(result);
+  }
+}
