@@ -1,3 +1,4 @@
+import type { Journal } from '../../src/engine/journal/journal.ts';
 import { run } from '../../src/engine/run/run.ts';
 import type { RunOptions } from '../../src/engine/settings.ts';
 import type { Event } from '../../src/model/event.ts';
@@ -34,6 +35,7 @@ export interface Options {
   readonly limit?: readonly string[];
   readonly signal?: AbortSignal;
   readonly errorOnMissingHandler?: boolean;
+  readonly journal?: Journal;
 }
 export interface Ran {
   readonly exitCode: number;
@@ -108,6 +110,7 @@ export const runOn = async (
     clock: world.clock,
     guards: options.guards ?? new Map(),
     overrides: new Set(),
+    ...(options.journal && { journal: options.journal }),
     emit: event => events.push({ time: '', ...event } as Event),
     signal: options.signal ?? new AbortController().signal,
   };

@@ -45,6 +45,7 @@ const FIELDS: Documented = {
     result: '',
     changes: '',
     diff: '?',
+    replayed: '?',
     message: '?',
     hint: '?',
     code: '?',

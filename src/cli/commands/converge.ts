@@ -1,6 +1,7 @@
 import { randomInt } from 'node:crypto';
 import { resolve } from 'node:path';
 import { realClock } from '../clock.ts';
+import { withJournal } from '../journal/settings.ts';
 import { loadConfig } from '../options/config.ts';
 import type { Options } from '../options/definitions/index.ts';
 import type { job } from '../options/definitions/run.ts';
@@ -42,7 +43,8 @@ export const convergePlaybooks = async (names: readonly string[], flags: Converg
       return await converge(settings, io, {
         run: (one, to) => {
           for (const message of config.warnings) to.emit({ type: 'warning', message });
-          return runPlaybooks(one, to);
+          // Only the repair: the check changes nothing.
+          return runPlaybooks(one === run ? withJournal(run, 'converge', flags, system) : one, to);
         },
         clock: realClock,
         random: most => randomInt(most + 1),

@@ -4,7 +4,20 @@ import * as command from '../options/definitions/commands.ts';
 import * as galaxy from '../options/definitions/galaxy.ts';
 import { becoming, connection, hosts, vaultPasswords } from '../options/definitions/hosts.ts';
 import type { Options } from '../options/definitions/index.ts';
-import { adHoc, guardOverrides, job, lines, listings, oneRun, otherOutput, tasks, verbose } from '../options/definitions/run.ts';
+import {
+  adHoc,
+  guardOverrides,
+  job,
+  lines,
+  listings,
+  oneRun,
+  otherOutput,
+  resuming,
+  runsView,
+  runView,
+  tasks,
+  verbose,
+} from '../options/definitions/run.ts';
 import type { OptionGroup } from '../options/option.ts';
 import { atLeast } from '../options/value-types.ts';
 import type { System } from '../system.ts';
@@ -134,9 +147,9 @@ const LAB_COMMANDS: readonly CommandDefinition[] = [
 
 export const COMMANDS: readonly CommandDefinition[] = [
   {
-    usage: 'run <playbook...>',
+    usage: 'run [playbook...]',
     summary: 'run playbooks: paths, or names of playbooks in playbooks/ or in collections',
-    options: [vaultPasswords, hosts, tasks, guardOverrides, oneRun, listings, connection, becoming, lines, otherOutput],
+    options: [vaultPasswords, hosts, tasks, guardOverrides, oneRun, resuming, listings, connection, becoming, lines, otherOutput],
     run: async (system, names: string[], flags: Options) => (await import('./run.ts')).runPlaybooks(names, flags, system),
   },
   {
@@ -144,6 +157,20 @@ export const COMMANDS: readonly CommandDefinition[] = [
     summary: 'run playbooks by cron or a timer: look for drift, and repair it',
     options: [vaultPasswords, hosts, connection, becoming, tasks, lines, job],
     run: async (system, names: string[], flags: Options) => (await import('./converge.ts')).convergePlaybooks(names, flags, system),
+  },
+  {
+    usage: 'runs [words...]',
+    summary: 'list and search the journals of earlier runs',
+    options: [runsView],
+    commands: [
+      {
+        usage: 'show [run]',
+        summary: 'print what a run did, or the last one',
+        options: [runView],
+        run: async (system, id: string | undefined, flags: Options) => (await import('./runs.ts')).showRun(id, flags, system),
+      },
+    ],
+    run: async (system, words: string[], flags: { most: number }) => (await import('./runs.ts')).listRuns(words, flags, system),
   },
   {
     usage: 'operate',

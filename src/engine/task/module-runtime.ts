@@ -27,7 +27,13 @@ export const moduleRuntime = (runner: TaskRunner, taskRun: TaskRun, scope: Layer
     observer,
     signal: options.signal,
     now: () => options.clock.now(),
-    acting: { begin: () => inFlight.set(key, { task: info, host: host.name }), end: () => inFlight.delete(key) },
+    acting: {
+      begin() {
+        context.noteAct(host.name, task);
+        inFlight.set(key, { task: info, host: host.name });
+      },
+      end: () => inFlight.delete(key),
+    },
     wait: durationMs => context.wait(host.name, durationMs),
     reconnect: async ({ target }, timeoutMs) => {
       await targets.leave(target.machine);
@@ -63,7 +69,7 @@ const intentionOf = (
 };
 
 /** Guards look at every host as the user who is to act. */
-const guardClientFor = (runner: TaskRunner, { task, host }: TaskRun, scope: LayeredScope): GuardClient => {
+export const guardClientFor = (runner: TaskRunner, { task, host }: TaskRun, scope: LayeredScope): GuardClient => {
   const { targets, templating, addresses, options } = runner.context;
   const { delegateTo, ...own } = task;
   const scopeOf = (name: string): LayeredScope => runner.variables.hostScope(name);

@@ -5,7 +5,7 @@ import { callbacks } from './callbacks.ts';
 import { factRules } from './facts.ts';
 import { becoming, connection, hosts, vaultPasswords } from './hosts.ts';
 import { taskRules } from './task-rules.ts';
-import { guardOverrides, lines, listings, oneRun, otherOutput, playbookRules, tasks } from './run.ts';
+import { guardOverrides, lines, listings, oneRun, otherOutput, playbookRules, resuming, tasks } from './run.ts';
 
 /** Every option that several commands have, or that can be set elsewhere than on the command line. */
 export const OPTIONS = {
@@ -18,6 +18,7 @@ export const OPTIONS = {
   ...tasks.options,
   ...guardOverrides.options,
   ...oneRun.options,
+  ...resuming.options,
   ...listings.options,
   ...playbookRules.options,
   ...factRules.options,
