@@ -21,7 +21,7 @@ export const outcomeLines = (outcome: Outcome, options: LineOptions): string[] =
     case 'ok':
     case 'changed':
       if (isInclude(task.action)) return [];
-      return shown(status, `${status}: [${hostLabel(outcome)}]${resultSuffix(outcome, options)}`);
+      return shown(status, `${status}: [${hostLabel(outcome)}]${earlier(outcome)}${resultSuffix(outcome, options)}`);
     case 'skipped':
       return shown('skipped', `skipping: [${outcome.host}]${resultSuffix({ ...outcome, result: withoutItems(outcome) }, options)}`);
     default: {
@@ -33,12 +33,14 @@ export const outcomeLines = (outcome: Outcome, options: LineOptions): string[] =
   }
 };
 
+const earlier = ({ replayed }: Outcome): string => (replayed ? ' (earlier)' : '');
+
 /** The line of one loop item. */
 export const itemLine = (outcome: Outcome, item: string, options: LineOptions): string => {
   const { paint } = options;
   const { status, host } = outcome;
   if (status === 'ok' || status === 'changed') {
-    return paint(status, `${status}: [${hostLabel(outcome)}] => (item=${item})${resultSuffix(outcome, options)}`);
+    return paint(status, `${status}: [${hostLabel(outcome)}] => (item=${item})${earlier(outcome)}${resultSuffix(outcome, options)}`);
   }
   // The trailing blank is Ansible's own.
   if (status === 'skipped') return paint('skipped', `skipping: [${host}] => (item=${item}) ${resultSuffix(outcome, options)}`);
