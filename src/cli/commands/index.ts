@@ -1,4 +1,4 @@
-import { Argument, type Command } from 'commander';
+import { Argument } from 'commander';
 import { IMAGE_SETS, type ImageSet } from '../../lab/images/sets.ts';
 import { SCHEMAS, type SchemaName, schemaView, SHELLS, type Shell } from '../editors/choices.ts';
 import * as command from '../options/definitions/commands.ts';
@@ -7,7 +7,20 @@ import { becoming, connection, hosts, vaultPasswords } from '../options/definiti
 import type { Options } from '../options/definitions/index.ts';
 import { jobReports, testResults } from '../options/definitions/reports.ts';
 import { planned, planning } from '../options/definitions/plan.ts';
-import { adHoc, guardOverrides, job, lines, listings, oneRun, otherOutput, tasks, verbose } from '../options/definitions/run.ts';
+import {
+  adHoc,
+  guardOverrides,
+  job,
+  lines,
+  listings,
+  oneRun,
+  otherOutput,
+  resuming,
+  runsView,
+  runView,
+  tasks,
+  verbose,
+} from '../options/definitions/run.ts';
 import { scenarios } from '../options/definitions/scenarios.ts';
 import type { OptionGroup } from '../options/option.ts';
 import { atLeast } from '../options/value-types.ts';
@@ -140,12 +153,25 @@ export const COMMANDS: readonly CommandDefinition[] = [
   {
     usage: 'run [playbook...]',
     summary: 'run playbooks: paths, or names of playbooks in playbooks/ or in collections',
-    options: [vaultPasswords, hosts, tasks, guardOverrides, oneRun, planned, listings, connection, becoming, lines, otherOutput, testResults],
-    run: async (system, names: string[], { plan, ...flags }: Options & { plan?: string }, typed: Command) => {
-      if (plan !== undefined) return (await import('./plan.ts')).runPlan(plan, names, flags, system);
-      if (names.length === 0) typed.error("error: missing required argument 'playbook'", { code: 'commander.missingArgument' });
-      return (await import('./run.ts')).runPlaybooks(names, flags, system);
-    },
+    options: [
+      vaultPasswords,
+      hosts,
+      tasks,
+      guardOverrides,
+      oneRun,
+      resuming,
+      planned,
+      listings,
+      connection,
+      becoming,
+      lines,
+      otherOutput,
+      testResults,
+    ],
+    run: async (system, names: string[], { plan, ...flags }: Options & { plan?: string }) =>
+      plan === undefined
+        ? (await import('./run.ts')).runPlaybooks(names, flags, system)
+        : (await import('./plan.ts')).runPlan(plan, names, flags, system),
   },
   {
     usage: 'plan <playbook...>',
@@ -158,6 +184,20 @@ export const COMMANDS: readonly CommandDefinition[] = [
     summary: 'run playbooks by cron or a timer: look for drift, and repair it',
     options: [vaultPasswords, hosts, connection, becoming, tasks, lines, job, jobReports],
     run: async (system, names: string[], flags: Options) => (await import('./converge.ts')).convergePlaybooks(names, flags, system),
+  },
+  {
+    usage: 'runs [words...]',
+    summary: 'list and search the journals of earlier runs',
+    options: [runsView],
+    commands: [
+      {
+        usage: 'show [run]',
+        summary: 'print what a run did, or the last one',
+        options: [runView],
+        run: async (system, id: string | undefined, flags: Options) => (await import('./runs.ts')).showRun(id, flags, system),
+      },
+    ],
+    run: async (system, words: string[], flags: { most: number }) => (await import('./runs.ts')).listRuns(words, flags, system),
   },
   {
     usage: 'test [scenario...]',

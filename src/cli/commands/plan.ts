@@ -4,6 +4,7 @@ import { KplayError } from '../../model/errors.ts';
 import { HEAD, keptOptions, type PlanFile, readPlan, refuseUnwritable, writePlan } from '../../plan/file.ts';
 import { isRefused, planText } from '../../report/plan/text.ts';
 import { EXIT } from '../exit-codes.ts';
+import { withJournal } from '../journal/settings.ts';
 import { loadConfig } from '../options/config.ts';
 import type { Options } from '../options/definitions/index.ts';
 import type { planning } from '../options/definitions/plan.ts';
@@ -60,7 +61,7 @@ export const runPlan = async (path: string, names: readonly string[], flags: Opt
   const { extraVars = [] } = plan.options;
   const given = flags.extraVars ?? [];
   const all = { ...(plan.options as Options), ...flags, extraVars: given.some(isFile) ? given : [...extraVars, ...given] };
-  const settings = await runSettings(plan.playbooks, all, config, system);
+  const settings = withJournal(await runSettings(plan.playbooks, all, config, system), 'plan', all, system);
   return await withReports(settings, 'lines', system, io => {
     for (const message of config.warnings) io.emit({ type: 'warning', message });
     return withInventoryLock(settings.inventory, 'run', () => followPlan(path, plan, settings, io, system.cwd));

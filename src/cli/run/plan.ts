@@ -16,7 +16,7 @@ const MOST_DEVIATIONS = 5;
 
 /** Runs playbooks in check mode for a plan; there is none if they do not parse, or the user has stopped it. Only warnings are reported. */
 export const makePlan = async (
-  settings: RunSettings,
+  { journalling: _journalling, ...settings }: RunSettings,
   options: PlannerOptions,
   io: Io,
 ): Promise<{ readonly exitCode: number; readonly plan?: Plan }> => {

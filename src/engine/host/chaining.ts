@@ -17,7 +17,8 @@ const MOST_WAITING = 40_000;
 
 /** How many links may follow an act in this batch; 0: none. */
 export const linksAllowed = ({ context: { options }, hosts, hasSharedFate }: Batch): number => {
-  const isWatched = options.confirm !== undefined || options.strict === true || options.overseer !== undefined;
+  const isWatched =
+    options.confirm !== undefined || options.strict === true || (options.overseer ?? options.journal?.resumed) !== undefined;
   if (hasSharedFate || isWatched || options.anyErrorsFatal === true || (options.taskTimeoutSeconds ?? 0) > 0) return 0;
   return Math.min(options.window - 1, MOST_LINKS, Math.ceil(MOST_WAITING / hosts.length));
 };

@@ -115,7 +115,7 @@ class Evaluation {
     const ready = await module.prepare(args, { ...controller, once: () => Promise.reject(IN_TURN) });
     this.#requireCertain();
     const resultNeeded = options.resultsUnread !== true || task.loop !== undefined;
-    yield { task, item, module, ready, diff, resultNeeded, acting: context.acting(host.name, infoOf(context, this.#taskRun, task)) };
+    yield { task, item, module, ready, diff, resultNeeded, acting: context.acting(host.name, task, infoOf(context, this.#taskRun, task)) };
   }
 
   /** Also of what this host skips: where others run it, it must stay on their own machines. */

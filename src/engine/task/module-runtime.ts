@@ -26,7 +26,7 @@ export const moduleRuntime = (runner: TaskRunner, taskRun: TaskRun, scope: Layer
     observer,
     signal: options.signal,
     now: () => options.clock.now(),
-    acting: context.acting(host.name, () => info),
+    acting: context.acting(host.name, task, () => info),
     wait: durationMs => context.wait(host.name, durationMs),
     reconnect: async ({ target }, timeoutMs) => {
       await targets.leave(target.machine);
@@ -66,7 +66,7 @@ export const intentionOf = (
 };
 
 /** Guards look at every host as the user who is to act. */
-const guardClientFor = (runner: TaskRunner, { task, host }: TaskRun, scope: LayeredScope): GuardClient => {
+export const guardClientFor = (runner: TaskRunner, { task, host }: TaskRun, scope: LayeredScope): GuardClient => {
   const { targets, templating, addresses, options } = runner.context;
   const { delegateTo, ...own } = task;
   const scopeOf = (name: string): LayeredScope => runner.variables.hostScope(name);

@@ -101,10 +101,16 @@ export class RunContext {
   measure(host: string): Measure {
     return this.options.profile === true ? measureFor(host, this.options) : unmeasured;
   }
-  /** For one act: from `begin` to `end` its outcome is not known. */
-  acting(host: string, task: () => TaskInfo): { begin(): void; end(): void } {
-    const act = { task, host };
-    return { begin: () => void this.inFlight.add(act), end: () => void this.inFlight.delete(act) };
+  /** For one act, in its task's turn or ahead of it: `begin` before it is sent, and until `end` its outcome is not known. */
+  acting(host: string, task: Task, info: () => TaskInfo): { begin(): void; end(): void } {
+    const act = { task: info, host };
+    return {
+      begin: () => {
+        this.options.journal?.acting(host, task);
+        this.inFlight.add(act);
+      },
+      end: () => void this.inFlight.delete(act),
+    };
   }
   /** Reports why a host waits, each reason once in a row. */
   waiting(task: () => TaskInfo, host: string): (reason: string) => void {

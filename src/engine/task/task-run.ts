@@ -22,6 +22,8 @@ export interface TaskRun {
   readonly company: () => Company;
   /** In a loop: an item before this one has failed. */
   readonly hasFailedItem?: boolean;
+  /** It runs once for all hosts that have come to it. */
+  readonly once?: boolean;
   /** In a loop: how many of its items have begun. */
   readonly begun?: number;
   /** In a loop: aborted when it has ended. */

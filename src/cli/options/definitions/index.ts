@@ -6,7 +6,7 @@ import { factRules } from './facts.ts';
 import { becoming, connection, hosts, vaultPasswords } from './hosts.ts';
 import { testResults } from './reports.ts';
 import { taskRules } from './task-rules.ts';
-import { guardOverrides, lines, listings, oneRun, otherOutput, playbookRules, tasks } from './run.ts';
+import { guardOverrides, lines, listings, oneRun, otherOutput, playbookRules, resuming, tasks } from './run.ts';
 
 /** Every option that several commands have, or that can be set elsewhere than on the command line. */
 export const OPTIONS = {
@@ -19,6 +19,7 @@ export const OPTIONS = {
   ...tasks.options,
   ...guardOverrides.options,
   ...oneRun.options,
+  ...resuming.options,
   ...listings.options,
   ...playbookRules.options,
   ...factRules.options,

@@ -21,6 +21,6 @@ export const planned = group({
     type: type.path,
     flag: '--plan <file>',
     help: 'do what kplay plan -o has kept there, and nothing else (docs/plan.md)',
-    conflicts: ['check', 'step', 'startAtTask', 'flushCache', 'listHosts', 'listTasks', 'listTags', 'syntaxCheck'],
+    conflicts: ['resume', 'check', 'step', 'startAtTask', 'flushCache', 'listHosts', 'listTasks', 'listTags', 'syntaxCheck'],
   },
 });
