@@ -1,5 +1,5 @@
 import { isUtf8 } from 'node:buffer';
-import { randomBytes } from 'node:crypto';
+import { hash, randomBytes } from 'node:crypto';
 import { KplayError } from '../model/errors.ts';
 import { place, type Source } from '../model/source.ts';
 import { decodeText } from '../model/text/decode-text.ts';
@@ -34,11 +34,20 @@ const MARKED = /^(?:\xef\xbb|\xff\xfe|\xfe\xff)/;
 export const encrypt = (plaintext: Uint8Array, { label, password }: Secret, salt: Uint8Array = randomBytes(SALT_BYTES)): string =>
   writeEnvelope({ label, salt: Buffer.from(salt), ...seal(plaintext, deriveKeys(password, salt)) });
 
+export interface OpenedText {
+  /** Of the ciphertext. */
+  readonly digest: string;
+  readonly text: string;
+  readonly where: EncryptedSource;
+}
+/** Larger files are data to be copied, which nothing tells of. */
+const MOST_WATCHED_BYTES = 1 << 20;
+
 /** Decrypts with the passwords of a run: first those of the label that the text bears, then the others in their order. */
 export class Vault {
   readonly secrets: readonly Secret[];
-  /** The texts that it has decrypted, for reports to hide; not those of a megabyte, which are data. */
-  readonly opened = new Set<string>();
+  readonly #opened = new Map<string, OpenedText>();
+  readonly #watchers: ((opened: OpenedText) => void)[] = [];
   readonly #match: boolean;
   /** Keys are slow to derive, and the same text is read for every host. */
   readonly #keys = new Map<Secret, Map<string, Keys>>();
@@ -70,10 +79,25 @@ export class Vault {
     const others = this.#match ? [] : this.secrets.filter(secret => !isIts(secret));
     for (const secret of [...this.secrets.filter(isIts), ...others]) {
       const plaintext = unseal(envelope, this.#keysOf(secret, envelope.salt));
-      if (plaintext && plaintext.length < 1 << 20 && isUtf8(plaintext)) this.opened.add(plaintext.toString());
-      if (plaintext) return { plaintext, label, secret };
+      if (plaintext === undefined) continue;
+      this.#tell(encrypted, plaintext, where);
+      return { plaintext, label, secret };
     }
     throw this.#decryptionError(label, where);
+  }
+
+  /** Tells of each text that it has decrypted or will, once, so that it can be kept out of what is written. */
+  watch(watcher: (opened: OpenedText) => void): void {
+    for (const opened of this.#opened.values()) watcher(opened);
+    this.#watchers.push(watcher);
+  }
+  #tell(encrypted: Uint8Array | string, plaintext: Buffer, where: EncryptedSource): void {
+    if (plaintext.length > MOST_WATCHED_BYTES) return;
+    const digest = hash('sha256', encrypted);
+    if (this.#opened.has(digest) || !isUtf8(plaintext)) return;
+    const opened = { digest, text: plaintext.toString(), where };
+    this.#opened.set(digest, opened);
+    for (const watcher of this.#watchers) watcher(opened);
   }
 
   #keysOf(secret: Secret, salt: Buffer): Keys {

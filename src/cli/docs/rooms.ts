@@ -32,7 +32,7 @@ export const ROOMS: Readonly<Record<string, Room>> = {
   },
   plan: {
     holds: 'what a run would do, and runs that are held to it',
-    imports: ['model', 'value', 'vault', 'yaml', 'vars', 'playbook', 'probes', 'engine'],
+    imports: ['model', 'value', 'vars', 'playbook', 'probes', 'engine'],
   },
   operate: { holds: 'keeps clusters as objects of Kubernetes declare them', imports: ['model', 'kubernetes'] },
   logs: { holds: 'log lines, from the store or from hosts', imports: ['model', 'shell', 'http', 'kubernetes'] },

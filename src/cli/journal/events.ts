@@ -1,4 +1,4 @@
-import type { Secrets } from '../../engine/journal/secrets.ts';
+import type { Secrets } from '../../model/secrets.ts';
 import type { Event, Outcome, TaskInfo, Untimed } from '../../model/event.ts';
 import type { Plain } from '../../model/module.ts';
 

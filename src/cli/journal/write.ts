@@ -4,19 +4,19 @@ import type { Entry } from '../../engine/journal/entry.ts';
 import { Journal, type Resumed } from '../../engine/journal/journal.ts';
 import { Past, type Sitting } from '../../engine/journal/past.ts';
 import { Questions } from '../../engine/journal/questions.ts';
-import type { Secrets } from '../../engine/journal/secrets.ts';
 import type { RunOptions } from '../../engine/settings.ts';
 import { KplayError } from '../../model/errors.ts';
 import type { Counts, Emit } from '../../model/event.ts';
+import { Secrets } from '../../model/secrets.ts';
 import { EXIT } from '../exit-codes.ts';
 import { exitCodeOf } from '../known-errors.ts';
 import type { RunSettings } from '../options/settings.ts';
 import { userName } from '../run/inventory-lock.ts';
+import { addGivenSecrets, withVault } from '../run/known-secrets.ts';
 import { nameOf, removeOldLogs } from '../run/run-logs.ts';
 import { eventLines } from './events.ts';
 import { JournalFile } from './file.ts';
 import { type End, FORMAT, type Head } from './format.ts';
-import { addGivenSecrets } from './known-secrets.ts';
 import { withRunLock } from './lock.ts';
 import type { SittingLines } from './read.ts';
 import { isInFiles, type JournalSettings, keptFlags, type Resuming } from './settings.ts';
@@ -25,10 +25,11 @@ type Journalled = RunSettings & { readonly journalling: JournalSettings };
 type Run = (options: RunOptions) => Promise<number>;
 
 /** Runs playbooks and writes their journal. A new run goes on without one where it cannot be written; a resumed one does not begin. */
-export const runJournalled = async (settings: Journalled, given: RunOptions, secrets: Secrets, run: Run): Promise<number> => {
+export const runJournalled = async (settings: Journalled, given: RunOptions, run: Run): Promise<number> => {
   const { run: id, resuming, flags, folder } = settings.journalling;
   const options = { ...given, run: id };
   const warn = (message: string): void => given.emit({ type: 'warning', message });
+  const secrets = withVault(new Secrets(), settings.vault);
   addGivenSecrets(secrets, options, isInFiles(flags));
   const resumed = resuming && resumedOf(resuming, settings, options);
   const head = headOf(settings, options);

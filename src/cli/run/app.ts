@@ -1,5 +1,4 @@
 import { randomBytes } from 'node:crypto';
-import { Secrets } from '../../engine/journal/secrets.ts';
 import { run } from '../../engine/run/run.ts';
 import type { RunOptions } from '../../engine/settings.ts';
 import { DEFAULT_GUARDS } from '../../guard/required-permits.ts';
@@ -18,7 +17,6 @@ import type { Value } from '../../value/value.ts';
 import { realClock } from '../clock.ts';
 import { EXIT } from '../exit-codes.ts';
 import type { Io } from '../io.ts';
-import { WatchedVault } from '../journal/known-secrets.ts';
 import { requireExtraVars } from '../journal/settings.ts';
 import { runJournalled } from '../journal/write.ts';
 import { tuneGarbageCollection } from '../startup/gc-tuning.ts';
@@ -32,12 +30,9 @@ import { Stepper } from './stepper.ts';
 import type { RunSettings, Settings } from '../options/settings.ts';
 
 /** `kplay run`: checks everything that can be checked without a host, then runs or lists it. */
-export const runPlaybooks = async (given: RunSettings, io: Io): Promise<number> => {
-  const { journalling } = given;
-  const secrets = new Secrets();
-  const settings = journalling ? { ...given, vault: new WatchedVault(given.vault, secrets) } : given;
-  const start: Start = options =>
-    journalling ? runJournalled({ ...settings, journalling }, options, secrets, startRun) : startRun(options);
+export const runPlaybooks = async (settings: RunSettings, io: Io): Promise<number> => {
+  const { journalling } = settings;
+  const start: Start = options => (journalling ? runJournalled({ ...settings, journalling }, options, startRun) : startRun(options));
   let isCompiled = false;
   // What Python says is seen where kplay was typed.
   const project = new Project(settings, {

@@ -1,16 +1,17 @@
 import { isNotYetKnown, type OverseenOptions } from '../../engine/task/overseer.ts';
 import { KplayError } from '../../model/errors.ts';
 import type { Deviation, Plan } from '../../model/plan.ts';
+import { Secrets } from '../../model/secrets.ts';
 import { deviationsOf } from '../../plan/deviations.ts';
 import { type PlanFile, writePlan } from '../../plan/file.ts';
 import { Follower } from '../../plan/follower.ts';
 import { Planner, type PlannerOptions } from '../../plan/planner.ts';
-import { WatchedVault } from '../../plan/secrets.ts';
 import { deviationLines } from '../../report/plan/text.ts';
 import { EXIT } from '../exit-codes.ts';
 import type { Io } from '../io.ts';
 import type { RunSettings } from '../options/settings.ts';
 import { runPlaybooks } from './app.ts';
+import { withVault } from './known-secrets.ts';
 
 const MOST_DEVIATIONS = 5;
 
@@ -20,11 +21,12 @@ export const makePlan = async (
   options: PlannerOptions,
   io: Io,
 ): Promise<{ readonly exitCode: number; readonly plan?: Plan }> => {
-  const [planner, vault] = [new Planner(options), new WatchedVault(settings.vault)];
+  const planner = new Planner(options);
+  const { hide } = withVault(new Secrets(), settings.vault);
   let hosts: readonly string[] | undefined;
   const emit: Io['emit'] = event => {
     if (event.type === 'recap') hosts = Object.keys(event.hosts);
-    if (event.type === 'warning') io.emit({ ...event, message: vault.censor(event.message) });
+    if (event.type === 'warning') io.emit({ ...event, message: hide(event.message) });
   };
   const oversee = ({ ask: _ask, factCache, ...given }: OverseenOptions): OverseenOptions => ({
     ...given,
@@ -32,14 +34,14 @@ export const makePlan = async (
     // Facts that the plan kept would be there for the run, which then gathers none.
     ...(factCache && { factCache: { read: host => factCache.read(host), write: () => undefined, remove: () => undefined } }),
   });
-  const checking = { ...settings, vault, check: true, diff: options.diff, profile: false, oversee };
+  const checking = { ...settings, check: true, diff: options.diff, profile: false, oversee };
   const exitCode = await runPlaybooks(checking, { ...io, emit, resultsUnread: true }).catch((error: unknown) => {
     if (!isNotYetKnown(error)) throw error;
     throw new KplayError('E_TEMPLATE', `a play's own keywords need what only a run knows: ${error.message}`, {
       hint: 'give the value with -e, or plan the playbooks one after the other',
     });
   });
-  return hosts === undefined || exitCode === EXIT.interrupted ? { exitCode } : { exitCode, plan: planner.plan(hosts, vault.censor) };
+  return hosts === undefined || exitCode === EXIT.interrupted ? { exitCode } : { exitCode, plan: planner.plan(hosts, hide) };
 };
 
 /** `kplay run --plan`: plans once more, and only if that gives the same plan does it run, task by task held to it. */
@@ -54,9 +56,9 @@ export const followPlan = async (path: string, plan: PlanFile, settings: RunSett
   const deviations = deviationsOf(plan, now.plan);
   if (deviations.length > 0) throw refusal(path, deviations, cwd);
   writePlan(path, { ...plan, appliedAt: new Date().toISOString() });
-  const vault = new WatchedVault(settings.vault);
+  const { hide } = withVault(new Secrets(), settings.vault);
   const explain = (deviation: Deviation): KplayError =>
-    new KplayError('E_PLAN', vault.censor(`not as planned: ${deviationLines(deviation, cwd).join('\n')}`), {
+    new KplayError('E_PLAN', hide(`not as planned: ${deviationLines(deviation, cwd).join('\n')}`), {
       hint: 'this was not done: see what is left with kplay plan',
     });
   const overseer = new Follower(plan, { ...plan, explain });
@@ -65,7 +67,7 @@ export const followPlan = async (path: string, plan: PlanFile, settings: RunSett
     io.emit(event);
   };
   return await runPlaybooks(
-    { ...settings, vault, oversee: options => ({ ...options, overseer }) },
+    { ...settings, oversee: options => ({ ...options, overseer }) },
     { ...io, emit, terminal: { ...io.terminal, ask: repeating } },
   );
 };

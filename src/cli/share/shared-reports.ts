@@ -1,12 +1,13 @@
 import { type Diagnostic, KplayError } from '../../model/errors.ts';
 import type { Event } from '../../model/event.ts';
+import { Secrets } from '../../model/secrets.ts';
 import { place, type Source } from '../../model/source.ts';
 import type { Report } from '../../report/report.ts';
-import { withoutSecrets } from '../../report/published/secrets.ts';
+import { mayNameSecret, withoutSecrets } from '../../report/published/secrets.ts';
 import type { Settings } from '../options/settings.ts';
 import type { System } from '../system.ts';
 import { atomicFileWriter } from '../run/atomic-file.ts';
-import { KnownSecrets } from './known-secrets.ts';
+import { withVault } from '../run/known-secrets.ts';
 
 export type Listener = Pick<Report, 'handle'>;
 
@@ -24,10 +25,9 @@ export const openSharedReports = async (settings: Settings, { stderr }: System, 
     ...(report === undefined ? [] : [(await import('../../report/published/html.ts')).htmlReport(atomicFileWriter(report, warn))]),
     ...(junit === undefined ? [] : [(await import('../../report/published/junit.ts')).junitReport(atomicFileWriter(junit, warn))]),
   ];
-  const secrets = new KnownSecrets(settings);
+  const secrets = secretsOf(settings);
   const handle = (event: Event): void => {
-    const hide = secrets.hider();
-    const shown = hide ? withoutSecrets(event, hide) : event;
+    const shown = secrets.isEmpty ? event : withoutSecrets(event, secrets.hide);
     for (const one of [...reports, listener]) one?.handle(shown);
   };
   return {
@@ -41,6 +41,20 @@ export const openSharedReports = async (settings: Settings, { stderr }: System, 
       for (const one of reports) await one.close();
     },
   };
+};
+
+/** Shorter values of a vault are `true`, `root` and port numbers, which are all over a report. */
+const SHORTEST_SECRET = 6;
+/** `name=value` or `"name": "value"`. */
+const PAIR = /(\w+)["']?\s*[=:]\s*(?:"([^"]*)"|'([^']*)'|([^\s}]+?)(?=,?(?:[\s}]|$)))/g;
+
+/** Login passwords, what `-e` calls a password or a token, and what the vault decrypts. */
+const secretsOf = ({ vault, password = '', becomePassword = '', extraVars }: Settings): Secrets => {
+  const pairs = extraVars.flatMap(option => [...option.matchAll(PAIR)]);
+  const named = pairs.flatMap(([, name = '', ...values]) => (mayNameSecret(name) ? [values.join('')] : []));
+  const secrets = withVault(new Secrets(SHORTEST_SECRET), vault);
+  secrets.add('typed', [password, becomePassword, ...named], 'given');
+  return secrets;
 };
 
 /** Without its detail, which may be all that a password program printed. */

@@ -2,7 +2,7 @@ import { hash } from 'node:crypto';
 import type { Task } from '../../playbook/types.ts';
 import { VerbatimText } from '../../value/kinds.ts';
 import { VaultedText } from '../../value/vaulted.ts';
-import { namesSecret, type Secrets } from './secrets.ts';
+import { namesSecret, type Secrets } from '../../model/secrets.ts';
 
 /** Tells values apart. Secrets are left out, as a guess could be tried against a digest. */
 export const digest = (value: unknown, secrets: Secrets): string => {

@@ -4,7 +4,7 @@ import { digest, writtenOf } from './digest.ts';
 import type { Ending, EntrySink, Setback, StepName } from './entry.ts';
 import type { Past } from './past.ts';
 import type { Questions } from './questions.ts';
-import type { Secrets } from './secrets.ts';
+import type { Secrets } from '../../model/secrets.ts';
 
 /** What a resumed run has beside its journal. */
 export interface Resumed {

@@ -5,7 +5,8 @@ import { diffText } from '../diff.ts';
 import { failureOf } from '../failure.ts';
 import { shortName } from '../outcome-lines.ts';
 import { pythonJson } from '../python-json.ts';
-import { HIDDEN, withoutEvidentSecrets, withoutNamedSecrets } from './secrets.ts';
+import { HIDDEN } from '../../model/secrets.ts';
+import { withoutEvidentSecrets, withoutNamedSecrets } from './secrets.ts';
 
 /** What a task, or an item of its loop, said on a host. Each text may be empty, and has a limit. */
 export interface Output {

@@ -1,12 +1,11 @@
 import type { Event, Outcome, TaskInfo } from '../../model/event.ts';
 import { isFields } from '../../model/json.ts';
 import type { Fields, Plain } from '../../model/module.ts';
-
-/** What stands for a secret, as in Ansible's results. */
-export const HIDDEN = '********';
+import { HIDDEN } from '../../model/secrets.ts';
 
 const SECRET_NAME = /pass(?:word|wd|phrase)|(?:^|_)pass$|secret|token|credential|(?:private|api|access)[_-]?key|authorization|cookie/i;
-export const namesSecret = (name: string): boolean => SECRET_NAME.test(name);
+/** Nobody has to put back what a report leaves out, so it may guess more freely than a journal. */
+export const mayNameSecret = (name: string): boolean => SECRET_NAME.test(name);
 
 /** Without what is a secret by its looks: private keys, and passwords in URLs. */
 export const withoutEvidentSecrets = (text: string): string =>
@@ -19,7 +18,7 @@ export const withoutNamedSecrets = (value: Plain): Plain => {
   if (Array.isArray(value)) return value.map(withoutNamedSecrets);
   if (!isFields(value)) return value;
   const isSecret = (key: string): boolean =>
-    namesSecret(key) || (value['kind'] === 'Secret' && ['data', 'stringData', 'metadata'].includes(key));
+    mayNameSecret(key) || (value['kind'] === 'Secret' && ['data', 'stringData', 'metadata'].includes(key));
   return mapFields(value, (item, key) => (isSecret(key) ? mapTexts(item, () => HIDDEN) : withoutNamedSecrets(item)));
 };
 

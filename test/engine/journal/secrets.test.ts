@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { Secrets } from '../../../src/engine/journal/secrets.ts';
+import { Secrets } from '../../../src/model/secrets.ts';
 import { Chance } from '../../guard/_runs.ts';
 
 const PIECES = ['a', 'b', 'ab', '1', '12', '‹', '›', '‹#›', '\n', "'", '"', ' ', 'é', '😀'];

@@ -1,5 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import type { Entry } from '../../../src/engine/journal/entry.ts';
+import { journalOf } from '../journal/_journal.ts';
 import { type Options, type Ran, runOn } from '../_run.ts';
 import { type Habits, Machines } from './_machines.ts';
 
@@ -144,6 +146,17 @@ test('an interrupted run names every act that was sent and not told of', async (
   const { exitCode, events } = await go({ tasks }, { hosts: ONE, signal: stop.signal }, machines);
   expect(exitCode).toBe(130);
   expect(events.flatMap(event => (event.type === 'unknown-outcome' ? [event.task.name] : []))).toEqual(['x', 'y', 'z']);
+});
+
+test('a run that is killed with a chain under way is resumed with the handlers of all its acts', async () => {
+  const [machines, entries] = [new Machines(), [] as Entry[]];
+  let atKill: readonly Entry[] = [];
+  machines.onRequest = script => void (script.includes('kplay_link') && (atKill = [...entries]));
+  const made = { tasks: [write('x'), write('y'), write('z', { notify: 'handler' })], options: { hosts: ONE } };
+  await go(made, { journal: journalOf(entries) }, machines);
+  machines.on('m1', 'rm handled');
+  await go(made, { journal: journalOf([], atKill) }, machines);
+  expect([machines.chains, machines.on('m1', 'cat handled')]).toEqual([[3], 'ran\n']);
 });
 
 const path = fc.constantFrom('x', 'x', 'y', 'd', 'd/x', 'd/x', 'd/e', 'd/e/z', 'l/x', "{{ item | default('w') }}", "it's $(a) name");

@@ -2,7 +2,7 @@ import type { Fields } from '../../../model/module.ts';
 import type { Task } from '../../../playbook/types.ts';
 import { toPlain } from '../../../value/plain.ts';
 import type { Ending } from '../../journal/entry.ts';
-import type { Secrets } from '../../journal/secrets.ts';
+import type { Secrets } from '../../../model/secrets.ts';
 import { factsIn } from '../conditions.ts';
 import { censored, isChanged, isFailed, isSkipped, type Result } from '../result/result.ts';
 

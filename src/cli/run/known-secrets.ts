@@ -1,42 +1,24 @@
-import { isUtf8 } from 'node:buffer';
-import { hash } from 'node:crypto';
-import { namesSecret, type Secrets } from '../../engine/journal/secrets.ts';
 import type { RunOptions } from '../../engine/settings.ts';
 import { KplayError } from '../../model/errors.ts';
 import type { Plain } from '../../model/module.ts';
+import { namesSecret, type Secrets } from '../../model/secrets.ts';
 import { toPlain } from '../../value/plain.ts';
 import type { Value } from '../../value/value.ts';
 import { withCiphertext } from '../../value/vaulted.ts';
-import { Vault } from '../../vault/vault.ts';
+import type { Vault } from '../../vault/vault.ts';
 import { parseYaml } from '../../yaml/parse.ts';
 
-/** Larger files are data to be copied, whose contents no journal has. */
-const MOST_BYTES = 1 << 20;
-
-/** A vault that tells `secrets` of all that it decrypts. */
-export class WatchedVault extends Vault {
-  readonly #vault: Vault;
-  readonly #known: Secrets;
-  readonly #opened = new Set<string>();
-  constructor(vault: Vault, known: Secrets) {
-    super(vault.secrets);
-    this.#vault = vault;
-    this.#known = known;
-    for (const { label, password } of vault.secrets) known.add(`vault password ${label}`, Buffer.from(password).toString(), 'given');
-  }
-
-  override open(...[encrypted, where]: Parameters<Vault['open']>): ReturnType<Vault['open']> {
-    const opened = this.#vault.open(encrypted, where);
-    const { plaintext } = opened;
+/** Its passwords, and all that it decrypts, before and from now on. */
+export const withVault = (secrets: Secrets, vault: Vault): Secrets => {
+  for (const { label, password } of vault.secrets) secrets.add(`vault password ${label}`, Buffer.from(password).toString(), 'given');
+  vault.watch(({ digest, text, where }) => {
     // By the ciphertext, so that a name stands for the same secret whenever it is known at all.
-    const name = `vault ${hash('sha256', encrypted).slice(0, 8)}`;
-    if (this.#opened.has(name) || plaintext.length > MOST_BYTES || !isUtf8(plaintext)) return opened;
-    this.#opened.add(name);
-    this.#known.add(name, plaintext.toString(), 'given');
-    if (typeof where === 'string') this.#known.add(name, valuesIn(plaintext.toString(), where), 'given');
-    return opened;
-  }
-}
+    const name = `vault ${digest.slice(0, 8)}`;
+    secrets.add(name, text, 'given');
+    if (typeof where === 'string') secrets.add(name, valuesIn(text, where), 'given');
+  });
+  return secrets;
+};
 
 /** Those of a file of variables; of any other file, what stands behind `=` or `:` in its lines. */
 const valuesIn = (text: string, file: string): Plain => {

@@ -1,8 +1,9 @@
-import { isFields } from '../../model/json.ts';
-import type { Plain } from '../../model/module.ts';
+import { isFields } from './json.ts';
+import type { Plain } from './module.ts';
 
-/** What is shorter is in too many other texts. */
-const SHORTEST = 4;
+/** What stands for a secret, as in Ansible's results. */
+export const HIDDEN = '********';
+
 const SECRET_NAME = /(?:(?<!update_|by)pass(?:word|wd|phrase)?|secret|token|credentials|shadow|(?:private|secret|api|access)_?key)$/i;
 /** Private keys, and addresses with a password in them. */
 const CREDENTIAL = /PRIVATE KEY-----|AGE-SECRET-KEY-|client-key-data|:\/\/[^\s/:@]*:[^\s/@]+@/;
@@ -21,11 +22,21 @@ interface Secret {
   readonly origin: Origin;
 }
 
-/** The secrets that a run knows. A journal has `‹name›` in the place of each, and a resumed run that knows the name again puts the secret back. */
+/** The secrets that a run knows. Reports and plans hide them. A journal has `‹name›` in the place of each, and a resumed run that knows the name again puts the secret back. */
 export class Secrets {
   readonly #byName = new Map<string, string>([['', '‹']]);
   /** By their first letters, longest first: a text is read once, however many there are. */
   readonly #byStart = new Map<number, Secret[]>();
+  readonly #shortest: number;
+
+  /** `shortest`: texts of fewer characters are in too many others. Four at least. */
+  constructor(shortest = 4) {
+    this.#shortest = shortest;
+  }
+
+  get isEmpty(): boolean {
+    return this.#byStart.size === 0;
+  }
 
   /** Every text and number in a value. */
   add(name: string, value: Plain, origin: Origin): void {
@@ -35,7 +46,7 @@ export class Secrets {
       return;
     }
     const text = String(value).trim();
-    if (text.length < SHORTEST) return;
+    if (text.length < this.#shortest) return;
     const spellings = {
       '': text,
       ' base64': Buffer.from(String(value)).toString('base64'),
@@ -76,9 +87,21 @@ export class Secrets {
     this.#byStart.set(start, alike);
   }
 
+  /** For those who read: stars in the place of each, also where two overlap. */
+  readonly hide = (text: string): string => {
+    let [shown, from] = ['', 0];
+    for (let at = 0; at < text.length; at++) {
+      const secret = this.#byStart.get(startAt(text, at))?.find(one => text.startsWith(one.text, at));
+      if (secret === undefined) continue;
+      if (at >= from) shown += text.slice(from, at) + HIDDEN;
+      from = Math.max(from, at + secret.text.length);
+    }
+    return shown + text.slice(from);
+  };
+
   /** `only`: other secrets stay. */
   mask(text: string, only?: Origin): string {
-    if (this.#byStart.size === 0) return text.replaceAll('‹', '‹›');
+    if (this.isEmpty) return text.replaceAll('‹', '‹›');
     let [masked, from] = ['', 0];
     for (let at = 0; at < text.length; at++) {
       const secret = this.#byStart
