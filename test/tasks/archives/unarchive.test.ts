@@ -15,7 +15,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { crc32 } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
-import { unarchive } from '../../../src/tasks/files/unarchive.ts';
+import { unarchive } from '../../../src/tasks/archives/unarchive.ts';
 import { busybox, dash, runOnce, type Shell, shells } from '../_converge.ts';
 
 const NOBODY = Number(execFileSync('id', ['-u', 'nobody']));

@@ -24,8 +24,8 @@ import {
   printNode,
   resolveAttributes,
   type ResolvedAttributes,
-} from './attributes.ts';
-import { COPY_DEST_ATTRIBUTES } from './atomic-write.ts';
+} from '../files/attributes.ts';
+import { COPY_DEST_ATTRIBUTES } from '../files/atomic-write.ts';
 
 const args = z.strictObject({
   path: listOf(path).describe('Files, folders and globs to pack.'),

@@ -16,10 +16,10 @@ import {
   printNode,
   printedNode,
   resolveAttributes,
-} from './attributes.ts';
+} from '../files/attributes.ts';
 import { httpScript, parseResponse, plainGet } from '../network/http.ts';
 import { definePrepared } from '../arguments/define.ts';
-import { readSource, type ContentSource } from './content-source.ts';
+import { readSource, type ContentSource } from '../files/content-source.ts';
 
 const args = z
   .strictObject({

@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, mkdtempSync, readdirSync, symlinkSync, writeFile
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { archive } from '../../../src/tasks/files/archive.ts';
+import { archive } from '../../../src/tasks/archives/archive.ts';
 import { converge, runOnce, shells } from '../_converge.ts';
 
 const folder = (): string => {
