@@ -225,7 +225,9 @@ describe.runIf(process.env['KPLAY_LAB'])('the registry', { timeout: 20 * MINUTES
         expect(run.stdout).toContain(' 3 are freed');
       };
       expect(await failedPulls('collection', collect)).toEqual([]);
-      expect(await tags('shop/cart')).toEqual(['1', '3']);
+      // Not by the list of tags: SeaweedFS lists a folder for minutes after its last object has gone.
+      const pulled = await Promise.allSettled([1, 2, 3].map(tag => on('h4', `${CTR_PULL} ${HERE}/shop/cart:${tag}`)));
+      expect(pulled.map(({ status }) => status)).toEqual(['fulfilled', 'rejected', 'fulfilled']);
       await push('shop/cart:2');
       await on('h4', `for tag in 1 2 3; do ${CTR_PULL} ${HERE}/shop/cart:$tag || exit; done`);
     });
