@@ -8,14 +8,17 @@ import { serve } from '../http/_server.ts';
 
 const HOME = join(import.meta.dirname, '../..');
 
-/** What the question prints of these components, which are asked in its own words, on this machine. */
-const ask = async (asked: Readonly<Record<string, string>>, { patience = 0, proves = false } = {}): Promise<readonly string[]> => {
+/** The question to these components, which are asked in its own words. */
+const question = async (asked: Readonly<Record<string, string>>, { patience = 0, proves = false } = {}): Promise<string> => {
   const vars = JSON.stringify({ component_asked: asked, component_patience: patience, component_proves: proves });
   const template = join(HOME, 'playbooks/roles/component/templates/ask.j2');
   const { stdout } = await kplay(folder({}), ['render', template, '-i', join(HOME, 'inventories/lab-cluster'), '--host', 'h1', '-e', vars]);
-  const said = await promisify(execFile)('sh', ['-c', stdout]);
-  return said.stdout.split('\n').toSorted();
+  return stdout;
 };
+/** What a question prints on this machine. */
+const answerTo = async (script: string): Promise<readonly string[]> =>
+  (await promisify(execFile)('sh', ['-c', script])).stdout.split('\n').toSorted();
+const ask = async (...what: Parameters<typeof question>): Promise<readonly string[]> => answerTo(await question(...what));
 /** A program of this name that runs. */
 const run = (name: string): ChildProcess => {
   const program = join(folder({}), name);
@@ -43,9 +46,11 @@ test('a URL proves it by 200', async () => {
 });
 
 test('one that starts gets time, one that is frozen has had it', async () => {
-  const child = run('kplay-slow');
   const asked = { 'kplay-slow': 'runs kplay-slow' };
-  expect(await ask(asked), 'born a moment ago').toEqual(['starts kplay-slow']);
+  // Written first: on a busy machine that takes longer than a process counts as just born.
+  const atOnce = await question(asked);
+  const child = run('kplay-slow');
+  expect(await answerTo(atOnce), 'born a moment ago').toEqual(['starts kplay-slow']);
   expect(await ask(asked, { patience: 10 })).toEqual(['']);
   child.kill('SIGSTOP');
   expect(await ask(asked, { patience: 1 })).toEqual(['starts kplay-slow']);
