@@ -19,7 +19,7 @@ const VARS = {
   registry_users: { builder: 'pushes the images' },
   ...INGRESS,
   metrics_servers: ['h4'],
-  metrics_password: 'known to all',
+  metrics_password: 'known-to-all',
   metrics_disk_percent: 99,
   logs_indexers: 1,
   logs_java_options: ['-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1'],
