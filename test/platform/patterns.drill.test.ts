@@ -24,9 +24,7 @@ const VARS = {
   logs_indexers: 1,
   logs_java_options: ['-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1'],
   logs_store_settings: { 'cluster.routing.allocation.disk.threshold_enabled': false },
-  app_stacks: DELIVERY.app_stacks,
-  delivery_dir: DELIVERY.delivery_dir,
-  delivery_authorized_keys: DELIVERY.delivery_authorized_keys,
+  ...DELIVERY,
   apps: { shop: { stack: 'pages', replicas: 1, volume: { path: '/data', size: '1Gi' } } },
 };
 
