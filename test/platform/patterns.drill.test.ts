@@ -68,13 +68,13 @@ describe.runIf(process.env['KPLAY_LAB']).each(['systemd', 'self-hosted', 'static
       await allWorks();
     });
 
-    test('the cluster is torn down under it, and Ceph and the registry stay', async () => {
+    test('the cluster is torn down under it, and Ceph stays; the registry stops with its volume', async () => {
       await twice('teardown', () => upgraded('teardown.yaml', '-e', 'cluster=hosts'));
       const running = await everywhere(
         HOSTS,
         `ps -eo comm= | grep -E '^(kube|etcd|java|envoy|prometheus|node_exp|ceph-osd|registry)' | sort; :`,
       );
-      expect(running).toEqual(['', 'ceph-osd\nregistry', '']);
+      expect(running).toEqual(['', 'ceph-osd', '']);
     });
   },
 );
