@@ -12,20 +12,19 @@ import {
   kubectl,
   LAB,
   lab,
-  NETWORK,
   on,
   phases,
   type Run,
   SCRATCH,
   told,
 } from '../cluster/_cluster.ts';
+import { ALL_PARTS, PARTS } from './_all-parts.ts';
 import { eventually, pullPlug } from './_objects.ts';
-import { expectRefusal, FRUGAL_CEPH, MINUTES, twice, withVars } from './_platform.ts';
+import { expectRefusal, MINUTES, twice, withVars } from './_platform.ts';
 import { receiver, WEBHOOK } from './_receiver.ts';
-import { commit, DELIVERY, push, SOURCE, writeFiles } from './_shop.ts';
-import { INGRESS, visit, visitsDuring } from './_visitors.ts';
+import { commit, push, SOURCE, writeFiles } from './_shop.ts';
+import { visit, visitsDuring } from './_visitors.ts';
 
-const PARTS = ['storage', 'registry', 'ingress', 'addons', 'metrics', 'logs', 'delivery'];
 const ENVIRONMENTS = ['sit', 'uat', 'prod'];
 const GROUPS = { cephs: 'h4 h5 h6', registries: 'h4 h6', ingresses: 'h2 h3', log_brokers: 'h4', log_stores: 'h5', builders: 'h5' };
 /** Six hosts on one machine keep each other waiting. */
@@ -35,22 +34,12 @@ const VARS = {
   kube_flags: { 'kube-controller-manager': PATIENT, 'kube-scheduler': PATIENT },
   loadbalancer_check_seconds: 20,
   loadbalancer_advert_seconds: 2,
-  platform_parts: PARTS,
+  ...ALL_PARTS,
   platform_secret: 'known to all who read the tests',
   platform_timeout: 900,
   ceph_files: { '/srv/osd': '10G' },
-  ceph_osd_memory: '1G',
-  ceph_config: { ...FRUGAL_CEPH, mds_beacon_grace: 60 },
-  registry_address: `${NETWORK}.102`,
-  registry_volume: '/mnt/cephfs/registry',
-  registry_users: { builder: 'pushes the images' },
-  ...INGRESS,
   metrics_webhook: WEBHOOK,
   metrics_delay: 60,
-  logs_indexers: 1,
-  logs_java_options: ['-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1'],
-  logs_store_settings: { 'cluster.routing.allocation.disk.threshold_enabled': false },
-  ...DELIVERY,
   delivery_branches: { main: ENVIRONMENTS },
   apps: {
     shop: {

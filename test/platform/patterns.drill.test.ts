@@ -1,30 +1,20 @@
 import { describe, expect, test } from 'vitest';
 import { command, everywhere, NETWORK, NEW, type Run, told } from '../cluster/_cluster.ts';
+import { ALL_PARTS, PARTS } from './_all-parts.ts';
 import { eventually } from './_objects.ts';
-import { ALONE, FRUGAL_CEPH, MINUTES, smallCluster, twice, withVars } from './_platform.ts';
-import { commit, DELIVERY, SOURCE } from './_shop.ts';
-import { INGRESS, visit } from './_visitors.ts';
+import { ALONE, MINUTES, smallCluster, twice, withVars } from './_platform.ts';
+import { commit, SOURCE } from './_shop.ts';
+import { visit } from './_visitors.ts';
 
 const HOSTS = ['h1', 'h4', 'h5'] as const;
-const PARTS = ['storage', 'registry', 'ingress', 'addons', 'metrics', 'logs', 'delivery'] as const;
 const GROUPS = { cephs: ['h4'], registries: ['h4'], ingresses: ['h5'], log_brokers: ['h1'], log_stores: ['h5'], builders: ['h5'] } as const;
 const VARS = {
-  platform_parts: PARTS,
+  ...ALL_PARTS,
   ceph_files: { '/srv/osd': '4G' },
   ceph_copies: 1,
-  ceph_osd_memory: '1G',
-  ceph_config: { ...FRUGAL_CEPH, mds_beacon_grace: 60 },
-  registry_address: `${NETWORK}.102`,
-  registry_volume: '/mnt/cephfs/registry',
-  registry_users: { builder: 'pushes the images' },
-  ...INGRESS,
   metrics_servers: ['h4'],
   metrics_password: 'known-to-all',
   metrics_disk_percent: 99,
-  logs_indexers: 1,
-  logs_java_options: ['-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1'],
-  logs_store_settings: { 'cluster.routing.allocation.disk.threshold_enabled': false },
-  ...DELIVERY,
   apps: { shop: { stack: 'pages', replicas: 1, volume: { path: '/data', size: '1Gi' } } },
 };
 
