@@ -1,4 +1,4 @@
-import { accessSync, constants, closeSync, mkdirSync, openSync, readdirSync, rmSync, writeSync } from 'node:fs';
+import { accessSync, constants, closeSync, mkdirSync, openSync, readdirSync, rmSync, statSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
 import { KplayError } from '../../model/errors.ts';
 import type { Event } from '../../model/event.ts';
@@ -11,7 +11,7 @@ import type { Retention } from '../options/value-types.ts';
 const NAME = /^(\d{4}-\d\d-\d\dT)(\d\d)-(\d\d)-(\d\dZ)-[0-9a-f]+\.(?:ndjson|log|html)$/;
 export const isLogName = (name: string): boolean => NAME.test(name) && name.endsWith('.ndjson');
 export const nameOf = (time: string, run: string): string => `${time.replace(/\.\d+/, '').replaceAll(':', '-')}-${run}`;
-const startTimeOf = (name: string): number => Date.parse(name.replace(NAME, '$1$2:$3:$4'));
+const startTimeOf = (run: string): number => Date.parse(`${run}.log`.replace(NAME, '$1$2:$3:$4'));
 
 /**
  * Logs all runs of one command: every event in `<name>.ndjson`, and uncoloured lines in `<name>.log`. Only their owner may read them. They are named for the first
@@ -83,8 +83,10 @@ export const logFile = (path: string, warn: (message: string) => void, flags = '
 /** Removes logs that are too old, or more than are to be kept. Other files in the folder stay. */
 export const removeOldLogs = (dir: string, keep: Retention, now: Date): void => {
   const logs = readdirSync(dir).filter(name => NAME.test(name));
-  const runs = [...new Set(logs.map(withoutExtension))].toSorted().toReversed();
-  const old = new Set('runs' in keep ? runs.slice(keep.runs) : runs.filter(run => startTimeOf(`${run}.log`) < now.getTime() - keep.ageMs));
+  // Names do not tell which of two runs of one second is the later.
+  const writtenAt = (run: string): number => statSync(join(dir, `${run}.ndjson`), { throwIfNoEntry: false })?.mtimeMs ?? 0;
+  const runs = [...new Set(logs.map(withoutExtension))].toSorted((a, b) => startTimeOf(b) - startTimeOf(a) || writtenAt(b) - writtenAt(a));
+  const old = new Set('runs' in keep ? runs.slice(keep.runs) : runs.filter(run => startTimeOf(run) < now.getTime() - keep.ageMs));
   for (const name of logs) if (old.has(withoutExtension(name))) rmSync(join(dir, name), { force: true });
 };
 const withoutExtension = (name: string): string => name.replace(/\.\w+$/, '');

@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { chmodSync, existsSync, readFileSync, readdirSync, statSync, writeFileSync } from 'node:fs';
+import { chmodSync, existsSync, readFileSync, readdirSync, statSync, utimesSync, writeFileSync } from 'node:fs';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
@@ -209,6 +209,13 @@ describe('the logs', () => {
     const dir = folder(Object.fromEntries(['notes.log', ...runs.flatMap(run => [`${run}.log`, `${run}.ndjson`])].map(name => [name, ''])));
     removeOldLogs(dir, keep, new Date('2026-03-03T04:00:00Z'));
     expect(readdirSync(dir).toSorted()).toEqual([...kept.flatMap(run => [`${run}.log`, `${run}.ndjson`]), 'notes.log']);
+  });
+
+  test.for(['aa', 'bb'])('of runs that began in one second, the later is kept: %s', later => {
+    const dir = folder({ '2026-03-03T03-00-00Z-aa.ndjson': '', '2026-03-03T03-00-00Z-bb.ndjson': '' });
+    for (const name of readdirSync(dir)) utimesSync(join(dir, name), 0, name.includes(later) ? 2 : 1);
+    removeOldLogs(dir, { runs: 1 }, new Date());
+    expect(readdirSync(dir)).toEqual([`2026-03-03T03-00-00Z-${later}.ndjson`]);
   });
 
   test('--keep counts the run that just was', async () => {
