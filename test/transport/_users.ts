@@ -1,10 +1,11 @@
 import { spawnSync } from 'node:child_process';
+import { randomUUID } from 'node:crypto';
 import { chmodSync, copyFileSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { tempFolder } from './_shells.ts';
 
-/** Users of a made-up machine: ops may sudo with a password, free without, app not at all. */
-export const PASSWORDS = { root: 'the root of it', ops: 'secret', free: 'unused', app: 'apple' } as const;
+/** Users of a made-up machine: ops may sudo with a password, free without, app not at all. The password of ops is searched for in all processes, other tests' too. */
+export const PASSWORDS = { root: 'the root of it', ops: `ops-${randomUUID()}`, free: 'unused', app: 'apple' } as const;
 
 /**
  * Runs a program where /etc/passwd, shadow, group and sudoers are ours, in a private mount namespace: logins, sudo and su are real, and
