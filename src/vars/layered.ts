@@ -197,10 +197,12 @@ class LayeredVariables implements LayeredScope {
   }
 }
 
+/** Without an iterator: each task asks for thirty names that nobody defines, and its garbage was a fifth of a run's. */
 const definedIn = (layers: readonly Layer[], name: string): Definition | undefined => {
-  for (const [at, { vars, final, isTainted, merges }] of layers.entries()) {
-    const value = vars.get(name);
+  for (let at = 0; at < layers.length; at += 1) {
+    const value = layers[at]!.vars.get(name);
     if (value === undefined) continue;
+    const { final, isTainted, merges } = layers[at]!;
     const own = { value, final: final && isTainted?.(name) !== false, tainted: isTainted?.(name) ?? false, fact: final };
     const below = merges && value instanceof Map ? definedIn(layers.slice(at + 1), name) : undefined;
     return below?.value instanceof Map ? mergedDefinition(below, own) : own;

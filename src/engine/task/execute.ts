@@ -82,17 +82,17 @@ const convergeOnce = async (
   const limit = timeoutSeconds > 0 && { timeoutMs: timeoutSeconds * 1000 };
   const invocation = { args, where, mode, controller, resultNeeded: isResultNeeded(runner, task), ...limit };
   const runtime = moduleRuntime(runner, taskRun, scope, args);
-  const toForeign = { ...invocation, isAsync: asyncOptions !== undefined, variable: variableThere(runner, host, task, scope) };
+  const toForeign = () => ({ ...invocation, isAsync: asyncOptions !== undefined, variable: variableThere(runner, host, task, scope) });
   if (asyncOptions && !polls && module.kind !== 'api') {
     const job =
       module.kind === 'foreign'
-        ? startForeign({ ...toForeign, module }, runtime, asyncOptions)
+        ? startForeign({ ...toForeign(), module }, runtime, asyncOptions)
         : startJob({ ...invocation, module }, runtime, asyncOptions);
     return leaveJob(runner.context.jobs, asyncOptions, await job);
   }
   const converged =
     module.kind === 'foreign'
-      ? runForeign({ ...toForeign, module }, runtime)
+      ? runForeign({ ...toForeign(), module }, runtime)
       : module.kind === 'api'
         ? withApiTunnel(runner.context, taskRun, invocation, tunnel => convergeApi({ ...invocation, module }, runtime, tunnel))
         : convergeOnHost(runner, taskRun, { ...invocation, module }, runtime);
