@@ -72,6 +72,8 @@ export interface Controller {
   decrypt(encrypted: Uint8Array, path: string): Uint8Array;
   /** Caches something expensive for all hosts of the run. The key must contain everything it depends on. Failures are not cached. */
   once<T>(key: string, make: () => Promise<T>): Promise<T>;
+  /** `make(bytes)`, or what that same function gave a moment ago for equal ones. */
+  shared<T>(bytes: Uint8Array, make: (bytes: Uint8Array) => T): T;
 }
 export interface TemplateOptions {
   /** The template's name in the task (`template_path`), and the file it is for (`template_destpath`). */
@@ -126,8 +128,13 @@ export interface PredictedState<Seen = unknown> {
   read(outputs: readonly Output[]): { readonly seen: Seen } | undefined;
 }
 
-/** A guess at what a probe sees after an act, made of what it saw before. */
-export type Foresight = (probe: Probe, before: unknown) => unknown;
+/** What probes see after an act. */
+export interface Foresight {
+  /** Made of what the probe saw before. */
+  guess(probe: Probe, before: unknown): unknown;
+  /** Whether an act that has succeeded leaves no doubt of it. */
+  isSure?(probe: Probe): boolean;
+}
 
 /**
  * Observe → analyze → act. All functions are pure, except that `prepare` reads the controller's files; none of them has a connection. A thrown KplayError
@@ -154,7 +161,7 @@ export interface Module<Args extends z.ZodObject, Seen, Ready = z.output<Args>, 
   prepare(args: z.output<Args>, controller: Controller): Ready | Promise<Ready>;
   observe(ready: Ready, mode: Mode): Probes<Seen>;
   analyze(ready: Ready, seen: Seen, mode: Mode): Plan;
-  /** Not called in check mode, nor without changes. Unless `needsResult`, it may leave out what only serves the result. */
+  /** Not called in check mode, nor without changes. Unless `needsResult`, it may leave out what only serves `result` and `predict`. */
   act(ready: Ready, seen: Seen, plan: Plan, needsResult: boolean): readonly Step[];
   /** What probes would see after a successful `act`, exactly as the same user would see it. Those probes are not run again. */
   predict?(ready: Ready, seen: Seen, plan: Plan): readonly PredictedState[];

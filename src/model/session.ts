@@ -47,11 +47,14 @@ interface Script {
 }
 interface Fed {
   readonly stdin?: Input;
+  /** The same bytes compressed, for a host that has gzip; undefined where that does not pay. */
+  readonly gzipped?: () => Uint8Array | undefined;
   readonly quiet?: false;
 }
 /** Nobody wants its stderr, which is dropped on the host; it has no stdin. */
 interface Quiet {
   readonly stdin?: never;
+  readonly gzipped?: never;
   readonly quiet: true;
 }
 export interface Response {

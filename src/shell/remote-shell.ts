@@ -19,7 +19,7 @@ import { sh } from './sh.ts';
  *     @NUMBER         what was stored under that number
  *
  * `INPUT` is the number of bytes of stdin that follow. If there are any, a feeder copies exactly that many into a pipe, so that the script's stdin ends where
- * it should; what the script does not read is drained. `-` means no stdin, and that nobody wants the script's stderr: no marks are printed there, which
+ * it should; what the script does not read is drained. A `z` before the number: gzip has compressed them. `-` means no stdin, and that nobody wants the script's stderr: no marks are printed there, which
  * saves two packets. The nonce is sent on stdin only. Programs cannot know it, so they cannot forge a frame.
  */
 
@@ -51,7 +51,7 @@ const REMOTE_SHELL = [
   '_kx() { printf "abcdef\\n" | { (_kb=3; eval "$1" >/dev/null); read -r _kx; [ "$_kx" = def ]; }; };',
   'for _kk in "$2" "$3"; do if _kx "$_kk"; then _kr=$_kk; break; fi; done;',
   '[ -n "$_kr" ] || _kt="$_kt head-or-dd";',
-  'for _kk in setsid stat cat; do command -v "$_kk" >/dev/null || _kt="$_kt $_kk"; done;',
+  'for _kk in setsid stat cat gzip; do command -v "$_kk" >/dev/null || _kt="$_kt $_kk"; done;',
   // A task's environment may change PATH for its own programs, but not for kplay's (session.ts).
   '_kq=$PATH; _kv=$(command -v setsid);',
   '_km=; _kb=; read -r _km 2>/dev/null </etc/machine-id; read -r _kb 2>/dev/null </proc/sys/kernel/random/boot_id;',
@@ -69,6 +69,7 @@ const REMOTE_SHELL = [
   'case $_kk in *=*) eval "_k${_kk%%=*}=\\$_ks" ;; esac; _kp=$_kp$_ks; done;',
   `case $_km in -) ;; *) ${REGISTER_SHELL} ;; esac;`,
   'case $_km in -) ( _kh ) </dev/null 2>/dev/null ;; 0) ( _kh ) </dev/null ;;',
+  'z*) { _kb=${_km#z}; eval "$_kr"; } | { gzip -dc 2>/dev/null; cat >/dev/null; } | { ( _kh ); _kc=$?; cat >/dev/null; exit $_kc; } ;;',
   `*) { _kb=$_km; eval "$_kr"; } | { ( _kh ); _kc=$?; ${DRAIN} exit $_kc; } ;; esac;`,
   '_kc=$?; printf "\\n%s E %s %s\\n" "$_kn" "$_ki" "$_kc"; [ "$_km" = - ] || printf "\\n%s E %s %s\\n" "$_kn" "$_ki" "$_kc" >&2;',
   'done',
@@ -88,6 +89,7 @@ export interface Ready {
   readonly target: string;
   /** Tools that the remote shell needs and the host lacks. */
   readonly missing: readonly string[];
+  readonly hasGzip: boolean;
 }
 
 /** What a remote shell on this machine would announce as its `target`. */
@@ -106,14 +108,20 @@ export const findReady = (printed: Buffer, marker: string): Ready | undefined =>
   const to = from < 0 ? -1 : printed.indexOf('\n', from + 1);
   if (to < 0) return undefined;
   const [pid, target = '', ...missing] = printed.toString('utf8', from + start.length, to).split(' ');
-  return { pid: Number(pid), target, missing };
+  return { pid: Number(pid), target, missing: missing.filter(tool => tool !== 'gzip'), hasGzip: !missing.includes('gzip') };
 };
 
 /** Up to this size, the shell reads a piece itself, line by line: cheaper than starting a program, though it reads byte by byte. */
 const MAX_READ_BY_SHELL_BYTES = 6144;
 
 /** What is sent for a request, before its stdin. `input` is the size of stdin in bytes; `quiet` means no stdin and no stderr. */
-export const requestFrame = (nonce: string, id: number, pieces: readonly ScriptPiece[], input: number | 'quiet'): Buffer => {
+export const requestFrame = (
+  nonce: string,
+  id: number,
+  pieces: readonly ScriptPiece[],
+  input: number | 'quiet',
+  isGzipped = false,
+): Buffer => {
   const words: string[] = [];
   let text = '';
   for (const piece of pieces) {
@@ -128,7 +136,7 @@ export const requestFrame = (nonce: string, id: number, pieces: readonly ScriptP
     words.push(piece.storeAs === undefined ? String(size) : `${piece.storeAs}=${size}`);
     text += sent;
   }
-  return Buffer.from(`kplay ${nonce} ${id} ${input === 'quiet' ? '-' : input} ${words.join(' ')}\n${text}`);
+  return Buffer.from(`kplay ${nonce} ${id} ${isGzipped ? 'z' : ''}${input === 'quiet' ? '-' : input} ${words.join(' ')}\n${text}`);
 };
 
 const countNewlines = (text: string): number => {

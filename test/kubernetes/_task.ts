@@ -55,6 +55,7 @@ export const runTask = async <Args extends z.ZodObject, Api extends Disposable, 
     render: refuse,
     decrypt: refuse,
     once: (_key, make) => make(),
+    shared: (bytes, make) => make(bytes),
     ...options.controller,
   });
   using api = await module.connect(ready, lineHere(options));

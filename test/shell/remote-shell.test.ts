@@ -30,12 +30,12 @@ test('announces itself after whatever greets before, and runs what it is sent', 
 test('is not ready before its whole announcement is there', () => {
   const whole = Buffer.from('motd\n\nm ready 12 a:b:c\n');
   for (let i = 0; i < whole.length; i++) expect(findReady(whole.subarray(0, i), 'm')).toBeUndefined();
-  expect(findReady(whole, 'm')).toEqual({ pid: 12, target: 'a:b:c', missing: [] });
+  expect(findReady(whole, 'm')).toEqual({ pid: 12, target: 'a:b:c', missing: [], hasGzip: true });
 });
 
 test('says which tools it misses', () => {
   const { stdout } = spawnSync('/bin/sh', ['-c', remoteShellCommand('m')], { input: '', env: { PATH: '/nowhere' } });
-  expect(findReady(stdout, 'm')?.missing).toEqual(['head-or-dd', 'setsid', 'stat', 'cat']);
+  expect(findReady(stdout, 'm')).toMatchObject({ missing: ['head-or-dd', 'setsid', 'stat', 'cat'], hasGzip: false });
 });
 
 test('runs scripts that the shell reads itself, and longer ones, to the letter', () => {

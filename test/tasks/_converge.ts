@@ -90,6 +90,7 @@ export const runOnce = async <Args extends z.ZodObject, Seen, Ready, Plan extend
     render: refuse,
     decrypt: refuse,
     once: make,
+    shared: (bytes, of) => of(bytes),
     ...controller,
   });
   const seen = lookAt(module.observe(ready, mode), shell);
@@ -134,6 +135,7 @@ export const runAction = async <Args extends z.ZodObject>(
     render: refuse,
     decrypt: refuse,
     once: make,
+    shared: (bytes, of) => of(bytes),
     condition: refuse,
     template: refuse,
     readVars: refuse,

@@ -54,8 +54,8 @@ export const linksAfter = async (
     const held = probesIn(probes).map(probe => [probe, recall(probe)] as const);
     lacksLook = held.some(([probe, one]) => one === undefined && probe.kind.confirm !== undefined);
     if (held.some(([, one]) => one === undefined || one.seen instanceof Error)) break;
-    const guesses = new Map(held.map(([probe, one]) => [probe, foresights.reduce((seen, foresee) => foresee(probe, seen), one?.seen)]));
-    const made = linkOf(follower, probes, guesses);
+    const guesses = new Map(held.map(([probe, one]) => [probe, foresights.reduce((seen, after) => after.guess(probe, seen), one?.seen)]));
+    const made = linkOf(follower, probes, guesses, foresights.at(-1)!);
     if (made === undefined || (chars += made.link.act?.length ?? 0) > MOST_SCRIPT_CHARS) break;
     links.push(made.link);
     if (made.link.step) {
@@ -72,10 +72,12 @@ const linkOf = (
   follower: Follower,
   probes: Parameters<typeof mapProbes>[0],
   guesses: ReadonlyMap<Probe, unknown>,
+  lastAct: Foresight,
 ): { readonly link: Link; readonly foresight: Foresight } | undefined => {
   const { module, ready, diff, resultNeeded } = follower;
   const confirmations = new Map<Probe, Confirmation>();
   for (const [probe, guess] of guesses) {
+    if (lastAct.isSure?.(probe) === true) continue;
     const confirmation = probe.kind.confirm?.(probe.subject, guess);
     if (confirmation === undefined) return undefined;
     confirmations.set(probe, confirmation);

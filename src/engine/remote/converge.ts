@@ -4,6 +4,7 @@ import type { ForeignResult } from '../../model/foreign.ts';
 import type { AnyApiModule, AnyModule, HostModule } from '../../model/catalog.ts';
 import type { ApiTunnel } from '../../model/api-tunnel.ts';
 import { probesIn } from '../../model/probe.ts';
+import type { Contents } from './contents.ts';
 import { awaitHost, answerOfLeaving } from './reconnect.ts';
 import type { Prefetch, Found, Observer } from './observer.ts';
 import type { Act, ObservationCache } from './observation-cache.ts';
@@ -20,6 +21,7 @@ export interface Converged extends Pick<ForeignResult, 'how'> {
 export interface ModuleRuntime {
   readonly observations: ObservationCache;
   readonly observer: Observer;
+  readonly contents: Contents;
   readonly signal: AbortSignal;
   readonly now: () => Date;
   /** Called before an act is sent and after its answer: the outcome of one that has begun and not ended is unknown. */
@@ -69,7 +71,7 @@ export const converge = async (given: Invocation, runtime: ModuleRuntime): Promi
     if (differs && module.checkMode !== 'skip') where.target.machine.prefetchWindow.acted();
     // In strict order nothing is predicted.
     const left = (invocation.prefetch && module.predict?.(ready, seen, plan)) ?? [];
-    const doing = { steps: module.act(ready, seen, plan, invocation.resultNeeded), left };
+    const doing = { steps: module.act(ready, seen, plan, invocation.resultNeeded || left.length > 0), left };
     const foresight = invocation.lead && !runtime.guarded(module) ? module.foresee?.(ready, seen, plan) : undefined;
     const chained = foresight && (await invocation.lead?.(doing.steps, foresight));
     const outputs = chained ?? (await act(invocation, runtime, doing, module.reconnection?.(ready, seen)));

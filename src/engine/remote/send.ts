@@ -1,11 +1,13 @@
 import { KplayError } from '../../model/errors.ts';
 import { reasonIn } from '../../model/text/reason.ts';
 import type { Input, Output, Step } from '../../model/module.ts';
+import type { Contents } from './contents.ts';
 import { becomeKey, type ExecutionContext } from './targets.ts';
 
 export interface Sender {
   readonly signal: AbortSignal;
   readonly now: () => Date;
+  readonly contents?: Contents;
 }
 
 /** Runs one step; `sent` is called when it is on its way. E_ACT where it had to succeed and did not. */
@@ -18,9 +20,12 @@ export const send = async (
 ): Promise<Output> => {
   const startedAt = runtime.now();
   const timeoutMs = step.timeoutMs ?? taskTimeoutMs;
+  const { stdin } = step;
+  const isFar = where.target.address.connection !== 'local';
   const request = {
     script: where.prelude + step.script,
-    ...(step.stdin !== undefined && { stdin: step.stdin as Input }),
+    ...(stdin !== undefined && { stdin: stdin as Input }),
+    ...(stdin instanceof Uint8Array && isFar && { gzipped: () => runtime.contents?.gzipped(stdin) }),
     ...(where.become && { become: where.become }),
     ...(step.account !== undefined && { account: step.account }),
     ...(timeoutMs !== undefined && { timeoutMs }),

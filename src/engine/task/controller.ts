@@ -5,6 +5,7 @@ import type { Files } from '../../playbook/options.ts';
 import { findFile } from '../../playbook/paths.ts';
 import type { Task } from '../../playbook/types.ts';
 import type { Vault } from '../../vault/vault.ts';
+import type { Contents } from '../remote/contents.ts';
 import type { Templating } from './templating.ts';
 import type { Scope } from '../../value/scope.ts';
 
@@ -16,6 +17,7 @@ export interface ControllerServices {
   readonly folder: string;
   /** What modules make once for all hosts. */
   readonly madeOnce: Map<string, Promise<unknown>>;
+  readonly contents: Contents;
 }
 
 /** The same error with a result as Ansible's template module has it: `msg` begins with the name of what Python raised. */
@@ -32,10 +34,11 @@ const asException = (error: unknown): unknown => {
 export const controllerFor = (
   task: Task,
   scope: Scope,
-  { templar, files, vault, folder, madeOnce }: ControllerServices,
+  { templar, files, vault, folder, madeOnce, contents }: ControllerServices,
   mode: { readonly check: boolean; readonly diff: boolean },
 ): Controller => ({
   ...mode,
+  shared: contents.shared,
   decrypt: (encrypted, path) => vault.decrypt(encrypted, path),
   find(name, kind) {
     const { path: found, tried } = findFile(name, kind, task.folders, folder, files);

@@ -24,6 +24,7 @@ export const moduleRuntime = (runner: TaskRunner, taskRun: TaskRun, scope: Layer
   return {
     observations,
     observer,
+    contents: context.contents,
     signal: options.signal,
     now: () => options.clock.now(),
     acting: context.acting(host.name, task, () => info),

@@ -11,6 +11,7 @@ import { moduleOf } from '../../playbook/whose-module.ts';
 import { Addresses } from '../remote/address.ts';
 import { Checks } from './arguments.ts';
 import type { AsyncJob } from '../remote/async-job.ts';
+import { Contents } from '../remote/contents.ts';
 import type { HostState } from './host-state.ts';
 import type { Observer } from '../remote/observer.ts';
 import type { ObservationCache } from '../remote/observation-cache.ts';
@@ -43,6 +44,7 @@ export class RunContext {
   readonly jobs = new Map<string, AsyncJob>();
   /** What modules make once for all hosts. */
   readonly madeOnce = new Map<string, Promise<unknown>>();
+  readonly contents = new Contents();
   /** Guards that acts of this run needed, or might have. */
   readonly guardsUsed = new Map<string, GuardUse>();
   readonly checks: Checks;

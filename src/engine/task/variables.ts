@@ -94,8 +94,8 @@ export class Variables {
     this.#roles = [...this.#roles, ...roles.filter(role => role.public).flatMap(withDependencies)];
   }
   controllerServices(templar: Templating = this.#context.templating): ControllerServices {
-    const { options, vault, madeOnce } = this.#context;
-    return { templar, files: options.files, vault, folder: this.play.folder, madeOnce };
+    const { options, vault, madeOnce, contents } = this.#context;
+    return { templar, files: options.files, vault, folder: this.play.folder, madeOnce, contents };
   }
 
   /** All variables of a task on a host. */

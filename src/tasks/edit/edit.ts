@@ -127,11 +127,11 @@ const contentChange = (path: string, before: Buffer | undefined, after: Buffer, 
 const sha256 = (bytes: Buffer): string => createHash('sha256').update(bytes).digest('hex');
 
 /** Like Ansible, it writes the target of a symlink, but sets the owner of the symlink itself. */
-export const editStep = (params: EditArgs, { at }: EditSeen, { after, attributes }: EditPlan): Step => {
+export const editStep = (params: EditArgs, { at }: EditSeen, { after, attributes }: EditPlan, printsNode = true): Step => {
   const link = at.node?.type === 'link';
   const real = link ? (at.realPath ?? at.path) : at.path;
   if (after === undefined)
-    return { script: ['set -e', applyAttributes(at.path, attributes), printNode(at.path)].join('\n'), writes: [at.path] };
+    return { script: ['set -e', applyAttributes(at.path, attributes), printsNode ? printNode(at.path) : ''].join('\n'), writes: [at.path] };
   const step = atomicWrite({
     path: real,
     from: after,
@@ -143,7 +143,7 @@ export const editStep = (params: EditArgs, { at }: EditSeen, { after, attributes
     backup: params.backup && at.target !== undefined,
     validate: params.validate,
     unsafeWrites: params.unsafe_writes,
-    printsNode: true,
+    printsNode,
   });
   const parents = at.parent ? '' : makeParents(real);
   return { ...step, script: ['set -e', parents, step.script, link ? applyAttributes(at.path, attributes) : ''].join('\n') };
@@ -175,10 +175,13 @@ export const predictEdit = (params: EditArgs, { at }: EditSeen, { after, attribu
 
 export const foreseeEdit = (
   { validate }: EditArgs,
-  { at, bytes }: EditSeen,
-  { after = bytes, attributes }: EditPlan,
-): Foresight | undefined =>
-  validate === undefined ? foreseeFile({ ...at, attributes, bytes: after, sha256: after && sha256(after) }) : undefined;
+  { at, bytes: before }: EditSeen,
+  { after, attributes }: EditPlan,
+): Foresight | undefined => {
+  if (validate !== undefined) return undefined;
+  const bytes = after ?? before;
+  return foreseeFile({ ...at, attributes, bytes, sha256: bytes && sha256(bytes), rewrite: after !== undefined });
+};
 
 export const backupPathOf = (params: EditArgs, { after }: EditPlan, outputs: readonly Output[] | undefined): string | undefined =>
   params.backup && after !== undefined && outputs?.[0] ? backupPathIn(outputs[0].stdout) : undefined;

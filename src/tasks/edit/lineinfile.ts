@@ -165,7 +165,7 @@ export const lineinfile = defineModule<EditSeen, EditPlan>()({
   contents: ['line'],
   observe: observeEdit,
   analyze: (params, seen, mode) => planEdit(params, seen, editing(params), mode),
-  act: (params, seen, plan) => [editStep(params, seen, plan)],
+  act: (params, seen, plan, needsResult) => [editStep(params, seen, plan, needsResult)],
   predict: predictEdit,
   foresee: foreseeEdit,
   result: (params, { bytes }, plan, outputs) => {

@@ -33,14 +33,14 @@ export interface AtomicWrite {
   readonly unsafeWrites?: boolean;
   /** Continues an earlier upload, and keeps what has arrived if this one breaks off. */
   readonly partial?: PartialUpload;
-  /** Always ends the output with what `printNode` prints. */
+  /** Ends the output with what `printNode` prints. */
   readonly printsNode?: boolean;
 }
 
 /**
  * Replaces a file in one rename. If the content does not arrive completely (full disk, broken connection), the old file stays. At no time can anybody read
  * the new file who may not read it in the end. It is written through the descriptor that created it, so that the folder's owner cannot swap it before.
- * Prints the backup's path, and what `printNode` prints if the file must be checked anyway.
+ * Prints the backup's path.
  */
 export const atomicWrite = (file: AtomicWrite): Step => {
   const { from, oldFile, attributes, path } = file;
@@ -60,7 +60,7 @@ ${raw(file.unsafeWrites === true ? sh`at=${posix.dirname(path)}; [ -w "$at" ] ||
 trap '[ ! -e "$made" ] || rm -rf -- "$made"' EXIT
 trap 'exit 143' HUP INT TERM PIPE
 ${raw(noteFolder(posix.dirname(path)))}
-${raw(file.partial ? file.partial.openScript(stagePrivate(folder, path)) : STAGING[staging](folder, path))}
+${raw(file.partial ? file.partial.openScript(stagePrivate(folder, path)) : STAGING[staging](folder, path, made))}
 ${raw(short === undefined ? copyContent(file) : sh`printf '%s' ${short} >&3 || ${raw(WRITE_FAILED)}`)}
 exec 3>&-
 ${raw(short === undefined ? verifyContent(file) : '')}
@@ -73,7 +73,7 @@ ${raw(file.unsafeWrites === true ? OVERWRITE : 'mv -f -- "$new" "$dest"')}
 ${raw(oldFile ? '' : RESTORE_SELINUX_CONTEXT)}
 ${raw(applyAttributes(raw('"$dest"'), { context: attributes.context, flags: attributes.flags }))}
 printf '%s' "$backup"
-${raw(isSure ? (file.printsNode === true ? printNode(path) : '') : printNewNode(path, made))}`;
+${raw(isSure ? (file.printsNode === true ? printNode(path) : '') : settleNewFile(path, made, file.printsNode === true))}`;
   return {
     script,
     // The backup's name is only known on the host.
@@ -112,10 +112,13 @@ const stagingOf = (file: AtomicWrite, bits: number): keyof typeof STAGING => {
 };
 
 /** The permissions to create the file with, if these can be the final ones. A default ACL of the folder may still change them. */
-const creationMode = ({ oldFile }: AtomicWrite, bits: number, staging: keyof typeof STAGING): number | undefined => {
-  if (oldFile !== undefined || staging === 'folder') return undefined;
-  return (staging === 'readable' ? (bits & ~0o666) === 0 : bits === 0o600) ? bits : undefined;
+const creationMode = ({ oldFile, attributes }: AtomicWrite, bits: number, staging: keyof typeof STAGING): number | undefined => {
+  // A new file cannot be executable, and what has arrived is read again.
+  if (oldFile !== undefined || staging === 'folder' || (bits & ~0o266) !== 0o400) return undefined;
+  // Until owner and group are set, other people would have their permissions.
+  return bits === PRIVATE || (attributes.uid === undefined && attributes.gid === undefined) ? bits : undefined;
 };
+const PRIVATE = 0o600;
 
 /** In the file's folder, or with `unsafeWrites` elsewhere where nothing can be made there; under a random name, for which no program must run. */
 const stageReadable = (folder: string | Sh): string => sh`new=${folder}/${TEMP_PREFIX}${randomBytes(12).toString('hex')}
@@ -125,23 +128,27 @@ set -C; exec 3>"$new"; set +C`;
 const stageInFolder = (folder: string | Sh, path: string): string => sh`made=$(mktemp -d -- ${folder}/${TEMP_PREFIX}XXXXXX)
 dir=$made new=$made/new${posix.extname(path)}
 set -C; exec 3>"$new"; set +C`;
-/** Readable for its owner only. If a default ACL or a file system without permissions lets others in, a private folder is used instead. */
-const stagePrivate = (folder: string | Sh, path: string): string => sh`${raw(stageReadable(folder))}
-if [ "$(stat -Lc %a /proc/self/fd/3 2>/dev/null)" != 600 ]; then
+/** With these permissions from the start. If a default ACL or a file system without permissions gives it others, a private folder is used instead. */
+const stagePrivate = (folder: string | Sh, path: string, bits = PRIVATE): string => sh`${raw(stageReadable(folder))}
+if [ "$(stat -Lc %a /proc/self/fd/3 2>/dev/null)" != ${bits.toString(8)} ]; then
 exec 3>&-
 rm -f -- "$new"
+umask 077
 ${raw(stageInFolder(folder, path))}
-chmod -- 00600 "$new"
+${raw(applyAttributes(raw('"$new"'), { bits }))}
 fi`;
 const STAGING = { readable: stageReadable, private: stagePrivate, folder: stageInFolder };
 
-/** Like `printNode`, but first sets the permissions if a default ACL of the folder has changed them (until then that ACL applies). */
-const printNewNode = (path: string, bits: number): string => sh`about=$(${raw(statCommand(path))})
+/** Sets the permissions if a default ACL of the folder has changed them (until then that ACL applies). Names and times make stat(1) a third slower. */
+const settleNewFile = (path: string, bits: number, printsNode: boolean): string => {
+  const look = raw(printsNode ? statCommand(path) : sh`stat -c '%f ' -- ${path}`);
+  return sh`about=$(${look})
 case $about in
 ${(0o100000 | bits).toString(16)}\ *) ;;
-*) ${raw(applyAttributes(path, { bits }))}; about=$(${raw(statCommand(path))}) ;;
+*) ${raw(applyAttributes(path, { bits }))}; about=$(${look}) ;;
 esac
-printf '\0%s\n' "$about"`;
+${raw(printsNode ? String.raw`printf '\0%s\n' "$about"` : '')}`;
+};
 
 /**
  * Short text is part of the script, and the shell writes it: a script runs only once it has arrived completely, so that nothing can be missing. An error that

@@ -61,7 +61,7 @@ export const readSource = async (path: string, controller: Controller, decrypt =
         : await streamedSource(path, info, controller);
     // Synchronous, as each host reads the file, twice: waiting for a thread would take eight times as long as the reading.
     const bytes = info.isFile() ? readFileSync(path) : await readFile(path);
-    return bytesSource(decrypt && isVaulted(bytes) ? opened(bytes, path, controller) : bytes);
+    return controller.shared(decrypt && isVaulted(bytes) ? opened(bytes, path, controller) : bytes, bytesSource);
   } catch (cause) {
     if (cause instanceof KplayError) throw cause;
     throw new KplayError('E_FILE', `could not read ${path}`, { detail: String(cause), cause });

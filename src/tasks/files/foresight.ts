@@ -1,5 +1,6 @@
 import { dirname } from 'node:path/posix';
 import type { Foresight } from '../../model/module.ts';
+import type { Probe } from '../../model/probe.ts';
 import { content } from '../../probes/content.ts';
 import { sha256 } from '../../probes/digest.ts';
 import { type Access, type Node, type Stat, stat } from '../../probes/stat.ts';
@@ -49,27 +50,37 @@ const placed = (path: string, node: Node, at: Stat): Stat => {
   return { ...at, ...(here && { node: here, target: here, access: accessTo(here) }), ...(around && { parent: accessTo(around) }) };
 };
 
-const leaving =
-  (path: string, node: Node): Foresight =>
-  ({ kind }, before) =>
-    kind === stat ? placed(path, node, before as Stat) : before;
+const leaving = (path: string, node: Node): Foresight => ({
+  guess: ({ kind }, before) => (kind === stat ? placed(path, node, before as Stat) : before),
+});
 
-const removing =
-  (path: string): Foresight =>
-  ({ kind, subject }, before) => {
+const removing = (path: string): Foresight => ({
+  guess({ kind, subject }, before) {
     const seen = plain(subject);
     if (seen !== path && !isBelow(seen, path)) return before;
     if (kind !== stat) return kind === sha256 || kind === content ? undefined : before;
     const { path: expanded, umask, parent } = before as Stat;
     return { path: expanded, umask, access: NO_ACCESS, ...(seen === path && { parent }) };
-  };
+  },
+});
 
-export const foreseeFile = (file: Made & { readonly bytes: Uint8Array | undefined; readonly sha256: string | undefined }): Foresight => {
+interface MadeFile extends Made {
+  readonly bytes: Uint8Array | undefined;
+  readonly sha256: string | undefined;
+  /** The act writes these bytes. */
+  readonly rewrite: boolean;
+}
+
+export const foreseeFile = (file: MadeFile): Foresight => {
   const { path, bytes } = file;
   const ofNode = leaving(path, nodeAfter('file', file));
-  return (probe, before) => {
-    if (probe.kind === sha256 && plain(probe.subject) === path) return file.sha256;
-    return probe.kind === content && plain(probe.subject) === path ? bytes && Buffer.from(bytes) : ofNode(probe, before);
+  const isOfContent = ({ kind, subject }: Probe): boolean => (kind === sha256 || kind === content) && plain(subject) === path;
+  return {
+    guess(probe, before) {
+      if (!isOfContent(probe)) return ofNode.guess(probe, before);
+      return probe.kind === sha256 ? file.sha256 : bytes && Buffer.from(bytes);
+    },
+    isSure: probe => file.rewrite && isOfContent(probe),
   };
 };
 
@@ -77,7 +88,7 @@ export const foreseeFile = (file: Made & { readonly bytes: Uint8Array | undefine
 export const foreseeState = ({ state, path, attributeTarget, attributes, times }: StatePlan, umask: number): Foresight | undefined => {
   if (state === 'hard' || times.mtime !== 'preserve' || times.atime !== 'preserve') return undefined;
   if (state === 'absent') return removing(plain(path));
-  if (attributeTarget === undefined) return (_probe, before) => before;
+  if (attributeTarget === undefined) return { guess: (_probe, before) => before };
   const made = { ...attributeTarget, attributes, umask };
   return leaving(plain(made.path), nodeAfter(state === 'directory' ? 'directory' : 'file', made));
 };

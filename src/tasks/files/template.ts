@@ -63,7 +63,8 @@ const prepare = async (params: Args, controller: Controller): Promise<CopyReques
     ...delimiters(params),
   });
   const attributes = params.mode === 'preserve' ? { ...params, mode: octal((await statFile(from)).mode & 0o7777) } : params;
-  const item = { kind: 'file', source: bytesSource(encodeText(text, params.output_encoding)), attributes, name: from } as const;
+  const source = controller.shared(encodeText(text, params.output_encoding), bytesSource);
+  const item = { kind: 'file', source, attributes, name: from } as const;
   const name = basename(from);
   if (!params.dest.endsWith('/')) return { params, items: [{ ...item, path: params.dest, inside: joinLiteral(params.dest, `/${name}`) }] };
   return { params, items: [{ ...item, path: joinLiteral(params.dest, name), directories: { ...params, mode: params.directory_mode } }] };

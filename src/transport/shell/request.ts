@@ -11,6 +11,7 @@ export class PendingRequest {
   readonly id: number;
   readonly script: string;
   readonly stdin: Input;
+  readonly isGzipped: boolean;
   readonly quiet: boolean;
   readonly timeoutMs: number | undefined;
   readonly response: Promise<Response>;
@@ -28,10 +29,12 @@ export class PendingRequest {
   readonly #settle: PromiseWithResolvers<Response>;
   readonly #streams: { out?: Buffer; err?: Buffer } = {};
 
-  constructor(id: number, { script, stdin = NOTHING, quiet = false, timeoutMs }: Request) {
+  constructor(id: number, { script, stdin = NOTHING, gzipped, quiet = false, timeoutMs }: Request, hasGzip: boolean) {
+    const smaller = hasGzip ? gzipped?.() : undefined;
     this.id = id;
     this.script = script;
-    this.stdin = stdin;
+    this.stdin = smaller ?? stdin;
+    this.isGzipped = smaller !== undefined;
     this.quiet = quiet;
     if (quiet) this.#streams.err = NOTHING;
     this.timeoutMs = timeoutMs;

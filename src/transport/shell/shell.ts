@@ -54,11 +54,11 @@ export class Shell {
   }
 
   async run(request: Request): Promise<Response> {
-    const { host } = this.#options;
+    const { host, ready } = this.#options;
     const { signal } = request;
     if (signal?.aborted) throw interrupted(host);
     if (this.#lostReason !== undefined) throw new LinkLost(host, this.#lostReason, false);
-    const pending = new PendingRequest(this.#nextId++, request);
+    const pending = new PendingRequest(this.#nextId++, request, ready.hasGzip);
     const onAbort = (): void => this.#stop(pending, interrupted(host));
     signal?.addEventListener('abort', onAbort, { once: true });
     this.#queued.push(pending);
@@ -94,9 +94,9 @@ export class Shell {
 
   async #send(request: PendingRequest): Promise<void> {
     const { host, nonce } = this.#options;
-    const { id, script, stdin, quiet } = request;
+    const { id, script, stdin, isGzipped, quiet } = request;
     try {
-      await this.#write(requestFrame(nonce, id, this.#scriptCache.cut(script), quiet ? 'quiet' : inputSize(stdin)));
+      await this.#write(requestFrame(nonce, id, this.#scriptCache.cut(script), quiet ? 'quiet' : inputSize(stdin), isGzipped));
       for await (const chunk of inputChunks(stdin)) await this.#write(chunk);
       request.isSent = true;
     } catch (cause) {

@@ -69,6 +69,15 @@ test('folders, files in them and edits of these take one request', async () => {
   expect(machines.chains).toEqual([9]);
 });
 
+test('the host is not asked what a file holds that the act just before has written, but is after any other', async () => {
+  const add = (line: string): Data => ({ lineinfile: { path: 'x', line } });
+  const sums = async (...tasks: readonly Data[]): Promise<number> => {
+    const { requests } = await sameAsStrict({ options: { hosts: ONE }, tasks });
+    return requests.find(script => script.includes('kplay_link'))!.split('exec sha256sum').length - 1;
+  };
+  expect([await sums(write('x'), add('a'), add('b')), await sums(write('x'), write('y'), add('a'))]).toEqual([0, 1]);
+});
+
 test('a host that acted before all were connected goes on in a chain', async () => {
   const machines = await sameAsStrict({ tasks: [folder('d'), write('d/x'), write('d/y'), write('d/z')] });
   expect(machines.chains).toEqual([4, 3]);

@@ -296,6 +296,7 @@ describe('the key', () => {
         render: fail,
         decrypt: fail,
         once: (_key, make) => make(),
+        shared: (bytes, make) => make(bytes),
       });
       const mode = { check: false, diff: false };
       const seen = lookAt(certificate.observe(ready, mode));

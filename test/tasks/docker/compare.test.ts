@@ -85,6 +85,7 @@ const prepare = async (args: object): Promise<unknown> => {
     render: refuse,
     decrypt: refuse,
     once: (_key, make) => make(),
+    shared: (bytes, make) => make(bytes),
   });
 };
 test.for([

@@ -30,23 +30,39 @@ test('a file that others may not read is not in the open before, whatever the ol
   expect(readFileSync(seen, 'utf8')).toBe('');
 });
 
-test('a new file that all may read is born with its permissions, unless its folder has other ideas', () => {
-  const [dir, programs] = [tempFolder(), tempFolder()];
-  const told = join(programs, 'told');
-  const write = (program: string, text: string): void => writeFileSync(join(programs, program), `#!/bin/sh\n${text}\n`, { mode: 0o755 });
-  write('chmod', `echo "$@" >>${told}; exec /bin/chmod "$@"`);
-  const made = (path: string): readonly [told: boolean, text: string] => {
-    const from = Buffer.from('text\n');
-    const { script } = atomicWrite({ path, from, sizeBytes: from.length, sha256: '', attributes: { bits: 0o664 } as never, bits: 0o644 });
-    const { status, stdout, stderr } = spawnSync('/bin/sh', ['-c', script], { env: { PATH: `${programs}:${process.env['PATH']}` } });
-    expect([status, stderr.toString(), printedNode(stdout)?.bits, statSync(path).mode & 0o7777]).toEqual([0, '', 0o664, 0o664]);
-    return [existsSync(told), readFileSync(path, 'utf8')];
-  };
-  expect(made(join(dir, 'plain'))).toEqual([false, 'text\n']);
-  // As a default ACL would have it.
-  write('mv', `/bin/mv "$@"; for to do :; done; /bin/chmod 0640 "$to"`);
-  expect(made(join(dir, 'inherits'))).toEqual([true, 'text\n']);
-});
+test.for([true, false])(
+  'a new file that all may read is born with its permissions, unless its folder has other ideas (told: %s)',
+  printsNode => {
+    const [dir, programs] = [tempFolder(), tempFolder()];
+    const told = join(programs, 'told');
+    const write = (program: string, text: string): void => writeFileSync(join(programs, program), `#!/bin/sh\n${text}\n`, { mode: 0o755 });
+    write('chmod', `echo "$@" >>${told}; exec /bin/chmod "$@"`);
+    const made = (path: string): readonly [told: boolean, text: string] => {
+      const from = Buffer.from('text\n');
+      const { script } = atomicWrite({
+        path,
+        from,
+        sizeBytes: from.length,
+        sha256: '',
+        attributes: { bits: 0o664 },
+        bits: 0o644,
+        printsNode,
+      });
+      const { status, stdout, stderr } = spawnSync('/bin/sh', ['-c', script], { env: { PATH: `${programs}:${process.env['PATH']}` } });
+      expect([status, stderr.toString(), printedNode(stdout)?.bits, statSync(path).mode & 0o7777]).toEqual([
+        0,
+        '',
+        printsNode ? 0o664 : undefined,
+        0o664,
+      ]);
+      return [existsSync(told), readFileSync(path, 'utf8')];
+    };
+    expect(made(join(dir, 'plain'))).toEqual([false, 'text\n']);
+    // As a default ACL would have it.
+    write('mv', `/bin/mv "$@"; for to do :; done; /bin/chmod 0640 "$to"`);
+    expect(made(join(dir, 'inherits'))).toEqual([true, 'text\n']);
+  },
+);
 
 test('a file that runs as its owner still does, where cp has dropped that', () => {
   const [dir, programs] = [tempFolder(), tempFolder()];
@@ -101,20 +117,21 @@ test('a file for its owner only is made so, by as few programs as can be', () =>
   };
   expect(write(0o600)).toBe('f 600 0, stat\nf 600 7, mv\n stat\n');
   expect(write(0o600, undefined, false)).toBe('f 600 0, stat\nf 600 7, mv\n');
-  expect(write(0o640)).toBe('f 600 0, stat\nf 600 7, chmod\nf 640 7, mv\n stat\n');
+  expect(write(0o750)).toBe('f 600 0, stat\nf 600 7, chmod\nf 750 7, mv\n stat\n');
+  expect(write(0o640)).toBe('f 640 0, stat\nf 640 7, mv\n stat\n');
   const keep = { bits: 0o640, uid: process.getuid!(), gid: process.getgid!() } as Node;
   expect(write(0o640, keep)).toBe('f 600 0, stat\nf 600 7, cp\nf 640 7, mv\n stat\n');
   expect(write(0o640, keep, false)).toBe('f 600 0, stat\nf 600 7, cp\nf 640 7, mv\n');
 });
 
-test('where its folder would open it to others, nothing is written before it is closed', () => {
+test.for([0o600, 0o640, 0o440])('where its folder would open a file of mode %i to others, nothing is written before it is closed', bits => {
   const dir = tempFolder();
   const [path, seen] = [join(dir, 'key'), join(tempFolder(), 'seen')];
-  const note = `find ${dir} -type f -size +0 -perm /077 >>${seen}`;
+  const note = `find ${dir} -type f -size +0 -perm /${(0o077 & ~bits).toString(8)} >>${seen}`;
   // As a default ACL would have it.
-  const opening = `${note}; case $* in *fd/3) /bin/chmod 0640 ${dir}/.kplay.*;; esac`;
+  const opening = `${note}; case $* in *fd/3) /bin/chmod 0664 ${dir}/.kplay.*;; esac`;
   const programs = programsThat({ stat: opening, chmod: note, mv: note, rm: note, mktemp: note });
-  expect(putSecret(path, 0o600, programs)).toEqual([0, '', 0o600]);
+  expect(putSecret(path, bits, programs)).toEqual([0, '', bits]);
   expect([readFileSync(path, 'utf8'), readFileSync(seen, 'utf8'), readdirSync(dir)]).toEqual(['secret\n', '', ['key']]);
 });
 

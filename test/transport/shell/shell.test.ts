@@ -1,6 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { gzipSync } from 'node:zlib';
 import fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { Connection } from '../../../src/model/session.ts';
@@ -39,6 +40,21 @@ describe.each(shells)('a persistent shell on $name', ({ argv }) => {
   test('keeps stdout, stderr and status apart', async () => {
     const { rc, stdout, stderr } = await connection.run({ script: 'echo out; echo err >&2; printf more; exit 7' });
     expect([rc, stdout.toString(), stderr.toString()]).toEqual([7, 'out\nmore', 'err\n']);
+  });
+
+  test.for(['cat', 'head -c 3', 'exit 3'])('takes compressed input for `%s`, and goes on behind it', async script => {
+    const stdin = Buffer.from(randomBytes(MIB / 4).toString('hex'));
+    // Other bytes than those of `stdin`, to show which were sent.
+    const { stdout } = await connection.run({ script, stdin: Buffer.from('plain'), gzipped: () => gzipSync(stdin) });
+    expect(stdout.equals(stdin.subarray(0, { cat: Infinity, 'head -c 3': 3 }[script] ?? 0))).toBe(true);
+    expect(await text('echo next')).toBe('next\n');
+  });
+
+  test('is sent plain input where the host has no gzip', async () => {
+    const bare = await connectBy(command => argv(command.replace('cat gzip;', 'cat no-such-gzip;').replace('"$_kt $_kk"', '"$_kt gzip"')));
+    const { stdout } = await bare.run({ script: 'cat', stdin: Buffer.from('plain'), gzipped: () => gzipSync('other') });
+    expect(stdout.toString()).toBe('plain');
+    await bare.close();
   });
 
   test.for(['2>&1', '2>/dev/null', '2>>/dev/full'])('works where a .bashrc says exec %s', async elsewhere => {
