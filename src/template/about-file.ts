@@ -1,16 +1,13 @@
 import { statSync } from 'node:fs';
-import { hostname, userInfo } from 'node:os';
+import { controllerHost, controllerUser } from '../model/identity.ts';
 import type { TemplateOptions } from '../model/module.ts';
 import { DateTime, strftime } from '../value/datetime.ts';
 import type { Value } from '../value/value.ts';
 
 /** Owners of the controller's files: this user by name, others by number. Asked once, as it reads /etc/passwd. */
 const ownerNames = (): ((uid: number) => string) => {
-  let user: { readonly uid: number; readonly username: string } | undefined;
-  return uid => {
-    user ??= userInfo();
-    return uid === user.uid ? user.username : String(uid);
-  };
+  let user: string | undefined;
+  return uid => (uid === process.geteuid?.() ? (user ??= controllerUser()) : String(uid));
 };
 
 /** What a template file is called, and the file that it is for. */
@@ -32,7 +29,7 @@ export const fileVariables = (managed = 'Ansible managed'): ((path: string, name
     );
     return new Map<string, Value>([
       ['ansible_managed', strftime(said, DateTime.local(mtime))],
-      ['template_host', hostname()],
+      ['template_host', controllerHost()],
       ['template_mtime', DateTime.local(mtime)],
       ['template_run_date', DateTime.local(new Date())],
       ['template_uid', ownerOf(uid)],

@@ -1,6 +1,6 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
-import { userInfo } from 'node:os';
 import { dirname, join } from 'node:path';
+import { controllerUser } from '../../model/identity.ts';
 import type { Status } from '../../model/event.ts';
 import { lineWidth } from '../../model/text/wrap-text.ts';
 import { hostLogsReport } from '../../report/callbacks/host-logs.ts';
@@ -103,7 +103,7 @@ export const openCallbacks = (settings: Settings, isRun: boolean, tells: boolean
       : attempt(logPath, () => logFile(logPath, message => void stderr.write(`[WARNING]: ${message}\n`), 'a', 0o666));
   return [
     ...(isRun && tells ? callbacksEnabled.flatMap(name => open[name]?.() ?? []) : []),
-    ...(log ? [logReport(log, { verbosity: Math.max(verbosity, logVerbosity), diff, user: userInfo().username, pid: process.pid })] : []),
+    ...(log ? [logReport(log, { verbosity: Math.max(verbosity, logVerbosity), diff, user: controllerUser(), pid: process.pid })] : []),
     ...(isRun && retryFilesEnabled ? [retryReport(write, { writeFile: save, ...(folder !== undefined && { folder }) })] : []),
   ];
 };

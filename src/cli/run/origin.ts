@@ -1,18 +1,9 @@
-import { hostname, userInfo } from 'node:os';
 import type { Origin } from '../../model/event.ts';
+import { controllerHost, controllerUser } from '../../model/identity.ts';
 import type { Settings } from '../options/settings.ts';
 
 /** Who runs kplay, and where. */
-export const whoAndWhere = (): Pick<Origin, 'user' | 'controller'> => ({ user: userName(), controller: hostname() });
-
-/** In a container a user may have no name. */
-const userName = (): string => {
-  try {
-    return userInfo().username;
-  } catch {
-    return `uid ${process.getuid?.()}`;
-  }
-};
+export const whoAndWhere = (): Pick<Origin, 'user' | 'controller'> => ({ user: controllerUser(), controller: controllerHost() });
 
 /** Only settings that are named here: none of them holds a secret. Of `-e` that leaves the names. */
 export const originOf = (settings: Settings, extraVars: Iterable<string>): Origin => {

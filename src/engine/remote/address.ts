@@ -1,6 +1,6 @@
-import { userInfo } from 'node:os';
 import { withoutCollection } from '../../model/builtin.ts';
 import { KplayError } from '../../model/errors.ts';
+import { controllerUser } from '../../model/identity.ts';
 import type { Address, Become, SshArgs } from '../../model/session.ts';
 import type { InheritedKeywords } from '../../playbook/types.ts';
 import type { Scope } from '../../value/scope.ts';
@@ -134,7 +134,7 @@ export const becomeOf = (scope: Scope, keyword: Keyword, defaults: ConnectionDef
   if (address.connection === 'plugin' || !becomes(scope, keyword, defaults)) return undefined;
   const user = text(first(scope, 'ansible_become_user', 'ansible_sudo_user') ?? keyword('becomeUser') ?? defaults.becomeUser) ?? 'root';
   const method = methodOf(methodNamed(scope, keyword, defaults));
-  const login = address.connection === 'local' ? userInfo().username : address.user;
+  const login = address.connection === 'local' ? controllerUser() : address.user;
   if ((user === login && defaults.becomeSameUser !== true) || method === undefined) return undefined;
   const password = text(first(scope, 'ansible_become_password', 'ansible_become_pass', 'ansible_sudo_pass') ?? defaults.becomePassword);
   const flags = text(first(scope, 'ansible_become_flags') ?? keyword('becomeFlags') ?? defaults.becomeFlags);

@@ -1,4 +1,4 @@
-import { hostname, userInfo } from 'node:os';
+import { controllerHost, controllerUser } from '../../model/identity.ts';
 import type { Duplex } from 'node:stream';
 import type { Clock } from '../../model/clock.ts';
 import { KplayError } from '../../model/errors.ts';
@@ -32,7 +32,7 @@ const GIVEN_UP_MS = 5_000;
 
 /** A guard's view of the run's hosts. */
 export const guardClient = ({ inventory, scopeOf, contextOf: reach, run, clock, signal }: GuardClientOptions): GuardClient => {
-  const by = `run ${run} of ${userInfo().username}@${hostname()}`;
+  const by = `run ${run} of ${controllerUser()}@${controllerHost()}`;
   const lost = new Map<string, { readonly error: unknown; readonly at: number }>();
   const contextOf = async (host: string): Promise<ExecutionContext> => {
     const last = lost.get(host);

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { hostname, userInfo } from 'node:os';
+import { controllerHost, controllerUser } from '../../model/identity.ts';
 import { type HostConfig, configError } from './line.ts';
 
 /** Where a connection leads, as far as the settings tell so far. */
@@ -26,7 +26,7 @@ export interface LocalUser {
 
 export const localUser = (home: string, env: LocalUser['env']): LocalUser => {
   let name: string | undefined;
-  return { home, env, userName: () => (name ??= userInfo().username) };
+  return { home, env, userName: () => (name ??= controllerUser()) };
 };
 
 /** Reads the destination from the settings found so far. Until HostName is final, it may contain `%h`, the original name. */
@@ -64,7 +64,7 @@ const tokensOf = (
   { original, host, port, user, alias, jump = '' }: Destination,
   { home, userName }: LocalUser,
 ): Readonly<Record<string, string>> => {
-  const localHostname = hostname();
+  const localHostname = controllerHost();
   return {
     '%': '%',
     C: createHash('sha1').update(`${localHostname}${host}${port}${user}${jump}`).digest('hex'),
