@@ -12,6 +12,8 @@ const DASHED = /^[\u2010-\u2015\u2212]+[A-Za-z]/;
 export const runCli = async (argv: readonly string[], system: System): Promise<number> => {
   // What the scripts of `kplay completion` ask. No command: a line that is half typed is not for commander to read.
   if (argv[0] === '__complete') return await (await import('./editors/completion/answer.ts')).printAnswer(argv.slice(1), COMMANDS, system);
+  // What a pod of --shards runs. Nobody types it.
+  if (argv[0] === '__shard') return await (await import('./shards/shard.ts')).serveAsShard(system);
   let exitCode = 0;
   const program = programOf(argv, system, async command => {
     exitCode = await command();

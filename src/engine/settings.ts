@@ -13,6 +13,7 @@ import type { Value } from '../value/value.ts';
 import type { FactRules } from '../vars/facts.ts';
 import type { Journal } from './journal/journal.ts';
 import type { LookAheadPolicy } from './look-ahead-policy.ts';
+import type { Shard } from './shard.ts';
 
 /** Defaults of the command line and the config; variables and keywords override them as in Ansible. */
 export interface ConnectionDefaults {
@@ -109,6 +110,8 @@ export interface RunOptions extends FactRules {
   readonly overrides: ReadonlySet<string>;
   /** Left out: nothing is noted, and the run cannot be resumed. */
   readonly journal?: Journal;
+  /** Left out: this process has all hosts. */
+  readonly shard?: Shard;
   readonly emit: Emit;
   readonly signal: AbortSignal;
   readonly lookAhead?: LookAheadPolicy;

@@ -2,6 +2,7 @@ import type { Agent, IncomingHttpHeaders, IncomingMessage } from 'node:http';
 import type { Duplex } from 'node:stream';
 import type { ConnectionOptions } from 'node:tls';
 import pLimit from 'p-limit';
+import type { WebSocket } from 'ws';
 import { unlessAborted } from '../model/abort.ts';
 
 /** Where a server is, and how it and the client authenticate. */
@@ -74,6 +75,25 @@ export class HttpClient implements Disposable {
   async follow(request: HttpRequest): Promise<{ readonly status: number; readonly lines: AsyncIterable<string> }> {
     const response = await unlessAborted(this.#ask(request), request.signal);
     return { status: response.statusCode ?? 0, lines: linesOf(response, request.signal) };
+  }
+
+  /** A WebSocket on a stream of its own, paused; or the answer of a server that refuses it. */
+  async upgrade({ path, headers, signal }: HttpRequest, protocol: string): Promise<WebSocket | HttpResponse> {
+    const { host, port, headers: originHeaders } = this.#origin;
+    const { WebSocket } = await import('ws');
+    // The agent's streams have TLS already.
+    const url = `ws://${host.includes(':') ? `[${host}]` : host}:${port}${path}`;
+    const socket = new WebSocket(url, protocol, { agent: this.#agent, headers: encodeHeaders({ ...originHeaders, ...headers }) });
+    const { promise, resolve, reject } = Promise.withResolvers<WebSocket | IncomingMessage>();
+    socket.on('error', reject).on('unexpected-response', (_request, response) => resolve(response));
+    socket.on('open', () => {
+      socket.pause();
+      resolve(socket);
+    });
+    const answer = await unlessAborted(promise, signal);
+    if (answer instanceof WebSocket) return answer;
+    const body = await unlessAborted(answer.toArray(), signal).finally(() => socket.terminate());
+    return { status: answer.statusCode ?? 0, body: body.join('') };
   }
 
   async #send(request: HttpRequest): Promise<HttpResponse> {

@@ -1,3 +1,4 @@
+import type { Duplex } from 'node:stream';
 import * as z from 'zod';
 import { KplayError } from '../model/errors.ts';
 import type { ApiTunnel } from '../model/api-tunnel.ts';
@@ -74,8 +75,8 @@ const listPage = z.object({
 });
 
 /**
- * The Kubernetes API behind one task's host. Not @kubernetes/client-node: it brings a class for every kind, two HTTP libraries and WebSockets
- * into a program that speaks eight requests of JSON over streams of its own. Fails with ApiError.
+ * The Kubernetes API behind one task's host. Not @kubernetes/client-node: it brings a class for every kind and two HTTP libraries
+ * into a program that speaks ten requests of JSON over streams of its own. Fails with ApiError.
  */
 export class Kubernetes implements Disposable {
   readonly #requests: Requests;
@@ -218,6 +219,12 @@ export class Kubernetes implements Disposable {
     };
     const request = { path: `${objectPath(ref)}/eviction`, method: 'POST', body, what: `evict ${describeObject(ref)}`, noRetry: true };
     return (await this.#findOptional(request)) !== undefined;
+  }
+
+  /** A stream to a port on a pod's own loopback, as `kubectl port-forward` has it. */
+  forward(pod: ObjectRef, port: number): Promise<Duplex> {
+    const what = `forward a port of ${describeObject(pod)}`;
+    return this.#requests.forward({ path: `${objectPath(pod)}/portforward`, query: { ports: String(port) }, what });
   }
 
   [Symbol.dispose](): void {

@@ -1,3 +1,4 @@
+import type { Duplex } from 'node:stream';
 import { HttpClient, type HttpRequest } from '../http/client.ts';
 import { KplayError } from '../model/errors.ts';
 import { parseJson } from '../model/json.ts';
@@ -5,6 +6,7 @@ import type { ApiTunnel } from '../model/api-tunnel.ts';
 import type { Plain } from '../model/module.ts';
 import { ApiError, failureStatus } from './api-error.ts';
 import type { Manifest } from './client.ts';
+import { CHANNELS, forwardedStream } from './forward.ts';
 import type { Access } from './kubeconfig.ts';
 
 export interface ApiRequest {
@@ -94,6 +96,21 @@ export class Requests implements Disposable {
       signal.throwIfAborted();
       throw error instanceof KplayError ? error : ApiError.noAnswer(what, this.#server, true, error);
     }
+  }
+
+  /** A stream to a pod's port, for as long as both ends like. Nothing is retried. */
+  async forward(request: ApiRequest): Promise<Duplex> {
+    const { what } = request;
+    const signal = AbortSignal.any([this.tunnel.signal, AbortSignal.timeout(ANSWER_TIMEOUT_MS)]);
+    const { headers, ...message } = await this.#message(request);
+    const answer = await this.#http
+      .upgrade({ ...message, headers: { ...headers, accept: '*/*' }, signal }, CHANNELS)
+      .catch((error: unknown) => {
+        this.tunnel.signal.throwIfAborted();
+        throw ApiError.noAnswer(what, this.#server, true, error);
+      });
+    if ('status' in answer) throw ApiError.refused({ what, reads: true, secret: false }, answer);
+    return forwardedStream(answer);
   }
 
   get #server(): string {

@@ -95,8 +95,12 @@ export class Vault {
     if (plaintext.length > MOST_WATCHED_BYTES) return;
     const digest = hash('sha256', encrypted);
     if (this.#opened.has(digest) || !isUtf8(plaintext)) return;
-    const opened = { digest, text: plaintext.toString(), where };
-    this.#opened.set(digest, opened);
+    this.learn({ digest, text: plaintext.toString(), where });
+  }
+  /** Also of what another process of the run has decrypted. */
+  learn(opened: OpenedText): void {
+    if (this.#opened.has(opened.digest)) return;
+    this.#opened.set(opened.digest, opened);
     for (const watcher of this.#watchers) watcher(opened);
   }
 

@@ -38,6 +38,8 @@ export interface Options {
   readonly isReal?: boolean;
   readonly diff?: boolean;
   readonly journal?: Journal;
+  /** Instead of the engine's own. */
+  readonly run?: typeof run;
 }
 export interface Ran {
   readonly exitCode: number;
@@ -114,7 +116,7 @@ export const runOn = async (
     emit: event => events.push({ time: '', ...event } as Event),
     signal: options.signal ?? new AbortController().signal,
   };
-  const { exitCode } = await run({ ...given, ...(options.breaks && BREAKS[options.breaks](given, host)) });
+  const { exitCode } = await (options.run ?? run)({ ...given, ...(options.breaks && BREAKS[options.breaks](given, host)) });
   return { exitCode, events, outcomes: events.flatMap(lineOf) };
 };
 

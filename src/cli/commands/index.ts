@@ -22,6 +22,7 @@ import {
   verbose,
 } from '../options/definitions/run.ts';
 import { scenarios } from '../options/definitions/scenarios.ts';
+import { sharding } from '../options/definitions/shards.ts';
 import type { OptionGroup } from '../options/option.ts';
 import { atLeast } from '../options/value-types.ts';
 import type { System } from '../system.ts';
@@ -167,6 +168,7 @@ export const COMMANDS: readonly CommandDefinition[] = [
       lines,
       otherOutput,
       testResults,
+      sharding,
     ],
     run: async (system, names: string[], { plan, ...flags }: Options & { plan?: string }) =>
       plan === undefined

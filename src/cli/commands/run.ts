@@ -5,12 +5,15 @@ import { type Config, loadConfig } from '../options/config.ts';
 import type { Options } from '../options/definitions/index.ts';
 import { withInventoryLock } from '../run/inventory-lock.ts';
 import { withReports } from '../run/reports.ts';
-import { playbookPath, runSettings } from '../options/settings.ts';
+import { playbookPath, type RunSettings, runSettings } from '../options/settings.ts';
+import type { ShardFlags } from '../shards/controller.ts';
 import type { System } from '../system.ts';
 import { openingText } from './version.ts';
 
+type RunFlags = Options & ShardFlags;
+
 /** `kplay run`. */
-export const runPlaybooks = async (names: readonly string[], flags: Options, system: System): Promise<number> => {
+export const runPlaybooks = async (names: readonly string[], flags: RunFlags, system: System): Promise<number> => {
   if (names.length === 0 && flags.resume === undefined) {
     system.stderr.write("error: missing required argument 'playbook'\n(--help lists what there is)\n");
     return EXIT.wrongCommandLine;
@@ -22,11 +25,14 @@ export const runPlaybooks = async (names: readonly string[], flags: Options, sys
     return await resume({ names, flags, pathOf }, system, (...before) => runWith(config, system, ...before));
   }
   if (flags.runAgain ?? flags.takeAsDone) throw new KplayError('E_USAGE', '--run-again and --take-as-done answer questions of --resume');
+  if (flags.shards === undefined && (flags.shardImage ?? flags.shardWith ?? flags.shardKubeconfig ?? flags.shardNamespace))
+    throw new KplayError('E_USAGE', 'options of shards need --shards');
   return await runWith(config, system, names, flags);
 };
 
-const runWith = async (config: Config, system: System, names: readonly string[], flags: Options, resuming?: Resuming): Promise<number> => {
-  const settings = withJournal(await runSettings(names, flags, config, system), 'run', flags, system, resuming);
+const runWith = async (config: Config, system: System, names: readonly string[], flags: RunFlags, resuming?: Resuming): Promise<number> => {
+  const here = await runSettings(names, flags, config, system);
+  const settings = flags.shards === undefined ? withJournal(here, 'run', flags, system, resuming) : inShards(here, flags, system);
   const { semantics, semanticsBy } = settings;
   if (semantics === '2.19' && semanticsBy !== undefined)
     system.stderr.write(
@@ -43,4 +49,12 @@ const runWith = async (config: Config, system: System, names: readonly string[],
   if (exitCode !== 0 && exitCode !== EXIT.refused && system.terminal.stderr && settings.journalling)
     (await import('../journal/resume.ts')).tellHowToResume(settings.journalling, system);
   return exitCode;
+};
+
+/** Without a journal: what each host has done is known only in its shard. */
+const inShards = (settings: RunSettings, flags: ShardFlags, system: System): RunSettings => {
+  system.keeper?.decline();
+  const runElsewhere: RunSettings['runElsewhere'] = async options =>
+    (await import('../shards/controller.ts')).runInShards(flags, settings, options, system);
+  return { ...settings, runElsewhere };
 };

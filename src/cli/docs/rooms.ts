@@ -34,6 +34,10 @@ export const ROOMS: Readonly<Record<string, Room>> = {
     holds: 'what a run would do, and runs that are held to it',
     imports: ['model', 'value', 'vars', 'playbook', 'probes', 'engine'],
   },
+  shards: {
+    holds: 'one run in many pods, each with a part of the hosts',
+    imports: ['model', 'vault', 'playbook', 'kubernetes', 'engine'],
+  },
   operate: { holds: 'keeps clusters as objects of Kubernetes declare them', imports: ['model', 'kubernetes'] },
   logs: { holds: 'log lines, from the store or from hosts', imports: ['model', 'shell', 'http', 'kubernetes'] },
   galaxy: { holds: 'roles and collections, fetched and installed', imports: ['model', 'value', 'yaml', 'template'] },
@@ -55,6 +59,7 @@ export const ROOMS: Readonly<Record<string, Room>> = {
       'transport',
       'engine',
       'plan',
+      'shards',
       'guard',
       'galaxy',
       'report',

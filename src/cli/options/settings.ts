@@ -47,6 +47,8 @@ export interface RunSettings extends Settings {
   readonly asksGuards?: boolean;
   /** Puts a plan between the run and its tasks. */
   readonly oversee?: (options: OverseenOptions) => OverseenOptions;
+  /** Takes the place of the run in this process. */
+  readonly runElsewhere?: (options: OverseenOptions) => Promise<number>;
   /** Left out: it writes no journal. */
   readonly journalling?: JournalSettings;
 }

@@ -142,6 +142,7 @@ export const path: ValueType<string> = {
   schema: (z, dir) => z.string().transform(value => resolve(dir, fromHome(value))),
   inConfig: 'a path',
 };
+export const repeatedPath: ValueType<readonly string[]> = { fromArgument: (value, before = [], cwd) => [...before, resolve(cwd, value)] };
 /** On the command line `-` is stdin. */
 export const passwordFile: ValueType<string> = {
   ...path,

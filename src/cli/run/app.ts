@@ -31,7 +31,7 @@ import type { RunSettings, Settings } from '../options/settings.ts';
 
 /** `kplay run`: checks everything that can be checked without a host, then runs or lists it. */
 export const runPlaybooks = async (settings: RunSettings, io: Io): Promise<number> => {
-  const { journalling } = settings;
+  const { journalling, runElsewhere } = settings;
   const start: Start = options => (journalling ? runJournalled({ ...settings, journalling }, options, startRun) : startRun(options));
   let isCompiled = false;
   // What Python says is seen where kplay was typed.
@@ -41,7 +41,7 @@ export const runPlaybooks = async (settings: RunSettings, io: Io): Promise<numbe
   });
   try {
     if (journalling) requireExtraVars(journalling, project.extraVars);
-    return await checkAndRun(settings, project, io, () => (isCompiled = true), start);
+    return await checkAndRun(settings, project, io, () => (isCompiled = true), runElsewhere ?? start);
   } finally {
     project.close();
   }

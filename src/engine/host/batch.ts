@@ -42,6 +42,8 @@ export class Batch {
   /** The play's. */
   readonly number: number;
   readonly hosts: readonly HostState[];
+  /** Those that this process takes through it: all, unless it is a shard. */
+  readonly ownHosts: readonly HostState[];
   readonly gather: Task | undefined;
   /** In the order they run; includes may add to the end. */
   readonly handlers: (readonly Task[])[];
@@ -55,7 +57,7 @@ export class Batch {
   /** Tasks of includes that were compiled for prefetching. */
   readonly prefetchedIncludes = new Map<Task, Map<string, readonly Node[]>>();
   /** Hosts that any_errors_fatal is about to fail. */
-  readonly #failing = new Set<string>();
+  readonly failing = new Set<string>();
   /** By any_errors_fatal: no later batch or play may start. */
   broken = false;
   /** Hosts that began a task, facts apart. */
@@ -81,7 +83,8 @@ export class Batch {
     this.forceHandlers = parts.forceHandlers;
     this.isSelectedByTags = parts.isSelectedByTags;
     this.hasSharedFate = parts.together || parts.maxFailPercentage !== undefined;
-    this.lockstep = new Lockstep(parts.hosts.map(({ name }) => name));
+    this.ownHosts = parts.hosts.filter(({ name }) => parts.context.options.shard?.owns(name) !== false);
+    this.lockstep = new Lockstep(this.ownHosts.map(({ name }) => name));
   }
 
   /** Waits for the others, unless the strategy lets every host run on. Where too many have failed by then, the play ends. */
@@ -91,6 +94,7 @@ export class Batch {
     if (!round.shared('lost', () => this.isLost())) return round;
     const reason = new PlayEnded('max_fail_percentage');
     this.lockstep.end(reason);
+    round.settle();
     throw reason;
   }
 
@@ -135,12 +139,12 @@ export class Batch {
   }
 
   /** Makes all but these hosts fail where they are (any_errors_fatal). */
-  failOthers(failed: ReadonlySet<string>): void {
-    for (const { name, out } of this.hosts) if (!out && !failed.has(name)) this.#failing.add(name);
+  failOthers(failed: ReadonlySet<string>, among: (host: string) => boolean = () => true): void {
+    for (const { name, out } of this.hosts) if (!out && !failed.has(name) && among(name)) this.failing.add(name);
   }
   /** Does this host fail now because another one did? */
   failsWithOthers({ name }: HostState): boolean {
-    return this.#failing.delete(name);
+    return this.failing.delete(name);
   }
 
   /** max_fail_percentage counts against the size of the batch, and must be exceeded. */

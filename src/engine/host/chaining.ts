@@ -19,7 +19,7 @@ const MOST_WAITING = 40_000;
 export const linksAllowed = ({ context: { options }, hosts, hasSharedFate }: Batch): number => {
   const isWatched =
     options.confirm !== undefined || options.strict === true || (options.overseer ?? options.journal?.resumed) !== undefined;
-  if (hasSharedFate || isWatched || options.anyErrorsFatal === true || (options.taskTimeoutSeconds ?? 0) > 0) return 0;
+  if (hasSharedFate || isWatched || options.shard || options.anyErrorsFatal === true || (options.taskTimeoutSeconds ?? 0) > 0) return 0;
   return Math.min(options.window - 1, MOST_LINKS, Math.ceil(MOST_WAITING / hosts.length));
 };
 

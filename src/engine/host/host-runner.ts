@@ -6,6 +6,7 @@ import { HostEnded, HostFailed } from './control-flow.ts';
 import type { HostState } from '../task/host-state.ts';
 import { include, prefetchInclude } from './include.ts';
 import type { Position, Round } from './lockstep.ts';
+import { requireTaskFitForShards } from './meetings.ts';
 import { runMeta } from './meta.ts';
 import { answer, notify } from './handlers.ts';
 import { failure, type Result, isChanged, isFailed, outcomeOf, statusOf } from '../task/result/result.ts';
@@ -201,6 +202,7 @@ export class HostRunner implements HostRun {
   /** One task; returns what it leads to: included tasks, handlers. */
   async #turn(task: Task, round: Round, cursor: Cursor): Promise<Next | undefined> {
     const { batch, host } = this;
+    requireTaskFitForShards(batch, task, round, cursor.handler);
     if (task.action === 'meta') return runMeta(this, task, round, cursor);
     if (!(await round.shared('confirmed', () => batch.confirms(task, host, cursor.handler)))) return undefined;
     const info = round.shared('info', () => batch.start(task, round, host, cursor.handler));
@@ -224,7 +226,7 @@ export class HostRunner implements HostRun {
     const forAll = batch.play.strategy === 'linear' && batch.runner.keywords(host, task).flag('runOnce');
     const once = forAll || (batch.play.strategy === 'linear' && batch.runner.bypassesHostLoop(task));
     const limited = (): Promise<Result> => batch.limited(host, task, work);
-    const result = await (once ? round.shared('once', limited) : limited());
+    const result = await (once ? round.once(limited) : limited());
     const own = !once || round.hosts[0] === host.name;
     // Those that are elsewhere, as an include was for one host only, get the result as well.
     const absent = own && forAll ? batch.hosts.filter(({ name, out }) => !out && !round.hosts.includes(name)) : [];
@@ -262,9 +264,8 @@ export class HostRunner implements HostRun {
   #failOthers(task: Task, round: Round, once: boolean): boolean {
     const { batch, host } = this;
     const fatal = once || batch.runner.keywords(host, task).flag('anyErrorsFatal', batch.context.options.anyErrorsFatal);
-    const failed = round.shared('failed', () => new Set<string>());
-    failed.add(host.name);
-    if (fatal) round.shared('fatal', () => round.onSettled(() => batch.failOthers(failed)));
+    round.failed.add(host.name);
+    if (fatal) round.failAll(() => batch.failOthers(round.failed));
     return fatal;
   }
 }

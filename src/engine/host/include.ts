@@ -46,6 +46,7 @@ export const include = (hostRun: HostRun, task: Task, info: TaskInfo, round: Rou
   const wanted = wantedIn(round);
   const keys = keysOf(asked);
   for (const [index, one] of asked.entries()) {
+    round.included.add(keys[index]!);
     const others = wanted.get(keys[index]!);
     if (others) others.hosts.push(host.name);
     else wanted.set(keys[index]!, { one, hosts: [host.name] });
@@ -83,7 +84,8 @@ const follow = async (
         hostRun.failAt({ task, result: one.refused, round, once, rescued: cursor.rescued });
       }
     }
-    return included.map(one => (keys.includes(one.key) && 'nodes' in one ? one.nodes : []));
+    const own = new Map(included.flatMap(one => (keys.includes(one.key) && 'nodes' in one ? [[one.key, one.nodes]] : [])));
+    return [...asked.included].map(key => own.get(key) ?? []);
   });
   const all = mine.flat();
   let from = 0;

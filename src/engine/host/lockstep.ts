@@ -1,3 +1,5 @@
+import type { Result } from '../task/result/result.ts';
+
 /** Where a host stands in a play: the path of child numbers through sections, blocks and includes. Compared in order. */
 export type Position = readonly number[];
 
@@ -10,32 +12,53 @@ export const comparePositions = (a: Position, b: Position): number => {
 /** The hosts that take one task together, in the play's order. */
 export class Round {
   readonly hosts: readonly string[];
-  readonly #shared = new Map<string, unknown>();
-  #left: number;
-  readonly #settled: (() => void)[] = [];
+  /** Those that have failed at it. */
+  readonly failed = new Set<string>();
+  /** That is a failure of all hosts. */
+  isFatal = false;
+  /** What they include at it, in the order in which they asked. */
+  included = new Set<string>();
   /** When the last host has finished. */
   readonly ended: Promise<void>;
-  readonly #end: () => void;
-  constructor(hosts: readonly string[]) {
+  readonly end: () => void;
+  readonly #shared = new Map<string, unknown>();
+  #left: number;
+  #onFatal: (() => void) | undefined;
+
+  /** `count`: how many of them take it in this process. */
+  constructor(hosts: readonly string[], count = hosts.length) {
     this.hosts = hosts;
-    this.#left = hosts.length;
-    ({ promise: this.ended, resolve: this.#end } = Promise.withResolvers<void>());
+    this.#left = count;
+    ({ promise: this.ended, resolve: this.end } = Promise.withResolvers<void>());
   }
   /** Made by the first host that asks, and the same for all. */
   shared<T>(key: string, make: () => T): T {
     if (!this.#shared.has(key)) this.#shared.set(key, make());
     return this.#shared.get(key) as T;
   }
+  /** The same for the task itself. */
+  once(work: () => Promise<Result>): Promise<Result> {
+    return this.shared('once', work);
+  }
+  /** `failOthers` is called when the last host has finished. */
+  failAll(failOthers: () => void): void {
+    this.isFatal = true;
+    this.#onFatal = failOthers;
+  }
   /** Called by each host when it has finished the task. */
   settle(): void {
-    if (--this.#left > 0) return;
-    for (const then of this.#settled) then();
-    this.#end();
+    if (--this.#left === 0) this.onSettled();
   }
-  /** Runs when the last host has finished. */
-  onSettled(then: () => void): void {
-    this.#settled.push(then);
+  protected onSettled(): void {
+    this.#onFatal?.();
+    this.end();
   }
+}
+
+/** The hosts that wait furthest behind, and are the next to go on. */
+export interface Front {
+  readonly position: Position;
+  readonly hosts: readonly string[];
 }
 
 interface Waiting {
@@ -54,6 +77,7 @@ export class Lockstep {
   readonly #detached = new Set<string>();
   readonly #waiting = new Map<string, Waiting>();
   #ended: Error | undefined;
+  #changed: PromiseWithResolvers<void> | undefined;
 
   constructor(hosts: readonly string[]) {
     this.#order = new Map(hosts.map((host, index) => [host, index]));
@@ -89,18 +113,46 @@ export class Lockstep {
     this.#waiting.clear();
   }
 
-  #release(): void {
-    if (this.#waiting.size === 0 || this.#waiting.size < this.#live.size) return;
+  get ended(): Error | undefined {
+    return this.#ended;
+  }
+  get isEmpty(): boolean {
+    return this.#live.size + this.#detached.size === 0;
+  }
+
+  /** From the first call on, hosts go on only by `resume`. Resolves when all wait that others would wait for, or all have left. */
+  async standstill(): Promise<void> {
+    this.#changed ??= Promise.withResolvers();
+    while (!this.isEmpty && !this.#allWait) await this.#changed.promise;
+  }
+  /** Undefined while a host is on its way, or none is there. */
+  front(): Front | undefined {
+    if (!this.#allWait) return undefined;
     let first: Position | undefined;
     for (const { position } of this.#waiting.values()) if (!first || comparePositions(position, first) < 0) first = position;
-    const front = [...this.#waiting].filter(([, { position }]) => comparePositions(position, first!) === 0);
-    front.sort(([a], [b]) => this.#order.get(a)! - this.#order.get(b)!);
-    const round = new Round(front.map(([host]) => host));
-    for (const [host] of front) this.#waiting.delete(host);
+    const hosts = [...this.#waiting].filter(([, { position }]) => comparePositions(position, first!) === 0).map(([host]) => host);
+    return { position: first!, hosts: hosts.sort((a, b) => this.#order.get(a)! - this.#order.get(b)!) };
+  }
+  resume(round: Round): void {
+    const waiting = round.hosts.flatMap(host => this.#waiting.get(host) ?? []);
+    for (const host of round.hosts) this.#waiting.delete(host);
     // Resumed later, as the last host to arrive is not awaiting yet. Where everything is prefetched, this is also the only moment in which signals, timers and
     // output get their turn.
     setImmediate(() => {
-      for (const [, { resume }] of front) resume(round);
+      for (const { resume } of waiting) resume(round);
     });
+  }
+
+  get #allWait(): boolean {
+    return this.#waiting.size > 0 && this.#waiting.size >= this.#live.size;
+  }
+  #release(): void {
+    if (this.#changed) {
+      this.#changed.resolve();
+      this.#changed = Promise.withResolvers();
+      return;
+    }
+    const front = this.front();
+    if (front) this.resume(new Round(front.hosts));
   }
 }

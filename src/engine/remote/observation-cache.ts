@@ -26,6 +26,11 @@ export interface Stamp {
   /** Something was acting at the same time: the result never counts. */
   readonly tainted: boolean;
 }
+/** What acts and waits have made worthless: what was seen of these targets, or of all. */
+export interface Voided {
+  readonly targets: readonly string[];
+  readonly isAll: boolean;
+}
 interface Held {
   readonly stamp: Stamp;
   readonly seen: unknown;
@@ -52,6 +57,8 @@ export class ObservationCache {
   readonly #held = new Map<string, Map<string, Map<string, Map<string, Held>>>>();
   readonly #epochs = new Map<string, number>();
   readonly #acting = new Set<Act>();
+  /** Since other shards were last told. */
+  #voided = { targets: new Set<string>(), isAll: false };
   #world = 0;
   #waits = 0;
   #maxAgeMs = maxAgeMs(1);
@@ -72,15 +79,30 @@ export class ObservationCache {
     const act = { target, reach, ...(limitMs !== undefined && { untilTick: this.#clock.tick() + limitMs }) };
     this.#acting.add(act);
     this.#invalidate(act);
+    this.#note(act);
     return act;
   }
   end(act: Act): void {
     this.#acting.delete(act);
+    this.#note(act);
   }
 
   /** Somebody has waited for something to change: older observations do not count any more. */
   passed(): void {
     this.#waits += 1;
+    this.#voided.isAll = true;
+  }
+
+  /** For other shards, which may have seen the same targets. An act that still runs counts again. */
+  takeVoided(): Voided {
+    for (const act of this.#acting) if (this.#goesOn(act)) this.#note(act);
+    const { targets, isAll } = this.#voided;
+    this.#voided = { targets: new Set(), isAll: false };
+    return { targets: isAll ? [] : [...targets], isAll };
+  }
+  void({ targets, isAll }: Voided): void {
+    for (const target of targets) this.#invalidate({ target, reach: 'host' });
+    if (isAll) this.#world += 1;
   }
 
   /** Called before a probe is sent. `behind`: the act that runs before it in the same shell. */
@@ -136,6 +158,10 @@ export class ObservationCache {
     if (this.#policy.ages && (waits !== this.#waits || this.#clock.tick() - tick > this.#maxAgeMs)) return false;
     if (this.#policy.actsVoidTheirTarget && targetEpoch !== (this.#epochs.get(target) ?? 0)) return false;
     return !tainted && (!this.#policy.actsMayVoidAll || worldEpoch === this.#world);
+  }
+  #note({ target, reach }: Act): void {
+    this.#voided.targets.add(target);
+    this.#voided.isAll ||= reach === 'world';
   }
   #invalidate({ target, reach }: Act): void {
     this.#epochs.set(target, (this.#epochs.get(target) ?? 0) + 1);

@@ -14,6 +14,7 @@ import type { Inventory } from '../../inventory/inventory.ts';
 import type { RunOptions } from '../settings.ts';
 import { TaskRunner } from '../task/task-runner.ts';
 import type { Variables } from '../task/variables.ts';
+import { Meetings } from '../host/meetings.ts';
 import { HostRunner } from '../host/host-runner.ts';
 
 /** What all batches of a play have in common. The play has only the tasks that tags select. */
@@ -95,7 +96,9 @@ const batchFor = (
 
 /** Every host runs independently; the end of the play, or an unexpected error, ends all. */
 const runHosts = async (batch: Batch): Promise<End> => {
-  const walks = batch.hosts.map(async host => {
+  const { shard } = batch.context.options;
+  const meetings = Promise.allSettled([shard && new Meetings(batch, shard).hold()]);
+  const walks = batch.ownHosts.map(async host => {
     try {
       await new HostRunner(batch, host).run();
     } catch (error) {
@@ -103,7 +106,7 @@ const runHosts = async (batch: Batch): Promise<End> => {
       throw error;
     }
   });
-  const ends = await Promise.allSettled(walks);
+  const ends = [...(await Promise.allSettled(walks)), ...(await meetings)];
   for (const [index, end] of ends.entries()) {
     if (end.status === 'fulfilled' || end.reason instanceof PlayEnded || end.reason instanceof HostEnded) continue;
     if (!batch.play.rolling) throw end.reason;

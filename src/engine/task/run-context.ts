@@ -12,6 +12,7 @@ import { Addresses } from '../remote/address.ts';
 import { Checks } from './arguments.ts';
 import type { AsyncJob } from '../remote/async-job.ts';
 import { Contents } from '../remote/contents.ts';
+import { Elsewhere } from '../shard.ts';
 import type { HostState } from './host-state.ts';
 import type { Observer } from '../remote/observer.ts';
 import type { ObservationCache } from '../remote/observation-cache.ts';
@@ -45,6 +46,7 @@ export class RunContext {
   /** What modules make once for all hosts. */
   readonly madeOnce = new Map<string, Promise<unknown>>();
   readonly contents = new Contents();
+  readonly elsewhere = new Elsewhere();
   /** Guards that acts of this run needed, or might have. */
   readonly guardsUsed = new Map<string, GuardUse>();
   readonly checks: Checks;

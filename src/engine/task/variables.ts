@@ -145,7 +145,7 @@ export class Variables {
   #view(name: string): Scope {
     const host = this.#context.hosts(name);
     const known = this.#views.get(name);
-    const { version } = host;
+    const version = host.version + this.#context.elsewhere.size;
     const { revision } = this.#context.options.inventory;
     if (known?.version === version && known.revision === revision) return known.scope;
     const scope = this.#layered(this.#ofHost(host), this.#context.templating, {}).lenient();
@@ -161,13 +161,13 @@ export class Variables {
   }
 
   #ofHost(state: HostState, task?: Task): VariableSources {
-    const { inventory, extraVars, varsRoot, overseer } = this.#context.options;
+    const { inventory, extraVars, varsRoot, overseer, shard } = this.#context.options;
     const host = inventory.host(state.name) ?? this.#stranger(state.name);
     const sources = {
       host: this.#context.hostVariables(foldersOf(varsRoot, this.play.folder, task)).layers(host),
       facts: state.facts,
       includeVars: state.included,
-      setFacts: state.known,
+      setFacts: shard?.owns(state.name) === false && inventory.hosts.has(state.name) ? this.#context.elsewhere : state.known,
       untaintedFacts: state.ownFacts,
       extraVars,
     };

@@ -44,11 +44,21 @@ const ETCD: readonly Recipe[] = [
   },
 ];
 
+/** For the pods of `--shards`: the Node.js that kplay itself runs on. */
+const NODE: Recipe = {
+  ...BUSYBOX,
+  repository: 'root/node',
+  tag: process.versions.node,
+  packages: [...BUSYBOX.packages, 'libc6', 'libstdc++6', 'libgcc-s1', 'libatomic1'],
+  copied: [process.execPath],
+};
+
 const RECIPES: Readonly<Record<ImageSet, () => Promise<readonly Recipe[]>>> = {
   etcd: async () => ETCD,
   kubernetes: kubernetesRecipes,
   kubeadm: kubeadmRecipes,
   kwok: kwokRecipes,
+  node: async () => [NODE],
   registry: async () => REGISTRY,
   storage: async () => STORAGE,
   ingress: async () => INGRESS,

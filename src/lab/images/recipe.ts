@@ -36,6 +36,8 @@ export interface Recipe {
   readonly conda?: Readonly<Record<string, CondaPackage>>;
   /** Wheel of each program that PyPI has, into /usr/local/bin. */
   readonly wheels?: Readonly<Record<string, WheelProgram>>;
+  /** Programs of this machine, into /usr/local/bin. The tag has to say which version they are. */
+  readonly copied?: readonly string[];
   /** Artifacts of Maven Central, by the folder that gets their jars and those that they need. */
   readonly jars?: Readonly<Record<string, readonly Artifact[]>>;
   /** Empty ones. */
@@ -80,7 +82,7 @@ export const imageOf = async (lab: Lab, recipe: Recipe, progress: (line: string)
     const root = join(scratch, 'root');
     await (recipe.isWhole ? unpackWithDependencies : unpackPackages)(lab, recipe.suite, recipe.packages, root);
     await layOut(root, recipe);
-    for (const path of programs) await copyFile(path, join(root, 'usr/local/bin', basename(path)));
+    for (const path of [...programs, ...(recipe.copied ?? [])]) await copyFile(path, join(root, 'usr/local/bin', basename(path)));
     for (const [path, artifacts] of Object.entries(recipe.jars ?? {}))
       await cp(await mavenJars(lab, artifacts, progress), join(root, path), { recursive: true });
     await writeImage(await packImage(root, recipe.command, scratch, recipe.entrypoint), folder);

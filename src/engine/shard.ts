@@ -1,0 +1,65 @@
+import type { Catalog } from '../model/catalog.ts';
+import { KplayError } from '../model/errors.ts';
+import type { Source } from '../model/source.ts';
+import type { Located, Play, Task } from '../playbook/types.ts';
+import { moduleOf } from '../playbook/whose-module.ts';
+import type { Value } from '../value/value.ts';
+
+/** One of several processes that run the same playbooks, each on its own hosts (docs/shards.md). */
+export interface Shard {
+  /** Its place among those that have met. */
+  readonly index: number;
+  owns(host: string): boolean;
+  /** Resolves once every shard has come to its next meeting, with what each has said there, this one included. What is said is JSON. */
+  meet<Said extends object>(said: Said): Promise<readonly Said[]>;
+}
+
+export const needsOneProcess = (what: string, at?: Source): KplayError =>
+  new KplayError('E_USAGE', `${what} cannot be done in shards`, { at, hint: 'run that part without --shards' });
+
+/** The facts and registers of other shards' hosts. Only their names are known, so to read one is an error, and never something undefined. */
+export class Elsewhere extends Map<string, Value> {
+  override get(name: string): undefined {
+    if (this.has(name)) throw needsOneProcess(`reading ${name} of another host`);
+    return undefined;
+  }
+}
+
+const isSet = (keyword: Located | undefined): boolean => keyword !== undefined && keyword.value !== false && keyword.value !== 0;
+const firstOf = (reasons: Readonly<Record<string, boolean>>, at: Source): KplayError | undefined => {
+  const [what] = Object.entries(reasons).find(([, holds]) => holds) ?? [];
+  return what === undefined ? undefined : needsOneProcess(what, at);
+};
+
+/** What shards could not do as one process does, of the play itself. */
+export const whyNotInShards = ({ rolling, strategy, order, varsPrompt, at }: Play): KplayError | undefined =>
+  firstOf(
+    {
+      rolling: rolling !== undefined,
+      [`strategy: ${strategy}`]: strategy !== 'linear',
+      'order: shuffle': /shuffle|\{/.test(String(order?.value)),
+      vars_prompt: varsPrompt.length > 0,
+    },
+    at,
+  );
+
+/** They change the inventory, or write on the controller. */
+const FOR_ALL_HOSTS: ReadonlySet<string | undefined> = new Set(['add_host', 'group_by', 'fetch']);
+const META_OF_ALL = /end_play|end_batch|clear_host_errors|clear_facts|refresh_inventory/;
+
+/** The same of a task. */
+export const whyNotTaskInShards = (task: Task, catalog: Catalog): KplayError | undefined => {
+  const { action, args, throttle, delegateFacts, at } = task;
+  const name = moduleOf(task, catalog)?.name;
+  const verb = String(args.get('_raw_params')?.value);
+  return firstOf(
+    {
+      [String(name)]: FOR_ALL_HOSTS.has(name),
+      [`meta: ${verb}`]: action === 'meta' && META_OF_ALL.test(verb),
+      'a pause for an answer': name === 'pause' && !args.has('seconds') && !args.has('minutes'),
+      throttle: isSet(throttle),
+      delegate_facts: isSet(delegateFacts),
+    },
+    at,
+  );
+};
