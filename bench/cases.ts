@@ -63,6 +63,7 @@ class Taken {
 }
 
 interface Wanted {
+  readonly playbook: string;
   readonly command: Command;
   readonly prepare?: string | undefined;
   readonly kinds: readonly Kind[];
@@ -72,14 +73,14 @@ interface Wanted {
 /** Every first run starts from nothing; every converged run follows a first one. */
 const measure = async (
   { name, runs, floors, opens, release }: Tool,
-  { command, prepare = '', kinds, hosts, taken }: Wanted,
+  { playbook, command, prepare = '', kinds, hosts, taken }: Wanted,
 ): Promise<void> => {
   if (opens) await timed(opens(command));
   for (let i = 0; i < runs; i++) {
     if (kinds.includes('first')) await askAll(hosts, `${RESET}\n${prepare}`);
     for (const kind of kinds) {
       await taken.take(name, kind, command);
-      for (const [floor, beside] of floors ?? []) await taken.take(floor, kind, beside);
+      for (const [floor, beside] of floors?.(playbook, kind) ?? []) await taken.take(floor, kind, beside);
     }
   }
   if (release) await timed(release);
@@ -128,7 +129,7 @@ export const playbookCases = async (
   for (const tool of inTurns(tools)) {
     const kinds = tool.kinds(name);
     if (kinds.length === 0) continue;
-    await measure(tool, { command: tool.play(name), prepare, kinds, hosts, taken });
+    await measure(tool, { playbook: name, command: tool.play(name), prepare, kinds, hosts, taken });
     const trees = await askAll(hosts, TREE);
     if (own === undefined)
       for (const [kind, script] of Object.entries(commands ?? {}) as [Kind, string][])
@@ -161,6 +162,6 @@ const rowsOf = ({ rows }: Taken, kind: Kind, told: ReadonlyMap<string, Pick<Row,
 export const factsCase = async (tools: readonly Tool[], hosts: readonly Host[]): Promise<Case> => {
   progress('facts');
   const taken = new Taken();
-  for (const tool of inTurns(tools)) if (tool.facts) await measure(tool, { command: tool.facts, kinds: ['converged'], hosts, taken });
+  for (const tool of inTurns(tools)) if (tool.facts) await measure(tool, { playbook: 'facts', command: tool.facts, kinds: ['converged'], hosts, taken });
   return { name: 'facts', title: `the facts of ${hosts.length} hosts`, rows: rowsOf(taken, 'converged'), commandsSeconds: 0 };
 };

@@ -50,7 +50,7 @@ const openLab = async (): Promise<{ readonly bench: Bench; readonly tools: reado
   writeFileSync(bench.hostsFile, JSON.stringify(hosts));
   const own = kplayTools(bench, ownRuns);
   // It compiles, once.
-  for (const { floors } of own) for (const floor of floors?.values() ?? []) await timed(floor);
+  for (const { floors } of own) for (const floor of floors?.('files', 'converged').values() ?? []) await timed(floor);
   return { bench, tools: [...own, ...(peers === undefined ? [] : peerTools(bench, peerRuns, peers))] };
 };
 let lab: ReturnType<typeof openLab> | undefined;

@@ -26,7 +26,7 @@ export interface Tool {
   /** Ends the connections that it leaves open. */
   readonly release?: Command;
   /** Measured after each run, so that all see the same load; by the names of their rows. */
-  readonly floors?: ReadonlyMap<string, Command>;
+  readonly floors?: (playbook: string, kind: Kind) => ReadonlyMap<string, Command>;
 }
 
 /** Where the bench runs. */
@@ -49,15 +49,17 @@ const targets = ({ inventory, limit }: Bench, forks: number): readonly string[] 
 const playbookFile = ({ home }: Bench, playbook: string): string => join(home, 'bench/playbooks', `${playbook}.yml`);
 
 /** Compiled code is kept for them as kplay keeps its own. */
-const floorsOf = ({ home, scratch, hostsFile }: Bench): ReadonlyMap<string, Command> => {
+const floorsOf = ({ home, scratch, hostsFile }: Bench): NonNullable<Tool['floors']> => {
   const floor = (...flags: readonly string[]): Command => ({
     argv: [process.execPath, join(home, 'bench/floor.ts'), hostsFile, ...flags],
     env: { NODE_COMPILE_CACHE: join(scratch, 'compiled'), NODE_NO_WARNINGS: '1' },
   });
-  return new Map([
+  const looking = [
     [FLOOR, floor()],
     [`${FLOOR}, TCP_NODELAY`, floor('--at-once')],
-  ]);
+  ] as const;
+  const changing = [`${FLOOR}, TCP_NODELAY, a program a change`, floor('--at-once', '--changes')] as const;
+  return (playbook, kind) => new Map(playbook === 'files' && kind === 'first' ? [...looking, changing] : looking);
 };
 
 export const kplayTools = (bench: Bench, runs: number): readonly Tool[] => {

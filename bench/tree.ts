@@ -17,4 +17,14 @@ find . "$@" -path ${DRAWN} -prune -o -type f -exec sha256sum {} + | sort
 `;
 
 export const RESET = `[ ! -e ${UNIT_FILE} ] || { systemctl disable --now ${SERVICE}; rm ${UNIT_FILE}; systemctl daemon-reload; }
-rm -rf ${ROOT}`;
+rm -rf ${ROOT} ${ROOT}.floor`;
+
+/** As many changes as a first run of files.yml makes, each by one program and with no look before it; a file comes by a rename, so nobody reads half of it. */
+export const CHANGES = `set -e
+mkdir ${ROOT}.floor; cd ${ROOT}.floor
+for a in 1 2 3 4 5 6 7 8 9; do mkdir d$a; done
+for a in 1 2 3; do for b in 0 1 2 3 4 5 6 7 8 9; do echo "$a$b" >new; mv new f$a$b; done; done
+for a in 1 2 3 4; do ln -s d$a l$a; done
+chmod 640 f10
+sync -f .
+`;
