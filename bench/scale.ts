@@ -37,8 +37,10 @@ const setUp = async (hosts: readonly Place[], inventory: string): Promise<void> 
   mkdirSync(trees);
   await kplay(inventory, '-l', first.name);
   for (const other of others) replicate(join(trees, first.name), join(trees, other.name), first, other);
-  await kplay(inventory);
+  // Few at a time: these hosts share /var/tmp, where each shell that has changed something looks at the notes of all others.
+  for (let from = 0; from < hosts.length; from += AT_ONCE) await kplay(inventory, '-l', `all[${from}:${Math.min(from + AT_ONCE, hosts.length) - 1}]`);
 };
+const AT_ONCE = 50;
 
 interface Measured {
   readonly hosts: number;
