@@ -17,6 +17,8 @@ export interface Shard {
 export const needsOneProcess = (what: string, at?: Source): KplayError =>
   new KplayError('E_USAGE', `${what} cannot be done in shards`, { at, hint: 'run that part without --shards' });
 
+export const onController = (at?: Source): KplayError => needsOneProcess('a task on the controller', at);
+
 /** The facts and registers of other shards' hosts. Only their names are known, so to read one is an error, and never something undefined. */
 export class Elsewhere extends Map<string, Value> {
   override get(name: string): undefined {

@@ -1,5 +1,6 @@
 import { relative } from 'node:path';
 import type { Luggage } from './luggage.ts';
+import { lineOf } from './wire.ts';
 
 /** On the pod's own loopback, which only the API server's port forwarding reaches. */
 export const PORT = 7200;
@@ -44,5 +45,5 @@ export const unpacking = ({ roots, files }: Luggage, start: readonly string[], p
     const volume = roots.findIndex(root => path.startsWith(`${root}/`));
     return { path: `${placeOf(volume)}/${relative(roots[volume]!, path)}`, ...about, base64: bytes.toString('base64') };
   });
-  return Buffer.concat([...lines, { start }].map(line => Buffer.from(`${JSON.stringify(line)}\n`)));
+  return Buffer.concat([...lines, { start }].map(line => Buffer.from(lineOf(line))));
 };

@@ -1,5 +1,5 @@
 import type { RunOptions } from '../engine/settings.ts';
-import { needsOneProcess, whyNotInShards, whyNotTaskInShards } from '../engine/shard.ts';
+import { needsOneProcess, onController, whyNotInShards, whyNotTaskInShards } from '../engine/shard.ts';
 import { everyTask, isSelected } from '../playbook/select.ts';
 import type { Part } from './member.ts';
 
@@ -16,7 +16,8 @@ export const partsOf = (
   const { hosts } = inventory.match('all', limit);
   const first = hosts.filter(host => guarded.has(host));
   const names = [...first, ...hosts.filter(host => !guarded.has(host))].map(({ name }) => name);
-  const ends = Array.from({ length: most }, (_, at) => Math.max(first.length, Math.ceil((names.length * (at + 1)) / most)));
+  const count = Math.min(most, names.length);
+  const ends = Array.from({ length: count }, (_, at) => Math.max(first.length, Math.ceil((names.length * (at + 1)) / count)));
   const parts = ends.map((end, at) => names.slice(ends[at - 1] ?? 0, end)).filter(({ length }) => length > 0);
   return parts.map((part, index) => ({ index, hosts: part }));
 };
@@ -34,5 +35,3 @@ export const requireFitForShards = ({ playbooks, catalog, selection, factCache }
     if (local) throw onController(local.at);
   }
 };
-
-export const onController = (at?: Parameters<typeof needsOneProcess>[1]): Error => needsOneProcess('a task on the controller', at);

@@ -22,6 +22,10 @@ export interface ToldError extends Pick<ErrorFacts, 'at' | 'detail' | 'hint'> {
   readonly message: string;
 }
 
+/** To node:readline, Unicode's own separators end a line, too. */
+export const lineOf = (message: object): string =>
+  `${JSON.stringify(message).replaceAll('\u2028', '\\u2028').replaceAll('\u2029', '\\u2029')}\n`;
+
 const BEAT_MS = 10_000;
 /** Templates for thousands of hosts may keep either side from speaking for a while. */
 const MOST_SILENT_BEATS = 12;
@@ -46,14 +50,19 @@ export class Wire<Sent extends object, Received extends object> implements Dispo
   }
 
   send(message: Sent): void {
-    if (this.#output.writable) this.#output.write(`${JSON.stringify(message)}\n`);
+    if (this.#output.writable) this.#output.write(lineOf(message));
   }
 
   /** Until the other side is gone, however that came about. */
   async *messages(): AsyncGenerator<Received> {
     try {
-      // Half a line is the last thing that a broken link gives.
-      for await (const line of this.#lines) yield* [parseJson(line, parsePlain) ?? []].flat() as Received[];
+      for await (const line of this.#lines) {
+        if (line === '') continue;
+        const message = parseJson(line, parsePlain);
+        // Half a line is the last thing that a broken link gives.
+        if (message === undefined) return;
+        yield message as Received;
+      }
     } catch (error) {
       if (typeof (error as NodeJS.ErrnoException).code !== 'string') throw error;
     }

@@ -103,6 +103,20 @@ test.for<[string, Data, Data?]>([
   await expect(ran).rejects.toMatchObject({ code: 'E_USAGE', message: expect.stringContaining(what), at: { file: '/play.yml' } });
 });
 
+test('a localhost among the hosts of a play ends the run, and is not left out', async () => {
+  const ran = runOn(new World(1), plays([set('one')], { hosts: 'all,localhost' }), { hosts: HOSTS, run: inShards(2) });
+  await expect(ran).rejects.toMatchObject({ code: 'E_USAGE', message: expect.stringContaining('on the controller') });
+});
+
+test('any text comes through, however many shards are asked for', async () => {
+  const msg = 'a\u2028b\u2029c\rd\ne\u0085';
+  const { outcomes } = await runOn(new World(1), plays([{ debug: { msg: '{{ text }}' } }]), {
+    hosts: HOSTS,
+    run: options => inShards(2 ** 40)({ ...options, extraVars: new Map([['text', msg]]) }),
+  });
+  expect(outcomes.filter(line => line.includes(JSON.stringify(msg)))).toHaveLength(4);
+});
+
 test('what tags leave out is not refused', async () => {
   const run: Options['run'] = async options => (requireFitForShards(options), { exitCode: 0 });
   const tasks = [{ ping: {}, tags: 'mine' }, { group_by: { key: 'x' } }];

@@ -28,7 +28,7 @@ test('refuses what is missing, too large, or in a folder of the image', () => {
 });
 
 test('the doorman writes it, starts the program on the same connection, lets nobody else in, and ends with the connection', async () => {
-  const odd = `it's "$(a)"\nname`;
+  const odd = `it's "$(a)"\n\u2028name`;
   const [from, to, port] = [
     folder({ [odd]: 'ü\0', 'bin/echo.js': 'console.log("here"); process.stdin.pipe(process.stdout)' }),
     folder({}),

@@ -1,8 +1,8 @@
+import { onController } from '../../engine/shard.ts';
 import type { OverseenOptions } from '../../engine/task/overseer.ts';
 import { type Diagnostic, KplayError } from '../../model/errors.ts';
 import type { Address } from '../../model/session.ts';
 import { Member } from '../../shards/member.ts';
-import { onController } from '../../shards/parts.ts';
 import { type FromShard, type ToShard, Wire } from '../../shards/wire.ts';
 import { Vault } from '../../vault/vault.ts';
 import { realClock } from '../clock.ts';

@@ -1,7 +1,7 @@
 import { setImmediate } from 'node:timers/promises';
 import type { Task } from '../../playbook/types.ts';
 import { moduleOf } from '../../playbook/whose-module.ts';
-import { needsOneProcess, type Shard, whyNotTaskInShards } from '../shard.ts';
+import { needsOneProcess, onController, type Shard, whyNotTaskInShards } from '../shard.ts';
 import type { Result } from '../task/result/result.ts';
 import type { Batch } from './batch.ts';
 import { PlayEnded, HostEnded } from './control-flow.ts';
@@ -29,7 +29,9 @@ export class Meetings {
   readonly #news: News;
   readonly #order: ReadonlyMap<string, number>;
 
+  /** Throws E_USAGE for a localhost that no inventory names, and so no shard has. */
   constructor(batch: Batch, shard: Shard) {
+    if (batch.hosts.some(({ name }) => batch.context.options.inventory.host(name)?.implicit)) throw onController(batch.play.at);
     this.#batch = batch;
     this.#shard = shard;
     this.#news = new News(batch, shard);
@@ -121,7 +123,7 @@ class SharedRound extends Round {
   }
 
   override async once(work: () => Promise<Result>): Promise<Result> {
-    if (this.#runsOnce) return (this.result = await super.once(work)) as Result;
+    if (this.#runsOnce) return (this.result = await super.once(work));
     this.asked.resolve();
     return (await this.#answer.promise)();
   }
