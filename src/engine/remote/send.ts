@@ -21,11 +21,10 @@ export const send = async (
   const startedAt = runtime.now();
   const timeoutMs = step.timeoutMs ?? taskTimeoutMs;
   const { stdin } = step;
-  const isFar = where.target.address.connection !== 'local';
   const request = {
     script: where.prelude + step.script,
     ...(stdin !== undefined && { stdin: stdin as Input }),
-    ...(stdin instanceof Uint8Array && isFar && { gzipped: () => runtime.contents?.gzipped(stdin) }),
+    ...(stdin instanceof Uint8Array && where.target.address.connection !== 'local' && { gzipped: () => runtime.contents?.gzipped(stdin) }),
     ...(where.become && { become: where.become }),
     ...(step.account !== undefined && { account: step.account }),
     ...(timeoutMs !== undefined && { timeoutMs }),
