@@ -24,7 +24,7 @@ const REMOVE_MS = 10_000;
 const NOBODY = 65_534;
 
 /** It holds no secret and no file. https://kubernetes.io/docs/concepts/workloads/controllers/job/#completion-mode */
-export const jobOf = ({ name, namespace, image, shards, roots }: JobSpec): Manifest => {
+const jobOf = ({ name, namespace, image, shards, roots }: JobSpec): Manifest => {
   const labels = { 'app.kubernetes.io/name': 'kplay', 'app.kubernetes.io/instance': name };
   const container = {
     name: 'shard',

@@ -14,8 +14,6 @@ export class Round {
   readonly hosts: readonly string[];
   /** Those that have failed at it. */
   readonly failed = new Set<string>();
-  /** That is a failure of all hosts. */
-  isFatal = false;
   /** What they include at it, in the order in which they asked. */
   included = new Set<string>();
   /** When the last host has finished. */
@@ -42,8 +40,11 @@ export class Round {
   }
   /** `failOthers` is called when the last host has finished. */
   failAll(failOthers: () => void): void {
-    this.isFatal = true;
     this.#onFatal = failOthers;
+  }
+  /** A host's failure at it is one of all. */
+  get isFatal(): boolean {
+    return this.#onFatal !== undefined;
   }
   /** Called by each host when it has finished the task. */
   settle(): void {

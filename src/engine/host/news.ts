@@ -24,8 +24,7 @@ export class News {
   constructor(batch: Batch, shard: Shard) {
     this.#batch = batch;
     this.#shard = shard;
-    const own = batch.hosts.filter(({ name }) => shard.owns(name));
-    this.#told = new Map(own.map(host => [host, { version: host.version, state: stateOf(host) }]));
+    this.#told = new Map(batch.ownHosts.map(host => [host, { version: host.version, state: stateOf(host) }]));
   }
 
   tell(): Told {
