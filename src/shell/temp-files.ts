@@ -10,7 +10,8 @@ import { raw, sh } from './sh.ts';
 
 /** Notes go to the first folder that can be written. The others are empty after a boot, or may not exist. */
 const FOLDERS = ['/var/tmp', '/tmp', '/dev/shm', '/run'];
-const ALL = FOLDERS.map(folder => `${folder}/.kplay.*`).join(' ');
+/** Before a shell has a name, the files of all; then its own. */
+const LEFT = FOLDERS.map(folder => `${folder}/\${_ko:-.kplay}.*`).join(' ');
 
 /**
  * Part of the remote shell's program, so these are single lines without single quotes and `!`. `_ka` looks at a process, `_kj` registers this shell,
@@ -21,10 +22,10 @@ export const TEMP_FILE_CLEANUP: readonly string[] = [
   '_ka() { read -r _kx 2>/dev/null <"/proc/$1/stat" || return 1; set -- ${_kx##*) }; _kc=$2; _ks=${20}; case $1 in Z) return 1 ;; esac; };',
   // Called before the first request that may change something. The note `act` says that there are such requests, and holds the process at our end of the
   // link. When that process is gone and a request still runs, nobody waits for it any more.
-  '_kj() { _ka $$; _ko=.kplay.$$.$_ks; _kg=$_kc;',
+  '_kj() { _ka $$; _ko=.kplay.$$.$_ks; _kg=$_kc; trap "_kw 2>/dev/null" EXIT;',
   'while _ka "$_kg"; do case $_kx in *"(su"* | *"(sh)"*) _kg=$_kc ;; *) break ;; esac; done; [ -d "/proc/$_kg" ] || _kg=$$;',
   `for _kf in ${FOLDERS.join(' ')}; do [ -w "$_kf" ] && break; done; _kf=$_kf/$_ko.; echo "$_kg" >"\${_kf}act"; };`,
-  `_kw() { set --; _ki=0; for _kk in ${ALL}; do [ -w "$_kk" ] || continue;`,
+  `_kw() { set --; _ki=0; for _kk in ${LEFT}; do [ -w "$_kk" ] || continue;`,
   '_kb=${_kk##*/.kplay.}; _kp=${_kb%%.*}; _kb=${_kb#*.}; _kb=${_kb%%.*};',
   'case $_kb in part) [ "$(date +%s)" -lt "$_kp" ] && continue ;; esac;',
   // A request that outlived its run may end first, so that nobody looks at half of what it does. That takes ten seconds at most for all of them, and only once.
@@ -33,7 +34,7 @@ export const TEMP_FILE_CLEANUP: readonly string[] = [
   '[ $_ki = 100 ] && break; sleep 0.1 || sleep 1; _ki=$((_ki + 1)); done;',
   'case $_kk in *"|"*) _kx=$(IFS="|"; set -f; set -- $_kk; shift; IFS=/; printf %s "/$*"); set -- "$@" "$_kx/.kplay.$_kp.$_kb."* ;; esac;',
   'set -- "$@" "$_kk"; done; case $# in 0) ;; *) rm -rf "$@" ;; esac; };',
-  'trap "_kw 2>/dev/null" EXIT; trap exit PIPE; _kw 2>/dev/null;',
+  'trap exit PIPE; _kw 2>/dev/null;',
 ];
 /** Registers the shell that runs it, once. */
 export const REGISTER_SHELL = '[ -n "$_ko" ] || _kj 2>/dev/null';

@@ -4,7 +4,7 @@ import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { ScriptCache } from '../../src/shell/script-cache.ts';
-import { noteFolder, TEMP_FILE_CLEANUP, TEMP_PREFIX, makeTempFolder } from '../../src/shell/temp-files.ts';
+import { noteFolder, REGISTER_SHELL, TEMP_FILE_CLEANUP, TEMP_PREFIX, makeTempFolder } from '../../src/shell/temp-files.ts';
 import { requestFrame, remoteShellCommand } from '../../src/shell/remote-shell.ts';
 import { quote, sh } from '../../src/shell/sh.ts';
 import { tempFolder, shells } from '../transport/_shells.ts';
@@ -81,13 +81,26 @@ describe.each(shells)('what a shell leaves on $name', ({ argv }) => {
   });
 });
 
-test('many acts that outlive their runs are waited for together', () => {
-  const folder = tempFolder();
-  for (const pid of [process.pid, process.ppid]) {
+describe('acts that outlive their runs', () => {
+  const noteOf = (pid: number): string => {
     const start = readFileSync(`/proc/${pid}/stat`, 'utf8').replace(/.*\) /, '').split(' ')[19];
-    writeFileSync(join(folder, `.kplay.${pid}.${start}.act`), 'gone\n');
-  }
-  const cleanup = TEMP_FILE_CLEANUP.join(' ').replace(/in \/var\/tmp\/.kplay[^;]*/, sh`in ${folder}/.kplay.*`);
-  const { stdout } = spawnSync('sh', ['-c', `sleep() { printf .; }; ${cleanup}`], { encoding: 'utf8' });
-  expect([stdout.length, readdirSync(folder)]).toEqual([100, []]);
+    return `.kplay.${pid}.${start}.act`;
+  };
+  /** How often a shell sleeps that knows no other folder than this one. */
+  const sleepsIn = (folder: string, script = ''): number => {
+    const cleanup = TEMP_FILE_CLEANUP.join(' ').replaceAll(/\/var\/tmp|\/tmp|\/dev\/shm|\/run/g, quote(folder));
+    return spawnSync('sh', ['-c', `sleep() { printf .; }; ${cleanup} ${script}`]).stdout.length;
+  };
+
+  test('are waited for together', () => {
+    const folder = tempFolder();
+    for (const pid of [process.pid, process.ppid]) writeFileSync(join(folder, noteOf(pid)), 'gone\n');
+    expect([sleepsIn(folder), readdirSync(folder)]).toEqual([100, []]);
+  });
+
+  test('are left alone by a shell that ends: two whose link has gone would wait for each other', () => {
+    const [folder, note] = [tempFolder(), noteOf(process.pid)];
+    const sleeps = sleepsIn(folder, `${REGISTER_SHELL}; echo gone >${quote(join(folder, note))}`);
+    expect([sleeps, readdirSync(folder)]).toEqual([0, [note]]);
+  });
 });
