@@ -4,14 +4,19 @@
  */
 export class PrefetchWindow {
   #executions = Number.POSITIVE_INFINITY;
+  #isForChain = false;
 
   /** A difference was found and acted on. */
   acted(): void {
     this.#executions = 1;
   }
-  /** The next request is for that many at least. */
+  /** A chain may follow: the next request is for that many at least. */
   widen(executions: number): void {
     this.#executions = Math.max(this.#executions, executions);
+    this.#isForChain = true;
+  }
+  get isForChain(): boolean {
+    return this.#isForChain;
   }
   /** Nothing has acted yet, so everything that follows has been prefetched. */
   get endless(): boolean {
@@ -21,6 +26,7 @@ export class PrefetchWindow {
   next(): number {
     const executions = this.#executions;
     this.#executions *= 4;
+    this.#isForChain = false;
     return executions;
   }
 }

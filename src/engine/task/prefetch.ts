@@ -1,4 +1,4 @@
-import type { AnyModule, ModuleDefinition } from '../../model/catalog.ts';
+import type { AnyModule, Catalog, ModuleDefinition } from '../../model/catalog.ts';
 import { type Probe, probesIn } from '../../model/probe.ts';
 import type { RawVars, Task } from '../../playbook/types.ts';
 import { type Scope, wrapScope } from '../../value/scope.ts';
@@ -69,9 +69,12 @@ export const prefetchRequests = async (
   taskRun: TaskRun,
   from: ExecutionContext,
 ): Promise<readonly PrefetchRequest[]> => {
-  const window = new PrefetchBudget(from.target.machine.prefetchWindow.next(), runner.context.options.window);
+  const { prefetchWindow } = from.target.machine;
+  const { catalog, window: mostTasks } = runner.context.options;
+  const tasks = prefetchWindow.isForChain && mayTravel(taskRun.task, catalog) ? asFarAsAChain(taskRun, catalog) : withRest(taskRun);
+  const window = new PrefetchBudget(prefetchWindow.next(), mostTasks);
   try {
-    await guessAll(runner, taskRun, withRest(taskRun), from, window, 0);
+    await guessAll(runner, taskRun, tasks, from, window, 0);
   } catch (error) {
     if (error !== WINDOW_END) throw error;
   }
@@ -141,6 +144,18 @@ function* withRest({ task, upcoming }: TaskRun): Iterable<Task> {
   if (task.loop) yield task;
   yield* upcoming();
 }
+
+/** A chain's acts would void what was seen for the tasks after it. */
+function* asFarAsAChain(taskRun: TaskRun, catalog: Catalog): Iterable<Task> {
+  for (const task of withRest(taskRun)) {
+    if (!mayTravel(task, catalog)) return;
+    yield task;
+  }
+}
+const mayTravel = (task: Task, catalog: Catalog): boolean => {
+  const module = moduleOf(task, catalog);
+  return module?.kind === 'module' && module.foresee !== undefined;
+};
 
 /** Does the window end here? Not at the compiler's own mark at a role's end. */
 const isBoundary = ({ action, implicit }: Task, definition: ModuleDefinition | undefined, policy: LookAheadPolicy): boolean =>

@@ -148,6 +148,13 @@ test('where a host that skips everything is never connected, looks do not grow w
   expect(machines.requests.filter(script => script.includes('file39')).length).toBeLessThan(8);
 });
 
+test('what a task behind a chain needs is not looked at before the chain, whose acts would void it', async () => {
+  const tasks = [write('first'), { command: 'true' }, ...[...'abcdefghij'].map(name => write(name)), { slurp: { src: 'behind' } }];
+  const { machines } = await go({ tasks, before: ['echo text >behind'] }, { hosts: ONE });
+  const order = machines.requests.flatMap(script => /kplay_link|behind/.exec(script) ?? []);
+  expect(order.slice(order.indexOf('behind') - 1)).toEqual(['kplay_link', 'behind']);
+});
+
 test('an interrupted run names every act that was sent and not told of', async () => {
   const [machines, stop] = [new Machines(), new AbortController()];
   machines.onRequest = script => void (script.includes('kplay_link') && setImmediate(() => stop.abort()));
