@@ -19,8 +19,9 @@ export interface Unit {
 
 /** Shell text that calls systemctl for a scope. A session bus is found through XDG_RUNTIME_DIR, which no login has set here. */
 export const systemctl = (scope: Scope): string =>
-  `: "\${XDG_RUNTIME_DIR:=/run/user/$(id -u)}"; export XDG_RUNTIME_DIR LC_ALL=C SYSTEMD_COLORS=0
+  `${scope === 'system' ? '' : SESSION_BUS}export LC_ALL=C SYSTEMD_COLORS=0
 ctl() { systemctl ${scope === 'system' ? '' : `--${scope} `}--no-pager "$@"; }`;
+const SESSION_BUS = ': "${XDG_RUNTIME_DIR:=/run/user/$(id -u)}"; export XDG_RUNTIME_DIR; ';
 
 const NO_SYSTEMCTL = 'command -v systemctl >/dev/null 2>&1 || { printf none; exit 0; }';
 
@@ -108,7 +109,7 @@ set -- ${subjects}
 out=$(ctl is-enabled -- "$@" 2>/dev/null)
 case $out in
   *alias* | *indirect*) ;;
-  *) if [ "$(printf '%s\n' "$out" | wc -l)" -eq $# ]; then printf '%s\n' "$out"; exit 0; fi ;;
+  *) if [ $# = 1 ] || [ "$(printf '%s\n' "$out" | wc -l)" -eq $# ]; then printf '%s\n' "$out"; exit 0; fi ;;
 esac
 for unit; do
   set -- $(ctl is-enabled -l -- "$unit" 2>/dev/null)

@@ -9,8 +9,11 @@
   changed_when: false
   check_mode: false
 
+# What `apt-mark hold` does, after it has read all lists of packages.
 - name: hold them
-  command: apt-mark hold {{ runtime_loose.stdout_lines | join(' ') }}
+  command:
+    cmd: dpkg --set-selections
+    stdin: "{{ runtime_loose.stdout | regex_replace('(?m)$', ' hold') }}"
   when: runtime_loose.stdout_lines | length > 0
 
 # A host that has a guard's permit may be here before the others.
