@@ -87,11 +87,18 @@ export class Secrets {
     this.#byStart.set(start, alike);
   }
 
+  /** Without a callback: it is asked for each letter. */
+  #secretAt(text: string, at: number, only?: Origin): Secret | undefined {
+    const alike = this.#byStart.get(startAt(text, at));
+    if (alike) for (const one of alike) if ((only ?? one.origin) === one.origin && text.startsWith(one.text, at)) return one;
+    return undefined;
+  }
+
   /** For those who read: stars in the place of each, also where two overlap. */
   readonly hide = (text: string): string => {
     let [shown, from] = ['', 0];
     for (let at = 0; at < text.length; at++) {
-      const secret = this.#byStart.get(startAt(text, at))?.find(one => text.startsWith(one.text, at));
+      const secret = this.#secretAt(text, at);
       if (secret === undefined) continue;
       if (at >= from) shown += text.slice(from, at) + HIDDEN;
       from = Math.max(from, at + secret.text.length);
@@ -104,9 +111,7 @@ export class Secrets {
     if (this.isEmpty) return text.replaceAll('‹', '‹›');
     let [masked, from] = ['', 0];
     for (let at = 0; at < text.length; at++) {
-      const secret = this.#byStart
-        .get(startAt(text, at))
-        ?.find(one => (only ?? one.origin) === one.origin && text.startsWith(one.text, at));
+      const secret = this.#secretAt(text, at, only);
       if (!secret && text[at] !== '‹') continue;
       masked += `${text.slice(from, at)}‹${secret?.name ?? ''}›`;
       from = at + (secret?.text.length ?? 1);

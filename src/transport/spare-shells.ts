@@ -9,14 +9,14 @@ const MOST_ASIDE = 6;
 export class SpareShells {
   readonly #start: (become: Become | undefined) => Promise<Shell>;
   readonly #most: number;
-  readonly #limit: LimitFunction;
+  /** Made when needed: of thousands of connections few have such a request. */
+  #limit: LimitFunction | undefined;
   readonly #all = new Set<Shell>();
   readonly #idle = new Map<string, Shell[]>();
 
   constructor(start: (become: Become | undefined) => Promise<Shell>, most = MOST_ASIDE) {
     this.#start = start;
     this.#most = most;
-    this.#limit = pLimit(most);
   }
 
   get hasLostOne(): boolean {
@@ -25,6 +25,7 @@ export class SpareShells {
 
   /** `inTurn` runs it where no further shell can be started. `key` tells users apart. */
   run(key: string, request: Request, inTurn: () => Promise<Response>): Promise<Response> {
+    this.#limit ??= pLimit(this.#most);
     return this.#limit(async () => {
       const shell = this.#idle.get(key)?.pop() ?? (await this.#started(request.become));
       if (shell === undefined) return inTurn();

@@ -110,7 +110,7 @@ const checkAndRun = async (settings: RunSettings, project: Project, io: Io, onCo
 };
 
 const startRun = async (options: RunOptions): Promise<number> => {
-  tuneGarbageCollection(options.inventory.match('all', options.limit).hosts.length);
+  using _tuned = tuneGarbageCollection(options.inventory.match('all', options.limit).hosts.length);
   return (await run(options)).exitCode;
 };
 

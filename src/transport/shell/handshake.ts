@@ -75,8 +75,8 @@ const waitUntilReady = async (
   try {
     return await promise;
   } finally {
-    stop.abort();
-    // Frees the output: the callback on `channel.closed` above keeps this scope alive as long as the channel.
+    // The callback on `channel.closed` above keeps this scope alive as long as the channel: the output, and the error that an abort without a reason makes.
+    stop.abort('answered');
     output.out = output.err = NOTHING;
     channel.stdout.pause().off('data', onStdout);
     channel.stderr.pause().off('data', onStderr);

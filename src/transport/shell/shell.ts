@@ -186,7 +186,7 @@ export class Shell {
   #lose(reason: string): void {
     if (this.#lostReason !== undefined) return;
     this.#lostReason = reason;
-    this.#lost.abort();
+    this.#lost.abort(reason);
     const { host } = this.#options;
     for (const request of this.#inFlight.splice(0)) {
       if (request.stopReason) request.failStopped(reason);

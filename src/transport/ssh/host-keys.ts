@@ -54,10 +54,12 @@ export class HostKeys {
     return verified;
   }
 
-  /** The serverHostKey algorithms to ask for. Those of the keys on record come first. */
-  async algorithms(identity: HostIdentity): Promise<readonly string[]> {
+  /** The serverHostKey algorithms to ask for. Those of the keys on record come first. Undefined: ssh2's own order, whose offer all its connections share. */
+  async algorithms(identity: HostIdentity): Promise<readonly string[] | undefined> {
     const known = new Set(knownTypes(await this.#entries(identity), nameOf(identity)).map(keyTypeOf));
-    return ALGORITHMS.toSorted((a, b) => Number(known.has(keyTypeOf(b))) - Number(known.has(keyTypeOf(a))));
+    const isKnown = (algorithm: string): boolean => known.has(keyTypeOf(algorithm));
+    const order = ALGORITHMS.toSorted((a, b) => Number(isKnown(b)) - Number(isKnown(a)));
+    return order.every((algorithm, at) => algorithm === ALGORITHMS[at]) ? undefined : order;
   }
 
   /** Whether only a @cert-authority line vouches for this host. ssh2 cannot check that, the system's ssh can. */
@@ -123,7 +125,9 @@ const nameOf = ({ alias, host, port }: Pick<HostIdentity, 'alias' | 'host' | 'po
   alias?.toLowerCase() ?? hostName(host, port);
 
 /** The algorithms that ssh2 can check, in OpenSSH's order of preference. */
-const ALGORITHMS = 'ssh-ed25519 ecdsa-sha2-nistp256 ecdsa-sha2-nistp384 ecdsa-sha2-nistp521 rsa-sha2-512 rsa-sha2-256 ssh-rsa'.split(' ');
+export const ALGORITHMS = 'ssh-ed25519 ecdsa-sha2-nistp256 ecdsa-sha2-nistp384 ecdsa-sha2-nistp521 rsa-sha2-512 rsa-sha2-256 ssh-rsa'.split(
+  ' ',
+);
 
 /** The key type that a signature algorithm is for: an ssh-rsa key also signs as rsa-sha2-512. */
 const keyTypeOf = (algorithm: string): string => (/^(ssh-rsa|rsa-sha2-\d+)$/.test(algorithm) ? 'ssh-rsa' : algorithm);

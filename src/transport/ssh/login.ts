@@ -59,14 +59,14 @@ export const login = async (hop: Hop, context: LoginContext, dial: Dial, signal?
 };
 
 const attemptLogin = async (hop: Hop, context: LoginContext, dial: Dial, signal: AbortSignal | undefined): Promise<Login> => {
-  const serverHostKey = (await context.hostKeys.algorithms(hop.identity)) as ServerHostKeyAlgorithm[];
+  const serverHostKey = (await context.hostKeys.algorithms(hop.identity)) as ServerHostKeyAlgorithm[] | undefined;
   const stream = await dial();
   const client = new context.ssh2.Client();
   const { ready, fail, timeout, config, verifiedKeys, lostReason } = startDialogue(hop, context, client);
   const onAbort = (): void => fail(interrupted(hop.identity.inventoryName));
   signal?.addEventListener('abort', onAbort, { once: true });
   try {
-    client.connect({ ...config, sock: stream, algorithms: { serverHostKey } });
+    client.connect({ ...config, sock: stream, ...(serverHostKey && { algorithms: { serverHostKey } }) });
     if (signal?.aborted) onAbort();
     timeout.start();
     await ready;

@@ -1,6 +1,8 @@
 import { randomBytes } from 'node:crypto';
 import { readFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import { expect, test } from 'vitest';
+import { ALGORITHMS } from '../../../src/transport/ssh/host-keys.ts';
 
 /** The version whose insides src/transport/ssh/ssh2*.ts was written for. Change it here and in package.json once the other tests pass. */
 const VERSION = '1.17.0';
@@ -27,6 +29,11 @@ test.for([
   const { default: part } = (await import(file).catch(() => ({}))) as { default?: Record<string, unknown> & { prototype?: object } };
   const found = { ...part, ...(part?.prototype && Object.getOwnPropertyDescriptors(part.prototype)) }[name];
   expect(found, `ssh2 has moved ${name} of ${file}, which src/transport/ssh/ssh2*.ts needs`).toBeDefined();
+});
+
+test("ssh2's own algorithms for host keys are kplay's, in the same order", () => {
+  const { DEFAULT_SERVER_HOST_KEY } = createRequire(import.meta.url)('ssh2/lib/protocol/constants.js') as Record<string, unknown>;
+  expect(DEFAULT_SERVER_HOST_KEY).toEqual(ALGORITHMS);
 });
 
 test('the ciphers for AES-GCM have the fields that kplay replaces, and write the packet itself only for its length', async () => {
