@@ -1,7 +1,8 @@
 import type { Catalog } from '../model/catalog.ts';
 import { KplayError } from '../model/errors.ts';
 import type { Source } from '../model/source.ts';
-import type { Located, Play, Task } from '../playbook/types.ts';
+import { isSet } from '../playbook/fields.ts';
+import type { Play, Task } from '../playbook/types.ts';
 import { moduleOf } from '../playbook/whose-module.ts';
 import type { Value } from '../value/value.ts';
 
@@ -27,7 +28,6 @@ export class Elsewhere extends Map<string, Value> {
   }
 }
 
-const isSet = (keyword: Located | undefined): boolean => keyword !== undefined && keyword.value !== false && keyword.value !== 0;
 const firstOf = (reasons: Readonly<Record<string, boolean>>, at: Source): KplayError | undefined => {
   const [what] = Object.entries(reasons).find(([, holds]) => holds) ?? [];
   return what === undefined ? undefined : needsOneProcess(what, at);

@@ -18,6 +18,9 @@ export const holdsTemplate = (value: Value): boolean => {
   return isTemplate(value);
 };
 
+/** Whether a keyword may switch something on; a template may. */
+export const isSet = (keyword: Located | undefined): boolean => keyword !== undefined && keyword.value !== false && keyword.value !== 0;
+
 export const located = ({ value, at }: YamlNode): Located => ({ value, at });
 /** A list as its items, anything else as a list of one; null as none. */
 export const locatedList = (node: YamlNode | undefined): readonly Located[] => {

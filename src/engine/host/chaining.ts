@@ -1,4 +1,5 @@
-import type { Located, Node, Task } from '../../playbook/types.ts';
+import { isSet } from '../../playbook/fields.ts';
+import type { Node, Task } from '../../playbook/types.ts';
 import type { Machine } from '../remote/targets.ts';
 import type { Company } from '../task/task-run.ts';
 import type { HostState } from '../task/host-state.ts';
@@ -50,8 +51,6 @@ function* takeWhile(tasks: Iterable<Task | undefined>, holds: (task: Task) => bo
     yield task;
   }
 }
-
-const isSet = (keyword: Located | undefined): boolean => keyword !== undefined && keyword.value !== false;
 
 /** It runs once on its own host, sets no variable, and fails only if its act does; and then for that host alone. */
 const isPlain = (batch: Batch, task: Task): boolean => {

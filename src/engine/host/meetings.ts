@@ -1,10 +1,11 @@
 import { setImmediate } from 'node:timers/promises';
+import { isSet } from '../../playbook/fields.ts';
 import type { Task } from '../../playbook/types.ts';
 import { moduleOf } from '../../playbook/whose-module.ts';
 import { needsOneProcess, onController, type Shard, whyNotTaskInShards } from '../shard.ts';
 import type { Result } from '../task/result/result.ts';
 import type { Batch } from './batch.ts';
-import { PlayEnded, HostEnded } from './control-flow.ts';
+import { PlayEnded } from './control-flow.ts';
 import { comparePositions, type Front, Round } from './lockstep.ts';
 import { News, type Told } from './news.ts';
 
@@ -54,7 +55,7 @@ export class Meetings {
     await lockstep.standstill();
     // A host that has left with an error ends the lockstep a moment later.
     await setImmediate();
-    if (lockstep.ended && !(lockstep.ended instanceof PlayEnded || lockstep.ended instanceof HostEnded)) return false;
+    if (lockstep.ended && !(lockstep.ended instanceof PlayEnded)) return false;
     const front = lockstep.front();
     if (front === undefined && !lockstep.isEmpty) return true;
     const fronts = (await this.#meet<Before>({ front })).flatMap(said => said.front ?? []);
@@ -143,7 +144,7 @@ export const requireTaskFitForShards = (batch: Batch, task: Task, round: Round, 
   const { shard, catalog } = batch.context.options;
   if (shard === undefined || task.implicit) return;
   const refusal = round.shared('unfit', () => {
-    if (task.runOnce === undefined || task.runOnce.value === false) return whyNotTaskInShards(task, catalog);
+    if (!isSet(task.runOnce)) return whyNotTaskInShards(task, catalog);
     // Each shard has only those that its own hosts have included, so they do not meet at one.
     if (isHandler && !batch.play.handlers.flat().includes(task)) return needsOneProcess('run_once of an included handler', task.at);
     const module = moduleOf(task, catalog);
