@@ -1,4 +1,4 @@
-import { readFileSync, realpathSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import * as z from 'zod';
 import { KplayError } from '../model/errors.ts';
@@ -95,8 +95,8 @@ export const refuseUnwritable = (path: string): void => {
   if (!isFolder(dirname(path))) throw new KplayError('E_FILE', `the plan ${path} cannot be written: there is no folder ${dirname(path)}`);
 };
 
-/** Writes it in one step, for its owner alone, and without diffs and messages, which may quote anything. */
-export const writePlan = (path: string, plan: PlanFile): void => {
+/** What its file holds: no diffs and messages, which may quote anything. */
+export const planText = (plan: PlanFile): string => {
   const tasks = plan.tasks.map(task => ({
     ...task,
     prospects: task.prospects.map(({ message: _message, ...one }) => ({
@@ -104,13 +104,5 @@ export const writePlan = (path: string, plan: PlanFile): void => {
       changes: one.changes.map(({ diff: _diff, ...change }) => change),
     })),
   }));
-  const real = fileAt(path) ? realpathSync(path) : path;
-  const temporaryFile = `${real}.${process.pid}.new`;
-  try {
-    writeFileSync(temporaryFile, `${JSON.stringify({ ...plan, tasks })}\n`, { mode: 0o600, flag: 'wx', flush: true });
-    renameSync(temporaryFile, real);
-  } catch (cause) {
-    rmSync(temporaryFile, { force: true });
-    throw new KplayError('E_FILE', `the plan ${path} cannot be written`, { cause });
-  }
+  return `${JSON.stringify({ ...plan, tasks })}\n`;
 };

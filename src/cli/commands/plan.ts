@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { resolve } from 'node:path';
 import { KplayError } from '../../model/errors.ts';
-import { HEAD, keptOptions, type PlanFile, readPlan, refuseUnwritable, writePlan } from '../../plan/file.ts';
+import { HEAD, keptOptions, type PlanFile, readPlan, refuseUnwritable } from '../../plan/file.ts';
 import { isRefused, planText } from '../../report/plan/text.ts';
 import { EXIT } from '../exit-codes.ts';
 import { withJournal } from '../journal/settings.ts';
@@ -11,7 +11,7 @@ import type { planning } from '../options/definitions/plan.ts';
 import type { ValuesOf } from '../options/option.ts';
 import { playbookPath, runSettings } from '../options/settings.ts';
 import { withInventoryLock } from '../run/inventory-lock.ts';
-import { followPlan, makePlan } from '../run/plan.ts';
+import { followPlan, makePlan, writePlan } from '../run/plan.ts';
 import { withReports } from '../run/reports.ts';
 import type { System } from '../system.ts';
 

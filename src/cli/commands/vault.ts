@@ -10,7 +10,8 @@ import type { editing, rekeying, vaultOutput } from '../options/definitions/comm
 import type { Options } from '../options/definitions/index.ts';
 import type { ValuesOf } from '../options/option.ts';
 import type { System } from '../system.ts';
-import { editInEditor, readInput, resolveLinks, replaceFile } from '../vault/files.ts';
+import { PRIVATE, replaceFile } from '../replace-file.ts';
+import { editInEditor, readInput, resolveLinks } from '../vault/files.ts';
 import { ASK_FOR_PASSWORD, readSecrets, passwordSources } from '../vault/secrets.ts';
 import { type StringFlags, encryptedStrings } from '../vault/strings.ts';
 
@@ -80,7 +81,7 @@ export const createVault = async (name: string, flags: Options & ValuesOf<typeof
   if (existsSync(file)) throw new KplayError('E_FILE', `${file} exists, please use 'edit' instead`);
   const text = await editInEditor(Buffer.alloc(0), file, editorOf(system));
   mkdirSync(dirname(file), { recursive: true });
-  replaceFile(file, encrypt(text, secret), 'private');
+  replaceFile(file, encrypt(text, secret), PRIVATE);
   return 0;
 };
 
@@ -166,7 +167,7 @@ const outputForOneFile = (files: readonly string[], { output }: OutputFlags): st
 
 const writeOutput = (content: Uint8Array | string, to: string, { cwd, stdout }: System): void => {
   if (to === '-') stdout.write(content);
-  else replaceFile(resolve(cwd, to), content, 'private');
+  else replaceFile(resolve(cwd, to), content, PRIVATE);
 };
 const reportSuccess = (what: string, { stdout, stderr }: System): number => {
   if (stdout.isTTY) stderr.write(`${what} successful\n`);

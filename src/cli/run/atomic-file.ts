@@ -1,7 +1,8 @@
-import { accessSync, chmodSync, constants, existsSync, realpathSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { accessSync, constants, existsSync, realpathSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { KplayError } from '../../model/errors.ts';
 import type { Write } from '../../report/report.ts';
+import { replaceFile } from '../replace-file.ts';
 
 /**
  * Replaces the file in one step, so that no reader gets half of it. Fails at once with E_FILE if it cannot be written; a disk that is full by the end of the
@@ -10,14 +11,10 @@ import type { Write } from '../../report/report.ts';
 export const atomicFileWriter = (name: string, warn: (message: string) => void, mode?: number): Write => {
   const file = writableFile(name);
   return text => {
-    const temporaryFile = `${file}.${process.pid}.new`;
     try {
-      writeFileSync(temporaryFile, text, { flush: true });
-      if (mode !== undefined) chmodSync(temporaryFile, mode);
-      renameSync(temporaryFile, file);
+      replaceFile(file, text, mode);
     } catch (error) {
-      warn(`the report ${name} cannot be written: ${(error as Error).message}`);
-      if (existsSync(temporaryFile)) rmSync(temporaryFile);
+      warn(`the report ${name} cannot be written: ${((error as KplayError).cause as Error).message}`);
     }
   };
 };

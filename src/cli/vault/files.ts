@@ -1,18 +1,7 @@
 import { spawn } from 'node:child_process';
-import {
-  accessSync,
-  chmodSync,
-  chownSync,
-  constants,
-  mkdtempSync,
-  readFileSync,
-  realpathSync,
-  renameSync,
-  rmSync,
-  writeFileSync,
-} from 'node:fs';
+import { accessSync, constants, mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { basename, dirname, extname, join, resolve } from 'node:path';
+import { extname, join, resolve } from 'node:path';
 import { KplayError } from '../../model/errors.ts';
 import { fileAt } from '../../model/file-at.ts';
 import { STOP_SIGNALS } from '../signals.ts';
@@ -31,30 +20,6 @@ export const resolveLinks = (file: string, cwd: string): string => {
   if (file === '-') return file;
   const path = resolve(cwd, file);
   return fileAt(path) ? realpathSync(path) : path;
-};
-
-/**
- * Replaces a file in one step: readers see the old or the new content, never a part. `like` says whether it keeps the owner and permissions of the old file, or
- * is readable by its owner only.
- */
-export const replaceFile = (file: string, content: Uint8Array | string, like: 'old' | 'private'): void => {
-  try {
-    const before = like === 'old' ? fileAt(file) : undefined;
-    const folder = mkdtempSync(join(dirname(file), '.kplay-vault-'));
-    try {
-      const newFile = join(folder, basename(file));
-      writeFileSync(newFile, content, { mode: 0o600, flush: true });
-      if (before) {
-        chownSync(newFile, before.uid, before.gid);
-        chmodSync(newFile, before.mode & 0o7777);
-      }
-      renameSync(newFile, file);
-    } finally {
-      rmSync(folder, { recursive: true, force: true });
-    }
-  } catch (cause) {
-    throw new KplayError('E_FILE', `${file} cannot be written`, { cause });
-  }
 };
 
 /** A file system in memory. */
