@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto';
+import { hash } from 'node:crypto';
 import { posix } from 'node:path';
 import { KplayError } from '../../model/errors.ts';
 import type { Change, Changes, Fields, Foresight, PredictedState, Mode, Output, Step } from '../../model/module.ts';
@@ -124,7 +124,7 @@ const contentChange = (path: string, before: Buffer | undefined, after: Buffer, 
   if (diff && isText(old) && isText(after)) return { path, key: 'content', before: old.toString(), after: after.toString() };
   return { key: 'sha256', before: before ? sha256(before) : null, after: sha256(after) };
 };
-const sha256 = (bytes: Buffer): string => createHash('sha256').update(bytes).digest('hex');
+const sha256 = (bytes: Buffer): string => hash('sha256', bytes);
 
 /** Like Ansible, it writes the target of a symlink, but sets the owner of the symlink itself. */
 export const editStep = (params: EditArgs, { at }: EditSeen, { after, attributes }: EditPlan, printsNode = true): Step => {

@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto';
+import { createHash, hash } from 'node:crypto';
 import { type BigIntStats, readFileSync, statSync } from 'node:fs';
 import { open, readdir, readFile, readlink, realpath, stat } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -44,7 +44,7 @@ class BytesSource implements ContentSource<Uint8Array> {
     return this.input.length > MAX_DIFF_BYTES || this.input.includes(0) ? undefined : Buffer.from(this.input).toString();
   }
   #hex(algorithm: string): string {
-    const sum = this.#sums.get(algorithm) ?? createHash(algorithm).update(this.input).digest('hex');
+    const sum = this.#sums.get(algorithm) ?? hash(algorithm, this.input);
     this.#sums.set(algorithm, sum);
     return sum;
   }
