@@ -29,18 +29,18 @@ const command = (name: 'run' | 'plan', inventory: string, ...more: readonly stri
 const kplay = (inventory: string, ...more: readonly string[]): Promise<Ran> => command('run', inventory, ...more);
 
 /**
- * kplay sets up the first host; the others get the same from here, as 45 acts on each would take long, and kplay mends what is left, which is one
- * file on each: a number made from the host's name.
+ * kplay sets up the first host; the others get the same from here, as 45 acts on each would take long. What is left is one file on each, with a number made
+ * from the host's name: kplay writes that without a login.
  */
 const setUp = async (hosts: readonly Place[], inventory: string): Promise<void> => {
   const [first, ...others] = hosts as readonly [Place, ...Place[]];
   mkdirSync(trees);
   await kplay(inventory, '-l', first.name);
   for (const other of others) replicate(join(trees, first.name), join(trees, other.name), first, other);
-  // Few at a time: these hosts share /var/tmp, where each shell that has changed something looks at the notes of all others.
-  for (let from = 0; from < hosts.length; from += AT_ONCE) await kplay(inventory, '-l', `all[${from}:${Math.min(from + AT_ONCE, hosts.length) - 1}]`);
+  const args = `src=${join(home, 'bench/playbooks/templates/backup.conf.j2')} dest=${trees}/{{inventory_hostname}}/etc/conf.d/backup.conf`;
+  const vars = '{"ansible_connection": "local", "workers": 4}';
+  await timed({ argv: [join(home, 'bin/kplay'), 'exec', 'all', '-m', 'template', '-a', args, '-i', inventory, '-e', vars] });
 };
-const AT_ONCE = 50;
 
 interface Measured {
   readonly hosts: number;
