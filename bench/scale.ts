@@ -38,7 +38,7 @@ const setUp = async (hosts: readonly Place[], inventory: string): Promise<void> 
   await kplay(inventory, '-l', first.name);
   for (const other of others) replicate(join(trees, first.name), join(trees, other.name), first, other);
   const args = `src=${join(home, 'bench/playbooks/templates/backup.conf.j2')} dest=${trees}/{{inventory_hostname}}/etc/conf.d/backup.conf`;
-  const vars = '{"ansible_connection": "local", "workers": 4}';
+  const vars = '{"ansible_connection": "local", "ansible_host": "localhost", "workers": 4}';
   await timed({ argv: [join(home, 'bin/kplay'), 'exec', 'all', '-m', 'template', '-a', args, '-i', inventory, '-e', vars] });
 };
 
