@@ -98,6 +98,7 @@ export const connector = (options: ConnectorOptions): Connector => {
 
   return {
     async connect(address, signal) {
+      if (signal?.aborted) throw interrupted(address.name);
       const opening = open(address, signal).then(connection => (tell ? told(connection, address, tell) : connection));
       return unlessAborted(opening, signal, () => interrupted(address.name)).catch((error: unknown) => {
         // Nobody waits for the connection any more. If it still opens, it is closed.
