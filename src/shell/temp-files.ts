@@ -32,8 +32,10 @@ export const TEMP_FILE_CLEANUP: readonly string[] = [
   'while [ ".kplay.$_kp.$_kb" = "$_ko" ] && break; _ka "$_kp" && [ "$_ks" = "$_kb" ]; do',
   'case $_kk in *.act) ;; *) continue 2 ;; esac; _kx=; read -r _kx <"$_kk"; _ka "${_kx:-1}" && continue 2;',
   '[ $_ki = 100 ] && break; sleep 0.1 || sleep 1; _ki=$((_ki + 1)); done;',
-  'case $_kk in *"|"*) _kx=$(IFS="|"; set -f; set -- $_kk; shift; IFS=/; printf %s "/$*"); set -- "$@" "$_kx/.kplay.$_kp.$_kb."* ;; esac;',
-  'set -- "$@" "$_kk"; done; case $# in 0) ;; *) rm -rf "$@" ;; esac; };',
+  'case $_kk in *"|"*) _kx=${_kk#*"|"}; while :; do case $_kx in *"|"*) _kx=${_kx%%"|"*}/${_kx#*"|"} ;; *) break ;; esac; done;',
+  'set -- "$@" "/$_kx/.kplay.$_kp.$_kb."* ;; esac; set -- "$@" "$_kk";',
+  // `set` copies all arguments each time, and a run may have written to thousands of folders.
+  '[ $# -lt 200 ] || { rm -rf "$@"; set --; }; done; case $# in 0) ;; *) rm -rf "$@" ;; esac; };',
   'trap exit PIPE; _kw 2>/dev/null;',
 ];
 /** Registers the shell that runs it, once. */

@@ -44,6 +44,18 @@ describe.each(shells)('what a shell leaves on $name', ({ argv }) => {
     expect([readdirSync(folder), notesOf(pid)]).toEqual([[], []]);
   });
 
+  test('is gone from hundreds of folders, whatever they are called', async () => {
+    const top = tempFolder();
+    const folders = Array.from({ length: 250 }, (_, at) => join(top, `${at} *[a]`));
+    for (const folder of folders) mkdirSync(folder);
+    const shell = start();
+    const pid = await begin(shell, `{\n${folders.map(leaveIn).join('\n')}\n} >/dev/null; echo left`);
+    expect(notesOf(pid).length).toBe(251);
+    shell.stdin!.end();
+    await once(shell, 'exit');
+    expect([folders.flatMap(folder => readdirSync(folder)), notesOf(pid)]).toEqual([[], []]);
+  });
+
   test('is removed by the next one where it was killed, and not before', async () => {
     const folder = tempFolder();
     const shell = start();
