@@ -67,14 +67,28 @@ describe.runIf(canRunSshd)('a command that the keeper runs', () => {
     }
   });
 
-  test('is interrupted as it is without one, and what it gave up is not kept', async () => {
-    const dir = await kept({ 'wait.yml': '- hosts: web1\n  gather_facts: false\n  tasks:\n    - {name: long, command: sleep 1000}\n' });
-    const { child, ran } = started(dir, ['run', 'wait.yml', '-i', 'hosts', ...KEEP]);
-    child.stdout!.on('data', (text: string) => text.includes('TASK [long]') && child.kill('SIGINT'));
+  test('is interrupted as it is without one, and the keeper runs the next one', async () => {
+    const dir = await kept();
+    const before = keepers(dir);
+    const { child, ran } = started(dir, [
+      'exec',
+      'web1',
+      '-i',
+      'hosts',
+      '-m',
+      'shell',
+      '-a',
+      `echo $$ >${dir}/pid; mv ${dir}/pid ${dir}/begun; exec sleep 1000`,
+      ...KEEP,
+    ]);
+    await expect.poll(() => existsSync(join(dir, 'begun')), { timeout: 20_000 }).toBe(true);
+    child.kill('SIGINT');
     const { code, stderr, stdout } = await ran;
     expect(code).toBe(130);
     expect(stdout + stderr).toContain('SIGINT: stopping what runs on the hosts');
-    await expect.poll(() => keepers(dir)).toEqual([]);
+    expect(existsSync(`/proc/${readFileSync(join(dir, 'begun'), 'utf8').trim()}`)).toBe(false);
+    expect((await kplay(dir, ['exec', 'web1', '-i', 'hosts', '-m', 'ping', ...KEEP])).code).toBe(0);
+    expect(keepers(dir)).toEqual(before);
   });
 
   test('whose keeper is killed says so, and the next one runs by itself', async () => {
