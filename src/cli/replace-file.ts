@@ -1,9 +1,12 @@
-import { chmodSync, chownSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { chmodSync, chownSync, mkdtempSync, realpathSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { KplayError } from '../model/errors.ts';
 import { fileAt } from '../model/file-at.ts';
 
 export const PRIVATE = 0o600;
+
+/** With all links resolved, if there is such a file. */
+export const followed = (path: string): string => (fileAt(path) ? realpathSync(path) : path);
 
 /**
  * Replaces a file in one step: readers see the old or the new content, never a part. With `old` it keeps the owner and permissions

@@ -96,7 +96,7 @@ export const refuseUnwritable = (path: string): void => {
 };
 
 /** What its file holds: no diffs and messages, which may quote anything. */
-export const planText = (plan: PlanFile): string => {
+export const planJson = (plan: PlanFile): string => {
   const tasks = plan.tasks.map(task => ({
     ...task,
     prospects: task.prospects.map(({ message: _message, ...one }) => ({

@@ -1,17 +1,16 @@
-import { existsSync, realpathSync } from 'node:fs';
 import { isNotYetKnown, type OverseenOptions } from '../../engine/task/overseer.ts';
 import { KplayError } from '../../model/errors.ts';
 import type { Deviation, Plan } from '../../model/plan.ts';
 import { Secrets } from '../../model/secrets.ts';
 import { deviationsOf } from '../../plan/deviations.ts';
-import { type PlanFile, planText } from '../../plan/file.ts';
+import { type PlanFile, planJson } from '../../plan/file.ts';
 import { Follower } from '../../plan/follower.ts';
 import { Planner, type PlannerOptions } from '../../plan/planner.ts';
 import { deviationLines } from '../../report/plan/text.ts';
 import { EXIT } from '../exit-codes.ts';
 import type { Io } from '../io.ts';
 import type { RunSettings } from '../options/settings.ts';
-import { PRIVATE, replaceFile } from '../replace-file.ts';
+import { followed, PRIVATE, replaceFile } from '../replace-file.ts';
 import { runPlaybooks } from './app.ts';
 import { withVault } from './known-secrets.ts';
 
@@ -46,9 +45,7 @@ export const makePlan = async (
   return hosts === undefined || exitCode === EXIT.interrupted ? { exitCode } : { exitCode, plan: planner.plan(hosts, hide) };
 };
 
-/** A link is followed. */
-export const writePlan = (path: string, plan: PlanFile): void =>
-  replaceFile(existsSync(path) ? realpathSync(path) : path, planText(plan), PRIVATE);
+export const writePlan = (path: string, plan: PlanFile): void => replaceFile(followed(path), planJson(plan), PRIVATE);
 
 /** `kplay run --plan`: plans once more, and only if that gives the same plan does it run, task by task held to it. */
 export const followPlan = async (path: string, plan: PlanFile, settings: RunSettings, io: Io, cwd: string): Promise<number> => {

@@ -1,9 +1,9 @@
 import { spawn } from 'node:child_process';
-import { accessSync, constants, mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
+import { accessSync, constants, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { extname, join, resolve } from 'node:path';
 import { KplayError } from '../../model/errors.ts';
-import { fileAt } from '../../model/file-at.ts';
+import { followed } from '../replace-file.ts';
 import { STOP_SIGNALS } from '../signals.ts';
 
 /** Reads a file, or stdin if it is `-`. Fails with E_FILE. */
@@ -16,11 +16,7 @@ export const readInput = (file: string): Buffer => {
 };
 
 /** The absolute path with all links resolved, as far as the file exists. */
-export const resolveLinks = (file: string, cwd: string): string => {
-  if (file === '-') return file;
-  const path = resolve(cwd, file);
-  return fileAt(path) ? realpathSync(path) : path;
-};
+export const resolveLinks = (file: string, cwd: string): string => (file === '-' ? file : followed(resolve(cwd, file)));
 
 /** A file system in memory. */
 const MEMORY_FOLDER = '/dev/shm';

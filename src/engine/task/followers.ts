@@ -1,3 +1,4 @@
+import type { AnyModule, Catalog } from '../../model/catalog.ts';
 import type { TaskInfo } from '../../model/event.ts';
 import type { Task } from '../../playbook/types.ts';
 import { moduleOf } from '../../playbook/whose-module.ts';
@@ -57,6 +58,12 @@ export async function* followersOf(
     return;
   }
 }
+
+/** A task's module, if its acts can travel in a chain. */
+export const chainableModule = (task: Task, catalog: Catalog): AnyModule | undefined => {
+  const module = moduleOf(task, catalog);
+  return module?.kind === 'module' && module.foresee !== undefined ? module : undefined;
+};
 
 /** A task whose turn never comes has no number, and its name is as it is written. */
 const infoOf =
@@ -122,8 +129,8 @@ class Evaluation {
   #requireHere(task: Task, scope: LayeredScope): { readonly module: Follower['module']; readonly keywords: Keywords } {
     const { context, variables } = this.#runner;
     const { target, measure, identity } = this.#where;
-    const module = moduleOf(task, context.options.catalog);
-    if (module?.kind !== 'module' || module.foresee === undefined) throw IN_TURN;
+    const module = chainableModule(task, context.options.catalog);
+    if (module === undefined) throw IN_TURN;
     const keywords = new Keywords(this.#templar, task, () => scope);
     keywords.check();
     const place = plannedContext(this.#taskRun.host.name, scope, keywords, name => variables.hostScope(name), context.addresses);

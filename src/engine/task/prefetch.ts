@@ -5,6 +5,7 @@ import { type Scope, wrapScope } from '../../value/scope.ts';
 import { argumentsOf } from './arguments.ts';
 import { unmet } from './conditions.ts';
 import { controllerFor } from './controller.ts';
+import { chainableModule } from './followers.ts';
 import { Keywords } from './keywords.ts';
 import type { PrefetchRequest } from '../remote/observer.ts';
 import { itemsOf, itemVars, withNames } from './loop.ts';
@@ -71,7 +72,7 @@ export const prefetchRequests = async (
 ): Promise<readonly PrefetchRequest[]> => {
   const { prefetchWindow } = from.target.machine;
   const { catalog, window: mostTasks } = runner.context.options;
-  const tasks = prefetchWindow.isForChain && mayTravel(taskRun.task, catalog) ? asFarAsAChain(taskRun, catalog) : withRest(taskRun);
+  const tasks = prefetchWindow.isForChain && chainableModule(taskRun.task, catalog) ? asFarAsAChain(taskRun, catalog) : withRest(taskRun);
   const window = new PrefetchBudget(prefetchWindow.next(), mostTasks);
   try {
     await guessAll(runner, taskRun, tasks, from, window, 0);
@@ -148,14 +149,10 @@ function* withRest({ task, upcoming }: TaskRun): Iterable<Task> {
 /** A chain's acts would void what was seen for the tasks after it. */
 function* asFarAsAChain(taskRun: TaskRun, catalog: Catalog): Iterable<Task> {
   for (const task of withRest(taskRun)) {
-    if (!mayTravel(task, catalog)) return;
+    if (!chainableModule(task, catalog)) return;
     yield task;
   }
 }
-const mayTravel = (task: Task, catalog: Catalog): boolean => {
-  const module = moduleOf(task, catalog);
-  return module?.kind === 'module' && module.foresee !== undefined;
-};
 
 /** Does the window end here? Not at the compiler's own mark at a role's end. */
 const isBoundary = ({ action, implicit }: Task, definition: ModuleDefinition | undefined, policy: LookAheadPolicy): boolean =>
