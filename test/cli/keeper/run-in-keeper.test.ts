@@ -91,6 +91,12 @@ describe.runIf(canRunSshd)('a command that the keeper runs', () => {
     expect(keepers(dir)).toEqual(before);
   });
 
+  test('leaves the keeper no login that it has given up', async () => {
+    const dir = await kept({ 'reset.yml': '- hosts: web1\n  gather_facts: false\n  tasks:\n    - ping:\n    - meta: reset_connection\n' });
+    expect((await kplay(dir, ['run', 'reset.yml', '-i', 'hosts', ...KEEP])).code).toBe(0);
+    await expect.poll(() => keepers(dir)).toEqual([]);
+  });
+
   test('whose keeper is killed says so, and the next one runs by itself', async () => {
     const dir = await kept({ 'wait.yml': '- hosts: web1\n  gather_facts: false\n  tasks:\n    - {name: long, command: sleep 1000}\n' });
     const [keeper] = keepers(dir) as [number];
