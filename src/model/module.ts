@@ -134,6 +134,17 @@ export interface Foresight {
   guess(probe: Probe, before: unknown): unknown;
   /** Whether an act that has succeeded leaves no doubt of it. */
   isSure?(probe: Probe): boolean;
+  readonly joint?: Joint | undefined;
+}
+/**
+ * Lets one script stand for executions in a row that have the same key, where nobody reads their results. All their guesses are confirmed before it, so none
+ * may change what another has to confirm.
+ */
+export interface Joint<Part = unknown> {
+  readonly key: string;
+  readonly part: Part;
+  /** Leaves what their acts would, or fails and leaves all as it was. Undefined where that does not pay. */
+  script(parts: readonly Part[]): string | undefined;
 }
 
 /**

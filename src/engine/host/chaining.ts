@@ -34,15 +34,12 @@ export const companyOf = (batch: Batch, task: Task, round: Round, { handler, rem
   return takeWhile(unbroken(rest), next => next.role === task.role && isPlain(batch, next));
 };
 
-/** Undefined where a rescue may come. */
+/** Undefined at a block with a rescue. */
 function* unbroken(nodes: readonly Node[]): Iterable<Task | undefined> {
   for (const node of nodes) {
     if (node.kind === 'task') yield node;
-    else {
-      yield* unbroken(node.block);
-      if (node.rescue.length > 0) yield undefined;
-      yield* unbroken(node.always);
-    }
+    else if (node.rescue.length > 0) yield undefined;
+    else yield* unbroken([...node.block, ...node.always]);
   }
 }
 function* takeWhile(tasks: Iterable<Task | undefined>, holds: (task: Task) => boolean): Iterable<Task> {

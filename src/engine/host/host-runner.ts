@@ -220,7 +220,18 @@ export class HostRunner implements HostRun {
       batch.context.options.emit({ type: 'host-start', task: info, host: host.name });
       const includedTasks: TaskRun['includedTasks'] = (...include) => tasksOf(prefetchInclude(batch, ...include));
       const company = (): Company => companyOf(batch, task, round, cursor);
-      const taskRun = { host, task, info, once, upcoming: () => upcoming(cursor.remaining), includedTasks, chain: this.#chain, company };
+      const { rescued } = cursor;
+      const taskRun = {
+        host,
+        task,
+        info,
+        once,
+        rescued,
+        upcoming: () => upcoming(cursor.remaining),
+        includedTasks,
+        chain: this.#chain,
+        company,
+      };
       return runDebugged(batch, taskRun, each => batch.context.options.overseer?.run(batch.runner, each) ?? batch.runner.run(each));
     };
     const forAll = batch.play.strategy === 'linear' && batch.runner.keywords(host, task).flag('runOnce');

@@ -1,6 +1,6 @@
 import type { AnyModule } from '../../model/catalog.ts';
 import { KplayError } from '../../model/errors.ts';
-import { changesOf, type Foresight, type Step } from '../../model/module.ts';
+import { changesOf, type Foresight, type Joint, type Step } from '../../model/module.ts';
 import { type Confirmation, mapProbes, type Probe, probesIn } from '../../model/probe.ts';
 import type { Task } from '../../playbook/types.ts';
 import type { SentLink } from './chain-script.ts';
@@ -20,6 +20,7 @@ export interface Follower {
 export interface Link extends SentLink {
   readonly follower: Follower;
   readonly step: Step | undefined;
+  readonly joint: Joint | undefined;
   /** What its probes would have seen, once the host has confirmed the guesses. */
   seen(said: readonly string[]): unknown;
 }
@@ -94,7 +95,8 @@ const linkOf = (
     const acts = changesOf(plan).length > 0;
     const step = foresight && acts ? travelling(module.act(ready, guessed, plan, resultNeeded)) : undefined;
     if (foresight === undefined || (acts && step === undefined)) return undefined;
-    return { link: { follower, step, act: step?.script, confirmations: [...confirmations.values()], seen }, foresight };
+    const joint = resultNeeded ? undefined : foresight.joint;
+    return { link: { follower, step, joint, act: step?.script, confirmations: [...confirmations.values()], seen }, foresight };
   } catch (error) {
     if (error instanceof KplayError) return undefined;
     throw error;

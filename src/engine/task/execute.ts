@@ -21,7 +21,7 @@ import type { HostState } from './host-state.ts';
 import { withApiTunnel } from './api-tunnel.ts';
 import { failureText, type Result } from './result/result.ts';
 import { returnedDiff } from './result/returned-diff.ts';
-import type { TaskRun } from './task-run.ts';
+import { isResultNeeded, type TaskRun } from './task-run.ts';
 import { syncDisks } from '../remote/disk-sync.ts';
 import type { TaskRunner } from './task-runner.ts';
 
@@ -80,7 +80,7 @@ const convergeOnce = async (
   const timeoutSeconds = timeoutOf(runner, taskRun, scope, asyncOptions);
   const controller = controllerFor(task, scope, runner.variables.controllerServices(), mode);
   const limit = timeoutSeconds > 0 && { timeoutMs: timeoutSeconds * 1000 };
-  const invocation = { args, where, mode, controller, resultNeeded: isResultNeeded(runner, task), ...limit };
+  const invocation = { args, where, mode, controller, resultNeeded: isResultNeeded(runner.context.options, task, taskRun), ...limit };
   const runtime = moduleRuntime(runner, taskRun, scope, args);
   const toForeign = () => ({ ...invocation, isAsync: asyncOptions !== undefined, variable: variableThere(runner, host, task, scope) });
   if (asyncOptions && !polls && module.kind !== 'api') {
@@ -151,9 +151,4 @@ const variableThere = (runner: TaskRunner, host: HostState, task: Task, scope: L
     const isOurs = name === 'ansible_python_interpreter' && inventory.host(place.address.name)?.implicit === true;
     return place.variable(name) ?? (isOurs ? playbookPython?.() : undefined);
   };
-};
-
-/** Once its act has succeeded, a task without these keywords cannot fail: only reports would read its result. */
-const isResultNeeded = (runner: TaskRunner, { register, failedWhen, changedWhen, until, loop }: Task): boolean => {
-  return runner.context.options.resultsUnread !== true || [register, failedWhen, changedWhen, until, loop].some(one => one !== undefined);
 };

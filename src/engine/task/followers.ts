@@ -15,7 +15,7 @@ import { Keywords } from './keywords.ts';
 import { itemsOf, itemVars, labelOf, withNames } from './loop.ts';
 import { intentionOf } from './module-runtime.ts';
 import type { RunContext } from './run-context.ts';
-import type { TaskRun } from './task-run.ts';
+import { isResultNeeded, type TaskRun } from './task-run.ts';
 import type { TaskRunner } from './task-runner.ts';
 import { templating, type Templating } from './templating.ts';
 
@@ -121,7 +121,7 @@ class Evaluation {
     // What is made once is large, and takes long.
     const ready = await module.prepare(args, { ...controller, once: () => Promise.reject(IN_TURN) });
     this.#requireCertain();
-    const resultNeeded = options.resultsUnread !== true || task.loop !== undefined;
+    const resultNeeded = isResultNeeded(options, task, this.#taskRun);
     yield { task, item, module, ready, diff, resultNeeded, acting: context.acting(host.name, task, infoOf(context, this.#taskRun, task)) };
   }
 

@@ -1,7 +1,7 @@
 import { hash } from 'node:crypto';
 import { posix } from 'node:path';
 import { KplayError } from '../../model/errors.ts';
-import type { Change, Changes, Fields, Foresight, PredictedState, Mode, Output, Step } from '../../model/module.ts';
+import type { Change, Changes, Fields, Foresight, Joint, PredictedState, Mode, Output, Step } from '../../model/module.ts';
 import type { ProbeKind } from '../../model/probe.ts';
 import { content, MAX_DIFF_BYTES } from '../../probes/content.ts';
 import { type Node, type Stat, stat } from '../../probes/stat.ts';
@@ -173,14 +173,27 @@ export const predictEdit = (params: EditArgs, { at }: EditSeen, { after, attribu
   return [left<Stat>(stat, made => ({ ...at, node: made, target: made })), left<Buffer | undefined>(content, () => after)];
 };
 
-export const foreseeEdit = (
-  { validate }: EditArgs,
-  { at, bytes: before }: EditSeen,
-  { after, attributes }: EditPlan,
-): Foresight | undefined => {
-  if (validate !== undefined) return undefined;
-  const bytes = after ?? before;
-  return foreseeFile({ ...at, attributes, bytes, sha256: bytes && sha256(bytes), rewrite: after !== undefined });
+export const foreseeEdit = (params: EditArgs, seen: EditSeen, plan: EditPlan): Foresight | undefined => {
+  if (params.validate !== undefined) return undefined;
+  const { after, attributes } = plan;
+  const bytes = after ?? seen.bytes;
+  const foresight = foreseeFile({ ...seen.at, attributes, bytes, sha256: bytes && sha256(bytes), rewrite: after !== undefined });
+  return { ...foresight, joint: jointOfEdit(params, seen, plan) };
+};
+
+/** Of edits that change nothing but the text of one file, only the last has to be written. Each is made of the text before only where its path is written out. */
+const jointOfEdit = (params: EditArgs, seen: EditSeen, plan: EditPlan): Joint<EditPlan> | undefined => {
+  const { path, node } = seen.at;
+  const isTextOnly = plan.changes.length === (plan.after === undefined ? 0 : 1);
+  if (node?.type !== 'file' || !isTextOnly || path !== params.path || params.backup || params.unsafe_writes) return undefined;
+  return {
+    key: JSON.stringify([path, plan.attributes]),
+    part: plan,
+    script: plans => {
+      const writing = plans.filter(({ after }) => after !== undefined);
+      return writing.length < 2 ? undefined : editStep(params, seen, writing.at(-1)!, false).script;
+    },
+  };
 };
 
 export const backupPathOf = (params: EditArgs, { after }: EditPlan, outputs: readonly Output[] | undefined): string | undefined =>

@@ -70,7 +70,7 @@ ${raw(file.validate === undefined ? '' : validationScript(file.validate, file.er
 ${raw('path' in from ? sh`touch -r ${from.path} -- "$new"` : '')}
 ${raw(file.backup === true ? BACKUP : '')}
 ${raw(file.unsafeWrites === true ? OVERWRITE : 'mv -f -- "$new" "$dest"')}
-${raw(oldFile ? '' : RESTORE_SELINUX_CONTEXT)}
+${raw(oldFile ? '' : restoreContexts(raw('"$dest"')))}
 ${raw(applyAttributes(raw('"$dest"'), { context: attributes.context, flags: attributes.flags }))}
 printf '%s' "$backup"
 ${raw(isSure ? (file.printsNode === true ? printNode(path) : '') : settleNewFile(path, made, file.printsNode === true))}`;
@@ -155,7 +155,7 @@ ${raw(printsNode ? String.raw`printf '\0%s\n' "$about"` : '')}`;
  * the file system reports only at close(2) goes unnoticed.
  */
 const MAX_INLINE_BYTES = 16 * 1024;
-const inlineText = (from: AtomicWrite['from']): string | undefined => {
+export const inlineText = (from: AtomicWrite['from']): string | undefined => {
   if (!(from instanceof Uint8Array) || from.byteLength > MAX_INLINE_BYTES) return undefined;
   return isUtf8(from) && !from.includes(0) ? Buffer.from(from).toString() : undefined;
 };
@@ -193,7 +193,8 @@ cp -- "$dest" "$new.old" || { rm -f -- "$new.old"; exit 1; }
 cat -- "$new" >"$dest" || { cat -- "$new.old" >"$dest"; rm -f -- "$new.old"; exit 1; }
 rm -f -- "$new.old"
 }`;
-const RESTORE_SELINUX_CONTEXT = `if [ -e /sys/fs/selinux/enforce ]; then restorecon -- "$dest" 2>/dev/null || :; fi`;
+export const restoreContexts = (paths: Sh): string =>
+  sh`if [ -e /sys/fs/selinux/enforce ]; then restorecon -- ${paths} 2>/dev/null || :; fi`;
 /** Copies `$dest` to `$backup`, named as Ansible does, by process and time. `$$` would be the same for two tasks in one second. */
 export const BACKUP = `{ read -r pid rest </proc/self/stat; } 2>/dev/null || pid=$$
 backup=$dest.$pid.$(date +%Y-%m-%d@%H:%M:%S~)

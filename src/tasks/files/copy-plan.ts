@@ -4,6 +4,7 @@ import { accountProbes, type Attributes, type AccountIds, nodeFields, printedNod
 import type { FileSeen, StatePlan } from './file-states.ts';
 import { stateStep } from './state-step.ts';
 import { foreseeFile } from './foresight.ts';
+import { jointOfNewFile } from './new-files.ts';
 import { file } from './file.ts';
 import {
   placementSteps,
@@ -95,7 +96,8 @@ export const foreseeCopy = ({ params, tree, items: [only] }: CopyPlan): Foresigh
   if (tree !== undefined || params.validate !== undefined || only === undefined || !('plan' in only)) return undefined;
   const { item, plan } = only;
   const { input, sha256 } = item.source;
-  return input instanceof Uint8Array ? foreseeFile({ ...plan, bytes: input, sha256 }) : undefined;
+  if (!(input instanceof Uint8Array)) return undefined;
+  return { ...foreseeFile({ ...plan, bytes: input, sha256 }), joint: jointOfNewFile(plan, input) };
 };
 
 /** As in Ansible: all fields for one file, only `src` and `dest` for a directory. */

@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Entry } from '../../../src/engine/journal/entry.ts';
+import { sh } from '../../../src/shell/sh.ts';
 import { journalOf } from '../journal/_journal.ts';
 import { type Options, type Ran, runOn } from '../_run.ts';
 import { type Habits, Machines } from './_machines.ts';
@@ -31,15 +32,17 @@ const go = async ({ tasks, play, before, habits, options }: Case, more: Options 
   return { ...ran, machines };
 };
 const VARYING: ReadonlySet<string> = new Set('durationMs start end delta atime mtime ctime inode dev'.split(' '));
-const observed = ({ exitCode, events, machines }: Awaited<ReturnType<typeof go>>): unknown => {
+const observed = ({ exitCode, events, machines }: Awaited<ReturnType<typeof go>>, { resultsUnread }: Options = {}): unknown => {
+  const kept = (key: string, value: unknown): unknown =>
+    VARYING.has(key) ? undefined : key === 'result' && resultsUnread === true ? (value as Data)['msg'] : value;
   const same = (text: string): string => text.replaceAll(machines.folder, '').replaceAll(/\.kplay\.[\w.]+/g, '.kplay');
-  const told = events.map(event => same(JSON.stringify(event, (key, value: unknown) => (VARYING.has(key) ? undefined : value))));
+  const told = events.map(event => same(JSON.stringify(event, kept)));
   return { exitCode, told, tree: machines.tree().map(same) };
 };
 /** Gives the run with chains. */
 const sameAsStrict = async (made: Case): Promise<Machines> => {
   const [chained, strict] = await Promise.all([go(made), go(made, { window: 1 })]);
-  expect(observed(chained)).toEqual(observed(strict));
+  expect(observed(chained, made.options)).toEqual(observed(strict, made.options));
   expect(strict.machines.chains).toEqual([]);
   return chained.machines;
 };
@@ -135,6 +138,45 @@ describe('no host acts ahead of', () => {
   });
 });
 
+describe('where nobody reads results', () => {
+  const options = { hosts: ONE, resultsUnread: true };
+  const add = (line: string, more: Data = {}): Data => ({ lineinfile: { path: 'x', line, ...more } });
+  const files = (...names: readonly string[]): Data => write('d/{{ item }}', { loop: names });
+  const chainsOf = async (before: string, ...tasks: readonly Data[]): Promise<readonly number[]> =>
+    (await sameAsStrict({ options, before: [before], tasks: [write('first'), ...tasks] })).chains;
+
+  test('edits of one file are one act, and so are new files of one folder', async () => {
+    expect(await chainsOf('mkdir d; echo b >x', add('a'), add('b'), add('c'), files('x', 'y', 'z'))).toEqual([3]);
+  });
+  test.for<[string, readonly Data[]]>([
+    ['edits that keep backups', [add('a', { backup: true }), add('c', { backup: true }), { shell: 'ls x.* | wc -l >count; rm x.*' }]],
+    ['edits that change more than text', [add('a', { mode: '0600' }), add('c', { mode: '0600' })]],
+  ])('%s are not', async ([, tasks]) => {
+    expect(await chainsOf('mkdir d; echo b >x', ...tasks)).toEqual([3]);
+  });
+  test('a rescue still reads all of the items before one that has failed', async () => {
+    const rescue = [write('told', {}, "{{ ansible_failed_result.results[:4] | map(attribute='mode') | join(' ') }}")];
+    const tasks = [write('first'), { block: [files('v', 'w', 'x', 'y', 'no/z')], rescue }];
+    const machines = await sameAsStrict({ options, before: ['mkdir d'], tasks });
+    expect(machines.on('m1', 'cat told')).toBe('0644 0644 0644 0644');
+  });
+  test('edits of a path that the host expands lose no line', async () => {
+    const tasks = [write('first'), ...['a', 'b', 'c'].map(line => add(line, { path: '$E' }))];
+    await sameAsStrict({ options, before: ['touch x'], play: { environment: { E: 'x' } }, tasks });
+  });
+  test('two names of one new file are written in turn', async () => {
+    await sameAsStrict({ options, before: ['mkdir d'], play: { environment: { E: 'x' } }, tasks: [files('w', 'x', 'y', '$E')] });
+  });
+  test('a file that cannot be put in place fails its own task, and those behind it are not there', async () => {
+    const mv = String.raw`for one do shift; case $one in */bad) failed=1 ;; *) set -- "$@" "$one" ;; esac; done
+[ $# -lt 4 ] || /bin/mv "$@"; [ -z "$failed" ] || { echo "mv: no space" >&2; exit 1; }`;
+    const before = [sh`mkdir d bin; printf '%s\n' '#!/bin/sh' ${mv} >bin/mv; chmod +x bin/mv`];
+    const tasks = ['v', 'w', 'x', 'bad', 'y'].map(name => write(`d/${name}`));
+    const machines = await sameAsStrict({ options, before, play: { environment: { PATH: 'bin:/usr/bin:/bin' } }, tasks });
+    expect([machines.chains[0], machines.on('m1', 'ls -A d')]).toEqual([2, 'v\nw\nx\n']);
+  });
+});
+
 test('what has changed between the look and the chain is seen by the host', async () => {
   const machines = new Machines(['echo old >y']);
   machines.onRequest = script => void (script.includes('kplay_link') && machines.on('m1', 'echo new >y'));
@@ -205,6 +247,24 @@ const block = fc.record({
   rescue: fc.array(task, { maxLength: 1 }),
   always: fc.array(task, { maxLength: 1 }),
 });
+/** Tasks of one kind at one place, as people write them. */
+const row = fc.tuple(fc.constantFrom('', 'd/', 'l/'), fc.option(attributes, { nil: {}, freq: 2 })).chain(([at, alike]) => {
+  const name = fc.constantFrom(...'xyvwabcefg', '-n', "it's $(a) name").map(one => at + one);
+  const path = fc.constant(`${at}x`);
+  const more = fc.oneof({ weight: 5, arbitrary: fc.constant(alike) }, attributes);
+  const one = (module: string, args: fc.Arbitrary<Data>): fc.Arbitrary<Data> =>
+    fc.tuple(args, more).map(([given, added]) => ({ [module]: { ...given, ...added } }));
+  const line = fc.constantFrom('one', 'two', 'three', 'four');
+  const edit = fc.oneof(
+    { weight: 5, arbitrary: one('lineinfile', fc.record({ path, line, create: fc.constant(true) })) },
+    one('lineinfile', fc.record({ path, line, state: fc.constant('absent') })),
+    one('replace', fc.record({ path, regexp: fc.constant('o'), replace: line })),
+    one('ini_file', fc.record({ path, section: fc.constant('s'), option: line, value: line })),
+  );
+  return fc.oneof(
+    ...[one('copy', fc.record({ dest: name, content: text })), edit].map(kind => fc.array(kind, { minLength: 4, maxLength: 6 })),
+  );
+});
 const before = fc
   .subarray([
     'mkdir d',
@@ -234,4 +294,20 @@ test('a run with chains equals one in strict order', { timeout: 3_600_000 }, asy
     { numRuns },
   );
   expect(chains).toBeGreaterThan(numRuns / 2);
+});
+
+test('and so does one whose acts are joined', { timeout: 3_600_000 }, async () => {
+  const numRuns = Number(process.env['KPLAY_CHAIN_RUNS'] ?? 60);
+  let joined = 0;
+  await fc.assert(
+    fc.asyncProperty(made, fc.array(row, { minLength: 1, maxLength: 3 }), async (one, rows) => {
+      const tasks = [CONNECT, ...rows.flatMap((some, at) => [one.tasks[at]!, ...some])];
+      const places = one.before!.map(more => `mkdir -m 777 d; ln -s d l; echo one >d/x; chmod 666 d/x\n${more}`);
+      const { requests } = await sameAsStrict({ ...one, tasks, before: places, options: { ...one.options, resultsUnread: true } });
+      joined += requests.filter(script => script.includes('"$at"/ ||')).length;
+    }),
+    { numRuns },
+  );
+  console.log('JOINED', joined);
+  expect(joined).toBeGreaterThan(numRuns / 20);
 });

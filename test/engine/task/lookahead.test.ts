@@ -174,7 +174,7 @@ test.for<[string, TaskData, boolean]>([
   ['that may fail all the same', { failed_when: 'nothing' }, true],
   ['that may fail over its change', { changed_when: 'nothing' }, true],
   ['that may be done in vain', { until: 'false', retries: 1 }, true],
-  ['that may be followed by an item that fails', { loop: ['1'] }, true],
+  ['with a loop', { loop: ['1'] }, false],
 ])('what only a result tells is looked at for a task %s: %o', async ([, more, isLookedAt]) => {
   const [made] = only([{ note: { cell: 'x', value: '1' }, ...onA, ...more, ignore_errors: true }]);
   const { world } = await go(made, { resultsUnread: true });
