@@ -1,5 +1,5 @@
 import { posix } from 'node:path';
-import * as z from 'zod';
+import type * as z from 'zod';
 import { KplayError } from '../../model/errors.ts';
 import type { Changes, Fields } from '../../model/module.ts';
 import type { ProbeKind } from '../../model/probe.ts';
@@ -9,7 +9,7 @@ import { expandedGlob } from '../../shell/expand.ts';
 import { noteFolder, TEMP_PREFIX } from '../../shell/temp-files.ts';
 import { raw, sh } from '../../shell/sh.ts';
 import { fnmatch } from '../../value/text/fnmatch.ts';
-import { bool, choice, list, listOf, optional, path } from '../arguments/args.ts';
+import { argsOf, bool, choice, list, listOf, optional, path } from '../arguments/args.ts';
 import { defineModule } from '../arguments/define.ts';
 import {
   type AccountIds,
@@ -27,7 +27,7 @@ import {
 } from '../files/attributes.ts';
 import { COPY_DEST_ATTRIBUTES } from '../files/atomic-write.ts';
 
-const args = z.strictObject({
+const args = argsOf(() => ({
   path: listOf(path).describe('Files, folders and globs to pack.'),
   dest: optional(path).describe('The archive. Needed unless path is a single file, which is then packed beside itself.'),
   format: choice('gz', 'bz2', 'xz', 'tar', 'zip').default('gz').describe('How to pack. All but zip are tar archives.'),
@@ -36,7 +36,7 @@ const args = z.strictObject({
   force_archive: bool.default(false).describe('Make an archive of a single file too, instead of only compressing it.'),
   remove: bool.default(false).describe('Remove what was packed.'),
   ...attributeArgs,
-});
+}));
 type Args = z.output<typeof args>;
 
 /** Something that a path names. */

@@ -1,4 +1,4 @@
-import * as z from 'zod';
+import type * as z from 'zod';
 import { KplayError } from '../../model/errors.ts';
 import type { Controller, Fields } from '../../model/module.ts';
 import { differenceSubject, difference } from '../../probes/difference.ts';
@@ -6,7 +6,7 @@ import { literalPath } from '../../shell/path.ts';
 import { type Stat, stat } from '../../probes/stat.ts';
 import { noteFolder, TEMP_PREFIX, makeTempFolder } from '../../shell/temp-files.ts';
 import { raw, type Sh, sh } from '../../shell/sh.ts';
-import { bool, int, list, optional, path, str } from '../arguments/args.ts';
+import { argsOf, bool, int, list, optional, path, str } from '../arguments/args.ts';
 import {
   accountProbes,
   attributeArgs,
@@ -21,30 +21,28 @@ import { httpScript, parseResponse, plainGet } from '../network/http.ts';
 import { definePrepared } from '../arguments/define.ts';
 import { readSource, type ContentSource } from '../files/content-source.ts';
 
-const args = z
-  .strictObject({
-    src: str.describe(
-      'The archive: tar in any compression that the host can read, or zip where it has unzip. On the controller, or with remote_src on the host, or a URL.',
-    ),
-    dest: path.describe('Folder of the host that it goes into; it must be there.'),
-    remote_src: optional(bool).describe('The archive is on the host.'),
-    copy: optional(bool).describe('Old name of the opposite of remote_src.'),
-    creates: optional(path).describe('When this exists on the host, nothing is done.'),
-    exclude: list.default([]).describe('Names and globs to leave out.'),
-    include: list.default([]).describe('Only these names.'),
-    extra_opts: list.default([]).describe('Further options for tar or unzip, each a word: `--strip-components=1`.'),
-    keep_newer: bool.default(false).describe('Leave files alone that are newer than those of the archive.'),
-    list_files: bool.default(false).describe('Give the names in the archive as `files`.'),
-    decrypt: bool.default(true).describe('Decrypt what Ansible Vault encrypted.'),
-    validate_certs: bool.default(true).describe('Taken and ignored: archives are not fetched.'),
-    io_buffer_size: optional(int).describe('Taken and ignored.'),
-    ...attributeArgs,
-  })
-  .superRefine(({ src, remote_src, copy, include, exclude }, context) => {
-    if (remote_src !== undefined && copy !== undefined) context.addIssue('parameters are mutually exclusive: copy|remote_src');
-    if (include.length > 0 && exclude.length > 0) context.addIssue('parameters are mutually exclusive: include|exclude');
-    if (src.includes('://') && !isRemote({ remote_src, copy })) context.addIssue('src is a URL: that needs remote_src');
-  });
+const args = argsOf(() => ({
+  src: str.describe(
+    'The archive: tar in any compression that the host can read, or zip where it has unzip. On the controller, or with remote_src on the host, or a URL.',
+  ),
+  dest: path.describe('Folder of the host that it goes into; it must be there.'),
+  remote_src: optional(bool).describe('The archive is on the host.'),
+  copy: optional(bool).describe('Old name of the opposite of remote_src.'),
+  creates: optional(path).describe('When this exists on the host, nothing is done.'),
+  exclude: list.default([]).describe('Names and globs to leave out.'),
+  include: list.default([]).describe('Only these names.'),
+  extra_opts: list.default([]).describe('Further options for tar or unzip, each a word: `--strip-components=1`.'),
+  keep_newer: bool.default(false).describe('Leave files alone that are newer than those of the archive.'),
+  list_files: bool.default(false).describe('Give the names in the archive as `files`.'),
+  decrypt: bool.default(true).describe('Decrypt what Ansible Vault encrypted.'),
+  validate_certs: bool.default(true).describe('Taken and ignored: archives are not fetched.'),
+  io_buffer_size: optional(int).describe('Taken and ignored.'),
+  ...attributeArgs,
+})).superRefine(({ src, remote_src, copy, include, exclude }, context) => {
+  if (remote_src !== undefined && copy !== undefined) context.addIssue('parameters are mutually exclusive: copy|remote_src');
+  if (include.length > 0 && exclude.length > 0) context.addIssue('parameters are mutually exclusive: include|exclude');
+  if (src.includes('://') && !isRemote({ remote_src, copy })) context.addIssue('src is a URL: that needs remote_src');
+});
 type Args = z.output<typeof args>;
 interface Ready {
   readonly args: Args;

@@ -37,6 +37,18 @@ const text = (value: Plain): string => {
   return typeof value === 'object' && !(value instanceof ExactNumber) ? repr(value) : String(value);
 };
 
+/** `z.strictObject` for a module's arguments, whose types are made when they are first needed: those of all modules would take a tenth of kplay's start. */
+export const argsOf = <Shape extends z.ZodRawShape>(make: () => Shape): z.ZodObject<Shape, z.core.$strict> => {
+  let made: Shape | undefined;
+  return new z.ZodObject({
+    type: 'object',
+    catchall: z.never(),
+    get shape(): Shape {
+      return (made ??= make());
+    },
+  }) as z.ZodObject<Shape, z.core.$strict>;
+};
+
 /** Unset, or null as a template leaves it: Ansible takes a null for an option without a default as unset. */
 export const optional = <Type extends z.ZodType>(type: Type) =>
   z.union([type, z.null().transform((): undefined => undefined)], { error: whatTypeSaid }).optional();

@@ -5,25 +5,23 @@ import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import type { ReadableStream } from 'node:stream/web';
 import type * as Age from 'age-encryption';
-import * as z from 'zod';
+import type * as z from 'zod';
 import { KplayError } from '../../model/errors.ts';
-import { choice, list, optional, path, str } from '../arguments/args.ts';
+import { argsOf, choice, list, optional, path, str } from '../arguments/args.ts';
 import { defineAction } from '../arguments/define.ts';
 
-const args = z
-  .strictObject({
-    src: path.describe('A file of the controller.'),
-    dest: path.describe('Where the result goes, with mode 0600. A file that is there is replaced.'),
-    state: choice('encrypted', 'decrypted').default('encrypted').describe('What the result is.'),
-    passphrase: optional(str).describe('Encrypts and decrypts. Say `no_log: true`.'),
-    recipients: list.default([]).describe('Public keys (`age1…`): whoever has the identity of one of them can decrypt.'),
-    identity: optional(str).describe('The private key (`AGE-SECRET-KEY-1…`) to decrypt with. Say `no_log: true`.'),
-  })
-  .superRefine(({ state, passphrase, recipients, identity }, context) => {
-    const keys = state === 'encrypted' ? recipients.length : identity === undefined ? 0 : 1;
-    if ((passphrase === undefined) === (keys === 0))
-      context.addIssue(`${state} takes either a passphrase or ${state === 'encrypted' ? 'recipients' : 'an identity'}`);
-  });
+const args = argsOf(() => ({
+  src: path.describe('A file of the controller.'),
+  dest: path.describe('Where the result goes, with mode 0600. A file that is there is replaced.'),
+  state: choice('encrypted', 'decrypted').default('encrypted').describe('What the result is.'),
+  passphrase: optional(str).describe('Encrypts and decrypts. Say `no_log: true`.'),
+  recipients: list.default([]).describe('Public keys (`age1…`): whoever has the identity of one of them can decrypt.'),
+  identity: optional(str).describe('The private key (`AGE-SECRET-KEY-1…`) to decrypt with. Say `no_log: true`.'),
+})).superRefine(({ state, passphrase, recipients, identity }, context) => {
+  const keys = state === 'encrypted' ? recipients.length : identity === undefined ? 0 : 1;
+  if ((passphrase === undefined) === (keys === 0))
+    context.addIssue(`${state} takes either a passphrase or ${state === 'encrypted' ? 'recipients' : 'an identity'}`);
+});
 type Args = z.output<typeof args>;
 
 /** Works on streams, so that files may have any size. */

@@ -1,12 +1,12 @@
 import type { KeyObject, X509Certificate } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
-import * as z from 'zod';
+import type * as z from 'zod';
 import { KplayError } from '../../model/errors.ts';
 import type { Change, Changes, Controller, Fields, Mode, Plain } from '../../model/module.ts';
 import { content, secret } from '../../probes/content.ts';
 import { type Stat, stat } from '../../probes/stat.ts';
 import { sh } from '../../shell/sh.ts';
-import { bool, choice, int, list, listOf, optional, path, str } from '../arguments/args.ts';
+import { argsOf, bool, choice, int, list, listOf, optional, path, str } from '../arguments/args.ts';
 import { accountProbes, type AccountIds } from '../files/attributes.ts';
 import { definePrepared } from '../arguments/define.ts';
 import { readSource } from '../files/content-source.ts';
@@ -16,45 +16,43 @@ import { KEY_TYPES, makeKey, privatePem, readKey, typeOf } from './keys.ts';
 import { canonical, canonicalSet } from './names.ts';
 import { DAY_MS, daysLeft, describeCertificate, issuerOf, nameText, readCertificate, subjectOf, expiryText } from './read.ts';
 
-const args = z
-  .strictObject({
-    path: path.describe('The certificate on the host.'),
-    key_path: path.describe('Its private key on the host.'),
-    common_name: str.describe('Who it is for (CN).'),
-    organization: list.default([]).describe('Organizations of the subject (O), which Kubernetes reads as groups.'),
-    subject_alt_names: list
-      .default([])
-      .describe('Names and addresses it holds for: `DNS:kubernetes.default`, `IP:10.96.0.1`; what they are need not be said.'),
-    usages: listOf(choice('serverAuth', 'clientAuth')).default([]).describe('What it may be used for. Empty: anything.'),
-    days: int.default(365).describe('Days that a new certificate is valid.'),
-    renew_days: int.default(30).describe('It is renewed when fewer days than these are left.'),
-    ca: bool.default(false).describe('Make a self-signed CA. Give it to the controller (delegate_to: localhost): its key signs there.'),
-    ca_cert: optional(str).describe('Certificate of the CA that signs, on the controller.'),
-    ca_key: optional(str).describe('Key of the CA that signs, on the controller, which it never leaves.'),
-    key_type: choice(...KEY_TYPES)
-      .default('ECDSA-P256')
-      .describe('Kind of the private key; a key of another kind is replaced, but that of a CA stays.'),
-    foreign: choice('replace', 'refuse')
-      .default('replace')
-      .describe(
-        'What to do about a certificate that another CA signed. To refuse protects a cluster from a controller that has lost its CA.',
-      ),
-    rekey: bool.default(false).describe('With each new certificate make a new key too.'),
-    owner: optional(str).describe('User name or number that owns both files. Unset leaves the owner alone.'),
-    group: optional(str).describe('Group name or number of both files. Unset leaves the group alone.'),
-    mode: fileMode.default('0644').describe('Permissions of the certificate.'),
-    key_mode: fileMode.default('0600').describe('Permissions of the key.'),
-  })
-  .superRefine(({ ca, ca_cert, ca_key, rekey, days, renew_days, common_name, subject_alt_names }, context) => {
-    if (!ca && (ca_cert === undefined || ca_key === undefined))
-      context.addIssue('ca_cert and ca_key are required, unless this is a CA (ca: true)');
-    if (ca && (ca_cert ?? ca_key) !== undefined) context.addIssue('a CA signs itself: ca_cert and ca_key cannot be used with ca: true');
-    if (ca && rekey) context.addIssue("a CA's key cannot be replaced in place: rekey cannot be used with ca: true");
-    if (days <= 0 || renew_days < 0 || renew_days >= days) context.addIssue('renew_days must be less than days, and neither negative');
-    if (common_name === '') context.addIssue('common_name must not be empty');
-    for (const name of subject_alt_names)
-      if (canonical(name) === undefined) context.addIssue(`subject_alt_names: '${name}' is neither a DNS name nor an IP address`);
-  });
+const args = argsOf(() => ({
+  path: path.describe('The certificate on the host.'),
+  key_path: path.describe('Its private key on the host.'),
+  common_name: str.describe('Who it is for (CN).'),
+  organization: list.default([]).describe('Organizations of the subject (O), which Kubernetes reads as groups.'),
+  subject_alt_names: list
+    .default([])
+    .describe('Names and addresses it holds for: `DNS:kubernetes.default`, `IP:10.96.0.1`; what they are need not be said.'),
+  usages: listOf(choice('serverAuth', 'clientAuth')).default([]).describe('What it may be used for. Empty: anything.'),
+  days: int.default(365).describe('Days that a new certificate is valid.'),
+  renew_days: int.default(30).describe('It is renewed when fewer days than these are left.'),
+  ca: bool.default(false).describe('Make a self-signed CA. Give it to the controller (delegate_to: localhost): its key signs there.'),
+  ca_cert: optional(str).describe('Certificate of the CA that signs, on the controller.'),
+  ca_key: optional(str).describe('Key of the CA that signs, on the controller, which it never leaves.'),
+  key_type: choice(...KEY_TYPES)
+    .default('ECDSA-P256')
+    .describe('Kind of the private key; a key of another kind is replaced, but that of a CA stays.'),
+  foreign: choice('replace', 'refuse')
+    .default('replace')
+    .describe(
+      'What to do about a certificate that another CA signed. To refuse protects a cluster from a controller that has lost its CA.',
+    ),
+  rekey: bool.default(false).describe('With each new certificate make a new key too.'),
+  owner: optional(str).describe('User name or number that owns both files. Unset leaves the owner alone.'),
+  group: optional(str).describe('Group name or number of both files. Unset leaves the group alone.'),
+  mode: fileMode.default('0644').describe('Permissions of the certificate.'),
+  key_mode: fileMode.default('0600').describe('Permissions of the key.'),
+})).superRefine(({ ca, ca_cert, ca_key, rekey, days, renew_days, common_name, subject_alt_names }, context) => {
+  if (!ca && (ca_cert === undefined || ca_key === undefined))
+    context.addIssue('ca_cert and ca_key are required, unless this is a CA (ca: true)');
+  if (ca && (ca_cert ?? ca_key) !== undefined) context.addIssue('a CA signs itself: ca_cert and ca_key cannot be used with ca: true');
+  if (ca && rekey) context.addIssue("a CA's key cannot be replaced in place: rekey cannot be used with ca: true");
+  if (days <= 0 || renew_days < 0 || renew_days >= days) context.addIssue('renew_days must be less than days, and neither negative');
+  if (common_name === '') context.addIssue('common_name must not be empty');
+  for (const name of subject_alt_names)
+    if (canonical(name) === undefined) context.addIssue(`subject_alt_names: '${name}' is neither a DNS name nor an IP address`);
+});
 type Args = z.output<typeof args>;
 
 interface Ready {

@@ -1,14 +1,13 @@
 import type { X509Certificate } from 'node:crypto';
-import * as z from 'zod';
 import { KplayError } from '../../model/errors.ts';
 import { content } from '../../probes/content.ts';
-import { listOf, path } from '../arguments/args.ts';
+import { argsOf, listOf, path } from '../arguments/args.ts';
 import { defineModule } from '../arguments/define.ts';
 import { daysLeft, describeCertificate, readCertificate } from './read.ts';
 
-const args = z.strictObject({
+const args = argsOf(() => ({
   paths: listOf(path).describe('Certificates in PEM on the host, or kubeconfigs that hold one. What is not there is left out.'),
-});
+}));
 
 /** The certificate that a kubeconfig logs in with. */
 const withinKubeconfig = (text: Buffer): X509Certificate | undefined => {

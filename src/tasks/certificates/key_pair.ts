@@ -1,16 +1,16 @@
 import type { KeyObject } from 'node:crypto';
-import * as z from 'zod';
+import type * as z from 'zod';
 import { KplayError } from '../../model/errors.ts';
 import type { Change, Changes, Mode } from '../../model/module.ts';
 import { content, secret } from '../../probes/content.ts';
 import { type Stat, stat } from '../../probes/stat.ts';
-import { choice, optional, path, str } from '../arguments/args.ts';
+import { argsOf, choice, optional, path, str } from '../arguments/args.ts';
 import { accountProbes, type AccountIds } from '../files/attributes.ts';
 import { defineModule } from '../arguments/define.ts';
 import { fileMode, fileSteps, type FilePlan, planFile } from './files.ts';
 import { KEY_TYPES, makeKey, privatePem, publicPem, readKey, typeOf } from './keys.ts';
 
-const args = z.strictObject({
+const args = argsOf(() => ({
   path: path.describe('The private key, PKCS #8 in PEM. What is there stays.'),
   public_path: path.describe('Its public key in PEM.'),
   key_type: choice(...KEY_TYPES)
@@ -20,7 +20,7 @@ const args = z.strictObject({
   group: optional(str).describe('Group name or number of both files. Unset leaves the group alone.'),
   mode: fileMode.default('0600').describe('Permissions of the private key.'),
   public_mode: fileMode.default('0644').describe('Permissions of the public key.'),
-});
+}));
 type Args = z.output<typeof args>;
 interface Seen extends AccountIds {
   readonly at: Stat;

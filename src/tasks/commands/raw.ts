@@ -1,12 +1,11 @@
-import * as z from 'zod';
-import { optional, str } from '../arguments/args.ts';
+import { argsOf, optional, str } from '../arguments/args.ts';
 import { defineModule } from '../arguments/define.ts';
 import { programStep, parseProgramOutput, shellCommand, outputFields } from './program.ts';
 
-const args = z.strictObject({
+const args = argsOf(() => ({
   free_form: str.describe('The command line for the login shell of the host, as it is.'),
   executable: optional(str).describe('Another shell, as an absolute path.'),
-});
+}));
 
 export const raw = defineModule<undefined>()({
   name: 'raw',

@@ -1,25 +1,25 @@
 import { readFile } from 'node:fs/promises';
 import { basename } from 'node:path';
-import * as z from 'zod';
+import type * as z from 'zod';
 import { KplayError } from '../../model/errors.ts';
 import { glob } from '../../probes/glob.ts';
 import { escapeGlob } from '../../shell/expand.ts';
 import { noteHostFolder, TEMP_PREFIX } from '../../shell/temp-files.ts';
 import { quote, sh } from '../../shell/sh.ts';
-import { bool, optional, path, str } from '../arguments/args.ts';
+import { argsOf, bool, optional, path, str } from '../arguments/args.ts';
 import { definePrepared } from '../arguments/define.ts';
 import { programStep, parseProgramOutput, outputFields } from './program.ts';
 import { readDecrypted } from '../files/content-source.ts';
 import { shlexWords } from '../../value/text/shlex.ts';
 
-const args = z.strictObject({
+const args = argsOf(() => ({
   cmd: optional(str).describe('Path of the script on the controller, and its arguments as shell text.'),
   chdir: optional(path).describe('Absolute folder on the host to run in.'),
   creates: optional(path).describe('A path on the host: when it exists, nothing is run.'),
   removes: optional(path).describe('A path on the host: when it does not exist, nothing is run.'),
   decrypt: bool.default(true).describe('Decrypt a script that Ansible Vault encrypted.'),
   executable: optional(str).describe('Program that reads the script, instead of what its first line names.'),
-});
+}));
 
 interface Prepared {
   readonly args: z.output<typeof args>;

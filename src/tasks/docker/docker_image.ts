@@ -1,4 +1,4 @@
-import * as z from 'zod';
+import type * as z from 'zod';
 import { KplayError } from '../../model/errors.ts';
 import type { Change, Fields, Step } from '../../model/module.ts';
 import { dig, image, type Inspected } from '../../probes/docker.ts';
@@ -6,10 +6,10 @@ import { stat, type Stat } from '../../probes/stat.ts';
 import { shellPath } from '../../shell/path.ts';
 import { raw, sh } from '../../shell/sh.ts';
 import { inspected } from './inspected.ts';
-import { bool, choice, optional, path, str } from '../arguments/args.ts';
+import { argsOf, bool, choice, optional, path, str } from '../arguments/args.ts';
 import { definePrepared } from '../arguments/define.ts';
 
-const args = z.strictObject({
+const args = argsOf(() => ({
   name: str.describe('The image: a reference without a tag, with one, with a digest, or an id.'),
   tag: str.default('latest').describe('The tag where the name has none.'),
   source: optional(choice('pull', 'load', 'import', 'local')).describe(
@@ -19,7 +19,7 @@ const args = z.strictObject({
   state: choice('present', 'absent').default('present').describe('Whether the image is on the host.'),
   force_source: bool.default(false).describe('Take it from its source though it is there.'),
   force_absent: bool.default(false).describe('Remove it though stopped containers use it, or it has other tags.'),
-});
+}));
 interface Prepared {
   readonly args: z.output<typeof args>;
   readonly reference: string;

@@ -4,7 +4,7 @@ import { KplayError } from '../../model/errors.ts';
 import type { Change, Changes, Fields, Plain } from '../../model/module.ts';
 import { type Container, containerProbe, dig, type Inspected, isId, network } from '../../probes/docker.ts';
 import { sh } from '../../shell/sh.ts';
-import { bool, choice, dict, list, listOf, optional, str } from '../arguments/args.ts';
+import { argsOf, bool, choice, dict, list, listOf, optional, str } from '../arguments/args.ts';
 import { definePrepared } from '../arguments/define.ts';
 import { inspected } from './inspected.ts';
 import { labelsOf, optionsOf } from './named-values.ts';
@@ -18,7 +18,7 @@ const pool = z.strictObject({
 });
 type Pool = z.output<typeof pool>;
 
-const args = z.strictObject({
+const args = argsOf(() => ({
   name: str.describe('The network.'),
   state: choice('present', 'absent').default('present').describe('Whether it is there. `absent` takes its containers out of it first.'),
   driver: str.default('bridge').describe('What makes it.'),
@@ -37,7 +37,7 @@ const args = z.strictObject({
   ipam_driver: optional(str).describe('What gives out addresses.'),
   ipam_driver_options: optional(dict).describe('Options of that.'),
   ipam_config: optional(listOf(pool)).describe('Ranges of addresses: `subnet`, `iprange`, `gateway`, `aux_addresses`.'),
-});
+}));
 type Args = z.output<typeof args>;
 
 interface Wanted extends Args {

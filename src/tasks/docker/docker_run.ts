@@ -1,13 +1,12 @@
-import * as z from 'zod';
 import { KplayError } from '../../model/errors.ts';
-import { bool, choice, float, int, optional, str } from '../arguments/args.ts';
+import { argsOf, bool, choice, float, int, optional, str } from '../arguments/args.ts';
 import { definePrepared } from '../arguments/define.ts';
 import { parseLine, type RunLine } from './line.ts';
 import { analyze, disturbs, observe, PULLS, result, type ContainerSeen, STATES, steps, type ContainerSpec } from './manage.ts';
 import { checkValues } from './compare.ts';
 import { imageName } from './values.ts';
 
-const args = z.strictObject({
+const args = argsOf(() => ({
   command: str.describe('The `docker run …` line as you would run it on the host; a backslash continues it on the next line.'),
   name: optional(str).describe('The container; else the line says it with --name.'),
   pull: choice(...PULLS)
@@ -19,7 +18,7 @@ const args = z.strictObject({
   recreate: bool.default(false).describe('Replace the container though nothing differs.'),
   stop_timeout: optional(int).describe('Seconds a container gets to end before it is killed. Unset: its own, or 10.'),
   settle: float.default(2).describe('Seconds a new container must keep running before the one it replaces is given up.'),
-});
+}));
 
 /** Options that exclude each other, as in docker itself. */
 const refuseConflicts = ({ options }: RunLine): void => {

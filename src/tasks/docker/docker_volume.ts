@@ -1,13 +1,13 @@
-import * as z from 'zod';
+import type * as z from 'zod';
 import type { Changes, Fields } from '../../model/module.ts';
 import { dig, type Inspected, volume } from '../../probes/docker.ts';
 import { sh } from '../../shell/sh.ts';
-import { choice, dict, optional, str } from '../arguments/args.ts';
+import { argsOf, choice, dict, optional, str } from '../arguments/args.ts';
 import { definePrepared } from '../arguments/define.ts';
 import { inspected } from './inspected.ts';
 import { labelsOf, optionsOf } from './named-values.ts';
 
-const args = z.strictObject({
+const args = argsOf(() => ({
   volume_name: str.describe('The volume.'),
   state: choice('present', 'absent').default('present').describe('Whether it is there.'),
   driver: str.default('local').describe('What keeps it.'),
@@ -16,7 +16,7 @@ const args = z.strictObject({
   recreate: choice('always', 'never', 'options-changed')
     .default('never')
     .describe('When a volume that is there is removed, with all that is in it, and made anew.'),
-});
+}));
 type Args = z.output<typeof args>;
 
 interface Wanted extends Args {

@@ -1,6 +1,6 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import * as z from 'zod';
+import type * as z from 'zod';
 import { KplayError } from '../../model/errors.ts';
 import { fileAt, isFolder } from '../../model/file-at.ts';
 import type { Controller } from '../../model/module.ts';
@@ -8,7 +8,7 @@ import type { ProbeKind } from '../../model/probe.ts';
 import { shellPath } from '../../shell/path.ts';
 import { unescape } from '../../value/literal.ts';
 import { pythonRegex } from '../../value/text/python-regex.ts';
-import { bool, optional, path, str } from '../arguments/args.ts';
+import { argsOf, bool, optional, path, str } from '../arguments/args.ts';
 import { definePrepared } from '../arguments/define.ts';
 import { nodeFields, printedNode } from '../files/attributes.ts';
 import { bytesSource, readSource } from '../files/content-source.ts';
@@ -26,7 +26,7 @@ import {
 } from './edit.ts';
 
 const { path: _path, ...fileArgs } = editArgs;
-const args = z.strictObject({
+const args = argsOf(() => ({
   src: path.describe('Folder of the fragments, on the host.'),
   dest: path.describe('The file that they are put together in, in order of their names.'),
   remote_src: bool.default(true).describe('If false, src is a folder of the controller.'),
@@ -35,7 +35,7 @@ const args = z.strictObject({
   ignore_hidden: bool.default(false).describe('Leave out fragments whose names begin with a dot.'),
   decrypt: bool.default(true).describe('Decrypt what Ansible Vault encrypted on the controller.'),
   ...fileArgs,
-});
+}));
 type Args = z.output<typeof args>;
 
 interface Fragment {

@@ -1,7 +1,7 @@
-import * as z from 'zod';
+import type * as z from 'zod';
 import { KplayError } from '../../model/errors.ts';
 import { pythonRegex } from '../../value/text/python-regex.ts';
-import { bool, choice, optional, str } from '../arguments/args.ts';
+import { argsOf, bool, choice, optional, str } from '../arguments/args.ts';
 import { defineModule } from '../arguments/define.ts';
 import {
   editStep,
@@ -20,23 +20,21 @@ import {
   MISSING_FILE_FIELDS,
 } from './edit.ts';
 
-const args = z
-  .strictObject({
-    ...editArgs,
-    state: choice('present', 'absent').default('present').describe('Whether the block is to be there.'),
-    block: str.default('').describe('The text between the markers. Empty removes the block with its markers.'),
-    marker: str.default('# {mark} ANSIBLE MANAGED BLOCK').describe('The line around the block; {mark} becomes marker_begin or marker_end.'),
-    marker_begin: str.default('BEGIN').describe('{mark} of the first line.'),
-    marker_end: str.default('END').describe('{mark} of the last line.'),
-    insertafter: optional(str).describe('A new block goes after the last line that matches this, or to the EOF, the default.'),
-    insertbefore: optional(str).describe('A new block goes before the last line that matches this, or to BOF.'),
-    create: bool.default(false).describe('Make the file if it does not exist.'),
-    append_newline: bool.default(false).describe('Have an empty line after the block.'),
-    prepend_newline: bool.default(false).describe('Have an empty line before the block.'),
-  })
-  .refine(({ insertbefore, insertafter }) => insertbefore === undefined || insertafter === undefined, {
-    error: 'parameters are mutually exclusive: insertbefore|insertafter',
-  });
+const args = argsOf(() => ({
+  ...editArgs,
+  state: choice('present', 'absent').default('present').describe('Whether the block is to be there.'),
+  block: str.default('').describe('The text between the markers. Empty removes the block with its markers.'),
+  marker: str.default('# {mark} ANSIBLE MANAGED BLOCK').describe('The line around the block; {mark} becomes marker_begin or marker_end.'),
+  marker_begin: str.default('BEGIN').describe('{mark} of the first line.'),
+  marker_end: str.default('END').describe('{mark} of the last line.'),
+  insertafter: optional(str).describe('A new block goes after the last line that matches this, or to the EOF, the default.'),
+  insertbefore: optional(str).describe('A new block goes before the last line that matches this, or to BOF.'),
+  create: bool.default(false).describe('Make the file if it does not exist.'),
+  append_newline: bool.default(false).describe('Have an empty line after the block.'),
+  prepend_newline: bool.default(false).describe('Have an empty line before the block.'),
+})).refine(({ insertbefore, insertafter }) => insertbefore === undefined || insertafter === undefined, {
+  error: 'parameters are mutually exclusive: insertbefore|insertafter',
+});
 type Args = z.output<typeof args>;
 
 /** Python's bytes.splitlines(True). */

@@ -1,7 +1,7 @@
 import { isUtf8 } from 'node:buffer';
 import * as z from 'zod';
 import { KplayError } from '../../model/errors.ts';
-import { bool, choice, list, listOf, optional, str } from '../arguments/args.ts';
+import { argsOf, bool, choice, list, listOf, optional, str } from '../arguments/args.ts';
 import { defineModule } from '../arguments/define.ts';
 import { nodeFields, printedNode } from '../files/attributes.ts';
 import {
@@ -26,30 +26,28 @@ const values = {
 };
 const condition = z.strictObject({ option: str.describe('An option.'), ...values });
 const { validate: _validate, ...fileArgs } = editArgs;
-const args = z
-  .strictObject({
-    ...fileArgs,
-    path: editArgs.path.describe('The file to edit.'),
-    section: optional(str).describe('The section, without brackets. Unset: what comes before the first one.'),
-    section_has_values: optional(listOf(condition)).describe('Of several sections with the name, the first that has these options.'),
-    option: optional(str).describe('The option. Unset: only the section is made or removed.'),
-    ...values,
-    state: choice('present', 'absent').default('present').describe('Whether it is to be there.'),
-    exclusive: bool.default(true).describe('The option has no other values than these; if absent, it goes whatever its value.'),
-    no_extra_spaces: bool.default(false).describe('No spaces around the equals sign.'),
-    ignore_spaces: bool.default(false).describe('Leave a line alone that has only other spaces around the equals sign.'),
-    create: bool.default(true).describe('Make the file if it does not exist.'),
-    allow_no_value: bool.default(false).describe('The option may stand alone, without an equals sign.'),
-    modify_inactive_option: bool.default(true).describe('A commented line of the option may become the option.'),
-    follow: bool.default(false).describe('Edit what a symlink leads to, instead of replacing it.'),
-  })
-  .superRefine((params, context) => {
-    const { state, allow_no_value, section_has_values: conditions = [] } = params;
-    if ([params, ...conditions].some(one => one.value !== undefined && one.values !== undefined))
-      context.addIssue('parameters are mutually exclusive: value|values');
-    if (state === 'present' && !allow_no_value && valuesOf(params).length === 0)
-      context.addIssue("Parameter 'value(s)' must be defined if state=present and allow_no_value=False.");
-  });
+const args = argsOf(() => ({
+  ...fileArgs,
+  path: editArgs.path.describe('The file to edit.'),
+  section: optional(str).describe('The section, without brackets. Unset: what comes before the first one.'),
+  section_has_values: optional(listOf(condition)).describe('Of several sections with the name, the first that has these options.'),
+  option: optional(str).describe('The option. Unset: only the section is made or removed.'),
+  ...values,
+  state: choice('present', 'absent').default('present').describe('Whether it is to be there.'),
+  exclusive: bool.default(true).describe('The option has no other values than these; if absent, it goes whatever its value.'),
+  no_extra_spaces: bool.default(false).describe('No spaces around the equals sign.'),
+  ignore_spaces: bool.default(false).describe('Leave a line alone that has only other spaces around the equals sign.'),
+  create: bool.default(true).describe('Make the file if it does not exist.'),
+  allow_no_value: bool.default(false).describe('The option may stand alone, without an equals sign.'),
+  modify_inactive_option: bool.default(true).describe('A commented line of the option may become the option.'),
+  follow: bool.default(false).describe('Edit what a symlink leads to, instead of replacing it.'),
+})).superRefine((params, context) => {
+  const { state, allow_no_value, section_has_values: conditions = [] } = params;
+  if ([params, ...conditions].some(one => one.value !== undefined && one.values !== undefined))
+    context.addIssue('parameters are mutually exclusive: value|values');
+  if (state === 'present' && !allow_no_value && valuesOf(params).length === 0)
+    context.addIssue("Parameter 'value(s)' must be defined if state=present and allow_no_value=False.");
+});
 type Args = z.output<typeof args>;
 
 const valuesOf = (of: { readonly value?: string | undefined; readonly values?: readonly string[] | undefined }): readonly string[] =>

@@ -1,8 +1,8 @@
-import * as z from 'zod';
+import type * as z from 'zod';
 import { KplayError } from '../../model/errors.ts';
 import { linesWithEnds } from '../../value/text/lines.ts';
 import { expandReplacement, pythonRegex } from '../../value/text/python-regex.ts';
-import { bool, choice, optional, str } from '../arguments/args.ts';
+import { argsOf, bool, choice, optional, str } from '../arguments/args.ts';
 import { defineModule } from '../arguments/define.ts';
 import {
   editStep,
@@ -22,34 +22,31 @@ import {
   MISSING_FILE_FIELDS,
 } from './edit.ts';
 
-const args = z
-  .strictObject({
-    ...editArgs,
-    state: choice('present', 'absent').default('present').describe('Whether the line is to be there.'),
-    regexp: optional(str).describe('Python regular expression: the last line it matches is replaced, with state absent all are removed.'),
-    search_string: optional(str).describe('Text to look for instead of a regular expression.'),
-    line: optional(str).describe('The line. Needed with state present.'),
-    insertafter: optional(str).describe('Where nothing matched: after the last line that matches this, or EOF, the default.'),
-    insertbefore: optional(str).describe('Where nothing matched: before the last line that matches this, or BOF.'),
-    firstmatch: bool.default(false).describe('The first match counts, not the last.'),
-    backrefs: bool.default(false).describe('Fill \\1 … and \\g<name> in from the match; change nothing where nothing matches.'),
-    create: bool.default(false).describe('Make the file if it does not exist.'),
-  })
-  .superRefine((params, context) => {
-    const exclusive = [
-      ['insertbefore', 'insertafter'],
-      ['regexp', 'search_string'],
-    ] as const;
-    for (const [one, other] of exclusive)
-      if (params[one] !== undefined && params[other] !== undefined) context.addIssue(`parameters are mutually exclusive: ${one}|${other}`);
-    if (params.backrefs && params.search_string !== undefined)
-      context.addIssue('parameters are mutually exclusive: backrefs|search_string');
-    if (params.state === 'present' && params.backrefs && params.regexp === undefined)
-      context.addIssue('regexp is required with backrefs=true');
-    if (params.state === 'present' && params.line === undefined) context.addIssue('line is required with state=present');
-    if (params.state === 'absent' && params.regexp === undefined && params.search_string === undefined && params.line === undefined)
-      context.addIssue('one of line, search_string, or regexp is required with state=absent');
-  });
+const args = argsOf(() => ({
+  ...editArgs,
+  state: choice('present', 'absent').default('present').describe('Whether the line is to be there.'),
+  regexp: optional(str).describe('Python regular expression: the last line it matches is replaced, with state absent all are removed.'),
+  search_string: optional(str).describe('Text to look for instead of a regular expression.'),
+  line: optional(str).describe('The line. Needed with state present.'),
+  insertafter: optional(str).describe('Where nothing matched: after the last line that matches this, or EOF, the default.'),
+  insertbefore: optional(str).describe('Where nothing matched: before the last line that matches this, or BOF.'),
+  firstmatch: bool.default(false).describe('The first match counts, not the last.'),
+  backrefs: bool.default(false).describe('Fill \\1 … and \\g<name> in from the match; change nothing where nothing matches.'),
+  create: bool.default(false).describe('Make the file if it does not exist.'),
+})).superRefine((params, context) => {
+  const exclusive = [
+    ['insertbefore', 'insertafter'],
+    ['regexp', 'search_string'],
+  ] as const;
+  for (const [one, other] of exclusive)
+    if (params[one] !== undefined && params[other] !== undefined) context.addIssue(`parameters are mutually exclusive: ${one}|${other}`);
+  if (params.backrefs && params.search_string !== undefined) context.addIssue('parameters are mutually exclusive: backrefs|search_string');
+  if (params.state === 'present' && params.backrefs && params.regexp === undefined)
+    context.addIssue('regexp is required with backrefs=true');
+  if (params.state === 'present' && params.line === undefined) context.addIssue('line is required with state=present');
+  if (params.state === 'absent' && params.regexp === undefined && params.search_string === undefined && params.line === undefined)
+    context.addIssue('one of line, search_string, or regexp is required with state=absent');
+});
 type Args = z.output<typeof args>;
 
 /** What an empty pattern means is seldom what is meant. */

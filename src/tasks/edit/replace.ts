@@ -1,7 +1,7 @@
-import * as z from 'zod';
+import type * as z from 'zod';
 import { extendError, KplayError } from '../../model/errors.ts';
 import { expandReplacement, pythonRegex } from '../../value/text/python-regex.ts';
-import { optional, str } from '../arguments/args.ts';
+import { argsOf, optional, str } from '../arguments/args.ts';
 import { definePrepared } from '../arguments/define.ts';
 import {
   editStep,
@@ -20,14 +20,14 @@ import {
   MISSING_FILE_FIELDS,
 } from './edit.ts';
 
-const args = z.strictObject({
+const args = argsOf(() => ({
   ...editArgs,
   regexp: str.describe('Python regular expression (multiline: ^ and $ are ends of lines); every match is replaced.'),
   replace: str.default('').describe('What matches become; \\1 … and \\g<name> are groups. Unset removes matches.'),
   after: optional(str).describe('Only what follows the first match of this regular expression.'),
   before: optional(str).describe('Only what precedes the first match of this regular expression.'),
   encoding: str.default('utf-8').describe('Encoding of the file: utf-8 or latin-1.'),
-});
+}));
 type Args = z.output<typeof args>;
 
 interface Section {

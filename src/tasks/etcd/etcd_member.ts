@@ -1,38 +1,36 @@
-import * as z from 'zod';
+import type * as z from 'zod';
 import { type Cluster, Etcd, type Member } from '../../etcd/client.ts';
 import { EtcdError } from '../../etcd/error.ts';
 import { unhealthyOf, type Health, type Refusal, votersOf, whyNotAdd, whyNotRemove } from '../../etcd/quorum.ts';
 import { extendError, KplayError } from '../../model/errors.ts';
 import type { Fields } from '../../model/module.ts';
-import { bool, choice, int, list, optional, path, str } from '../arguments/args.ts';
+import { argsOf, bool, choice, int, list, optional, path, str } from '../arguments/args.ts';
 import { defineApi } from '../arguments/define.ts';
 
 /** What a member can be; each includes those before it. */
 const RANKS = ['absent', 'learner', 'voter', 'leader'] as const;
 type Rank = (typeof RANKS)[number];
 
-const args = z
-  .strictObject({
-    name: optional(str).describe('The member. Without one nothing is changed, and the result tells what there is.'),
-    state: choice(...RANKS)
-      .default('learner')
-      .describe('What it is at least: registered without a vote, with one, or leading. A new member always begins as a learner.'),
-    peer_urls: list.default([]).describe('Where the others reach it; needed to add it, and to know one that was added but never started.'),
-    force: bool.default(false).describe('Remove one of two members.'),
-    wait_sleep: int.default(1).describe('Seconds between tries.'),
-    wait_timeout: int.default(120).describe('Seconds that a learner may take until it is in sync with the leader.'),
-    endpoint: str
-      .default('http://127.0.0.1:2379')
-      .describe('The member that is asked, as the host reaches it; not one that is to be removed.'),
-    ca: optional(path).describe('File on the host with the authority that vouches for the members.'),
-    cert: optional(path).describe('File on the host with the certificate to log in with.'),
-    key: optional(path).describe('File on the host with its key.'),
-  })
-  .superRefine(({ name, endpoint }, context) => {
-    if (name === '') context.addIssue({ code: 'custom', path: ['name'], message: 'must not be empty' });
-    if (!/^https?:$/.test(URL.parse(endpoint)?.protocol ?? ''))
-      context.addIssue({ code: 'custom', path: ['endpoint'], message: 'must be an http or https URL' });
-  });
+const args = argsOf(() => ({
+  name: optional(str).describe('The member. Without one nothing is changed, and the result tells what there is.'),
+  state: choice(...RANKS)
+    .default('learner')
+    .describe('What it is at least: registered without a vote, with one, or leading. A new member always begins as a learner.'),
+  peer_urls: list.default([]).describe('Where the others reach it; needed to add it, and to know one that was added but never started.'),
+  force: bool.default(false).describe('Remove one of two members.'),
+  wait_sleep: int.default(1).describe('Seconds between tries.'),
+  wait_timeout: int.default(120).describe('Seconds that a learner may take until it is in sync with the leader.'),
+  endpoint: str
+    .default('http://127.0.0.1:2379')
+    .describe('The member that is asked, as the host reaches it; not one that is to be removed.'),
+  ca: optional(path).describe('File on the host with the authority that vouches for the members.'),
+  cert: optional(path).describe('File on the host with the certificate to log in with.'),
+  key: optional(path).describe('File on the host with its key.'),
+})).superRefine(({ name, endpoint }, context) => {
+  if (name === '') context.addIssue({ code: 'custom', path: ['name'], message: 'must not be empty' });
+  if (!/^https?:$/.test(URL.parse(endpoint)?.protocol ?? ''))
+    context.addIssue({ code: 'custom', path: ['endpoint'], message: 'must be an http or https URL' });
+});
 type Args = z.output<typeof args>;
 
 interface ClusterState {

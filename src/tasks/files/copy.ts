@@ -1,13 +1,13 @@
 import { statSync } from 'node:fs';
 import { basename } from 'node:path';
-import * as z from 'zod';
+import type * as z from 'zod';
 import { bytesFromText } from '../../model/text/bytes-as-text.ts';
 import { KplayError } from '../../model/errors.ts';
 import type { Controller, Plain } from '../../model/module.ts';
 import { joinLiteral } from '../../shell/path.ts';
 import { toJson } from '../../value/json.ts';
 import { fromPlain } from '../../value/value.ts';
-import { any, bool, mode, optional, path, str } from '../arguments/args.ts';
+import { any, argsOf, bool, mode, optional, path, str } from '../arguments/args.ts';
 import { attributeArgs, type Attributes } from './attributes.ts';
 import { definePrepared } from '../arguments/define.ts';
 import { octal } from './mode.ts';
@@ -26,7 +26,7 @@ import { observeRemoteCopy, planRemoteCopy, type RemoteCopy, type RemoteCopySeen
 import { treeCopySteps, treeCopyResult, type TreePlan } from './remote-tree.ts';
 import { readSource, bytesSource, walkTree } from './content-source.ts';
 
-const args = z.strictObject({
+const args = argsOf(() => ({
   dest: path.describe('Where to put it on the host. With a trailing slash, or where there is a directory, below it.'),
   src: optional(path).describe('File or directory of the controller. With a trailing slash, only what is in the directory.'),
   content: any.optional().describe('What the file is to hold, instead of src. Lists and mappings are written as JSON.'),
@@ -40,7 +40,7 @@ const args = z.strictObject({
   validate: optional(str).describe('Command with %s for the new file; the old one stays unless it succeeds.'),
   decrypt: bool.default(true).describe('Decrypt a source that Ansible Vault encrypted.'),
   ...attributeArgs,
-});
+}));
 type Args = z.output<typeof args>;
 
 const contentCopy = (params: Args, content: Plain): readonly CopyItem[] => {

@@ -3,16 +3,16 @@ import { chmod, mkdir, readFile, realpath, rename, rm, stat as statFile, writeFi
 import { homedir } from 'node:os';
 import { umask } from 'node:process';
 import { basename, dirname, join, normalize, resolve } from 'node:path';
-import * as z from 'zod';
+import type * as z from 'zod';
 import { KplayError } from '../../model/errors.ts';
 import type { ActionContext, Fields } from '../../model/module.ts';
 import { content } from '../../probes/content.ts';
 import { sha256 } from '../../probes/digest.ts';
 import { type Stat, stat } from '../../probes/stat.ts';
-import { bool, path, str } from '../arguments/args.ts';
+import { argsOf, bool, path, str } from '../arguments/args.ts';
 import { defineAction } from '../arguments/define.ts';
 
-const args = z.strictObject({
+const args = argsOf(() => ({
   src: path.describe('File of the host.'),
   dest: str.describe(
     'Directory of the controller: the file goes to DEST/HOST/SRC. With flat, the file itself, or the directory if it ends in a slash.',
@@ -20,7 +20,7 @@ const args = z.strictObject({
   flat: bool.default(false).describe("Do not put the host's name and the path into the file's name."),
   fail_on_missing: bool.default(true).describe('Fail when there is no such file.'),
   validate_checksum: bool.default(true).describe('Fail when what arrived is not what the host has.'),
-});
+}));
 type Args = z.output<typeof args>;
 
 /** Relative to the playbook, as Ansible's path_dwim. */

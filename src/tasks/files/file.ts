@@ -1,12 +1,12 @@
 import { posix } from 'node:path';
-import * as z from 'zod';
+import type * as z from 'zod';
 import type { Fields } from '../../model/module.ts';
 import { content } from '../../probes/content.ts';
 import { empty } from '../../probes/empty.ts';
 import { joinLiteral } from '../../shell/path.ts';
 import { stat } from '../../probes/stat.ts';
 import { treeSubject, tree } from '../../probes/tree.ts';
-import { bool, choice, optional, path, str } from '../arguments/args.ts';
+import { argsOf, bool, choice, optional, path, str } from '../arguments/args.ts';
 import { accountProbes, attributeArgs, nodeFields, printedNode } from './attributes.ts';
 import { defineModule } from '../arguments/define.ts';
 import { type FileSeen, planState, type StatePlan } from './file-states.ts';
@@ -17,7 +17,7 @@ import { parseTimestamp, timestampProbe } from './timestamps.ts';
 
 const NO_TARGET = 'Cannot set fs attributes on a non-existent symlink target. follow should be set to False to avoid this.';
 const TIME_FORMAT = '%Y%m%d%H%M.%S';
-const args = z.strictObject({
+const args = argsOf(() => ({
   path: path.describe('The file to manage.'),
   state: optional(choice('absent', 'directory', 'file', 'hard', 'link', 'touch')).describe(
     'What is to be at the path. Unset keeps what is there; `file` where nothing is, `directory` with recurse.',
@@ -33,7 +33,7 @@ const args = z.strictObject({
   _original_basename: optional(str).describe('Name of the file where the path is a folder; set by other modules of Ansible.'),
   _diff_peek: optional(bool).describe('Only tell whether the file looks binary; set by other modules of Ansible.'),
   ...attributeArgs,
-});
+}));
 type Args = z.output<typeof args>;
 
 const timesOf = ({ state, ...times }: Args) => {

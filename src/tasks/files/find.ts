@@ -1,5 +1,5 @@
 import { basename, dirname } from 'node:path/posix';
-import * as z from 'zod';
+import type * as z from 'zod';
 import { KplayError } from '../../model/errors.ts';
 import type { ActionContext, Fields } from '../../model/module.ts';
 import type { Probe } from '../../model/probe.ts';
@@ -13,12 +13,12 @@ import { fnmatch } from '../../value/text/fnmatch.ts';
 import { linesWithEnds } from '../../value/text/lines.ts';
 import { pythonRegex } from '../../value/text/python-regex.ts';
 import { decodeText, knowsEncoding } from '../edit/encoding.ts';
-import { bool, choice, int, list, listOf, mode, optional, path, str } from '../arguments/args.ts';
+import { argsOf, bool, choice, int, list, listOf, mode, optional, path, str } from '../arguments/args.ts';
 import { defineAction } from '../arguments/define.ts';
 import { permissions } from './mode.ts';
 import { statInfo } from './stat-info.ts';
 
-const args = z.strictObject({
+const args = argsOf(() => ({
   paths: listOf(path).describe('Directories to look in.'),
   patterns: list.default([]).describe('Globs of names, or regular expressions with use_regex. Unset: all names.'),
   excludes: optional(list).describe('Globs or regular expressions of names to leave out.'),
@@ -38,7 +38,7 @@ const args = z.strictObject({
   exact_mode: bool.default(true).describe('If false, any of the permissions will do.'),
   encoding: optional(str).describe('Encoding of the files that contains looks into. Unset: utf-8.'),
   limit: optional(int).describe('Stop after so many.'),
-});
+}));
 type Args = z.output<typeof args>;
 
 const SECONDS: Readonly<Record<string, number>> = { s: 1, m: 60, h: 3600, d: 86_400, w: 604_800 };

@@ -1,12 +1,11 @@
 import { dirname } from 'node:path/posix';
-import * as z from 'zod';
 import { KplayError } from '../../model/errors.ts';
 import { content } from '../../probes/content.ts';
 import { type Stat, stat } from '../../probes/stat.ts';
-import { path } from '../arguments/args.ts';
+import { argsOf, path } from '../arguments/args.ts';
 import { defineModule } from '../arguments/define.ts';
 
-const args = z.strictObject({ src: path.describe('File of the host.') });
+const args = argsOf(() => ({ src: path.describe('File of the host.') }));
 
 /** ansible.builtin.slurp. */
 export const slurp = defineModule<{ at: Stat; bytes: Buffer | undefined; folder: Stat }>()({

@@ -1,14 +1,13 @@
-import * as z from 'zod';
 import { KplayError } from '../../model/errors.ts';
 import type { Fields } from '../../model/module.ts';
 import { ALGORITHMS, digests } from '../../probes/digest.ts';
 import { flags, mime } from '../../probes/extras.ts';
 import { type Node, type Stat, stat as statKind } from '../../probes/stat.ts';
-import { bool, choice, path } from '../arguments/args.ts';
+import { argsOf, bool, choice, path } from '../arguments/args.ts';
 import { defineModule } from '../arguments/define.ts';
 import { statInfo } from './stat-info.ts';
 
-const args = z.strictObject({
+const args = argsOf(() => ({
   path: path.describe('What to look at.'),
   follow: bool.default(false).describe('Look at what a symlink leads to.'),
   get_checksum: bool.default(true).describe('Read the file for its digest.'),
@@ -17,7 +16,7 @@ const args = z.strictObject({
   checksum_algorithm: choice(...ALGORITHMS)
     .default('sha1')
     .describe('Algorithm of the digest.'),
-});
+}));
 
 interface Seen {
   readonly at: Stat;

@@ -1,17 +1,16 @@
-import * as z from 'zod';
 import { KplayError } from '../../model/errors.ts';
 import { shellPath } from '../../shell/path.ts';
 import { raw, sh } from '../../shell/sh.ts';
-import { choice, optional, path, str } from '../arguments/args.ts';
+import { argsOf, choice, optional, path, str } from '../arguments/args.ts';
 import { defineModule } from '../arguments/define.ts';
 import { nodeFields, printedNode, printNode } from './attributes.ts';
 
-const args = z.strictObject({
+const args = argsOf(() => ({
   state: choice('file', 'directory').default('file').describe('What to make.'),
   path: optional(path).describe("Folder in which it is made. Unset: the system's for temporary files."),
   prefix: str.default('ansible.').describe('What its name begins with.'),
   suffix: str.default('').describe('What its name ends in.'),
-});
+}));
 
 /** ansible.builtin.tempfile: a new file or directory, of the task's user alone. */
 export const tempfile = defineModule<undefined>()({

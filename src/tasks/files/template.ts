@@ -1,10 +1,10 @@
 import { stat as statFile } from 'node:fs/promises';
 import { basename } from 'node:path';
-import * as z from 'zod';
+import type * as z from 'zod';
 import { KplayError } from '../../model/errors.ts';
 import type { Controller } from '../../model/module.ts';
 import { joinLiteral } from '../../shell/path.ts';
-import { bool, mode, optional, path, str } from '../arguments/args.ts';
+import { argsOf, bool, mode, optional, path, str } from '../arguments/args.ts';
 import { attributeArgs } from './attributes.ts';
 import { copySteps, type CopyRequest, type CopyPlan, type CopySeen, foreseeCopy, observeCopy, planCopy, copyResult } from './copy-plan.ts';
 import { definePrepared } from '../arguments/define.ts';
@@ -12,7 +12,7 @@ import { encodeText } from '../edit/encoding.ts';
 import { octal } from './mode.ts';
 import { bytesSource } from './content-source.ts';
 
-const args = z.strictObject({
+const args = argsOf(() => ({
   src: str.describe('Template on the controller, UTF-8.'),
   dest: path.describe('Where the text goes on the host. With a trailing slash, or where there is a directory, below it.'),
   backup: bool.default(false).describe('Keep the old file beside the new one, with a time in its name.'),
@@ -35,7 +35,7 @@ const args = z.strictObject({
       'Encoding of the file: utf-8, utf-16 (with a mark) or -le, ascii, latin-1 and others of one byte a character (windows-1252).',
     ),
   ...attributeArgs,
-});
+}));
 type Args = z.output<typeof args>;
 
 const NEWLINES: Readonly<Record<string, string>> = { '\n': '\n', '\r': '\r', '\r\n': '\r\n', '\\n': '\n', '\\r': '\r', '\\r\\n': '\r\n' };

@@ -1,15 +1,15 @@
 import * as z from 'zod';
-import { any, bool, optional } from '../arguments/args.ts';
+import { any, argsOf, bool, optional } from '../arguments/args.ts';
 import { defineAction } from '../arguments/define.ts';
 
 /** Ansible turns nothing else into text here. */
 const message = optional(z.union([z.string(), z.array(z.string())], { error: 'expected a text or a list of texts' }));
-const args = z.strictObject({
+const args = argsOf(() => ({
   that: any.describe('Conditions, all of which must hold; a list or one.'),
   fail_msg: message.describe('What to say when one does not hold.'),
   success_msg: message.describe('What to say when all hold.'),
   quiet: bool.default(false).describe('Do not show without -v that all hold.'),
-});
+}));
 
 /** https://docs.ansible.com/ansible/latest/collections/ansible/builtin/assert_module.html */
 export const assert = defineAction({

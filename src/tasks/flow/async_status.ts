@@ -1,13 +1,12 @@
-import * as z from 'zod';
 import { KplayError } from '../../model/errors.ts';
 import type { Fields } from '../../model/module.ts';
-import { choice, str } from '../arguments/args.ts';
+import { argsOf, choice, str } from '../arguments/args.ts';
 import { defineAction } from '../arguments/define.ts';
 
-const args = z.strictObject({
+const args = argsOf(() => ({
   jid: str.describe('What the task that began the job registered as `ansible_job_id`, in this run.'),
   mode: choice('status', 'cleanup').default('status').describe('`cleanup` removes what the host has of the job.'),
-});
+}));
 
 /** https://docs.ansible.com/ansible/latest/collections/ansible/builtin/async_status_module.html */
 export const asyncStatus = defineAction({

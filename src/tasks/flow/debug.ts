@@ -1,16 +1,15 @@
-import * as z from 'zod';
 import { KplayError } from '../../model/errors.ts';
 import type { Plain } from '../../model/module.ts';
 import { str } from '../../value/repr.ts';
 import { fromPlain } from '../../value/value.ts';
-import { any, int, optional } from '../arguments/args.ts';
+import { any, argsOf, int, optional } from '../arguments/args.ts';
 import { defineAction } from '../arguments/define.ts';
 
-const args = z.strictObject({
+const args = argsOf(() => ({
   msg: optional(any).describe('What to print. Default: Hello world!'),
   var: optional(any).describe('An expression to print the value of.'),
   verbosity: int.default(0).describe('Print only at this -v level or above.'),
-});
+}));
 
 const UNDEFINED = 'VARIABLE IS NOT DEFINED!';
 /** What Ansible calls a value that is no name. */

@@ -1,11 +1,10 @@
-import * as z from 'zod';
-import { list, str } from '../arguments/args.ts';
+import { argsOf, list, str } from '../arguments/args.ts';
 import { defineAction } from '../arguments/define.ts';
 
-const args = z.strictObject({
+const args = argsOf(() => ({
   key: str.describe('The group that the host comes into; blanks in it become hyphens.'),
   parents: list.default(['all']).describe('Groups above it.'),
-});
+}));
 
 /** ansible.builtin.group_by. */
 export const groupBy = defineAction({

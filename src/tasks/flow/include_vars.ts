@@ -6,11 +6,11 @@ import { fileAt, isFolder } from '../../model/file-at.ts';
 import { isFields, mergedFields } from '../../model/json.ts';
 import type { ActionContext, Fields } from '../../model/module.ts';
 import { pythonRegex } from '../../value/text/python-regex.ts';
-import { bool, int, list, optional, str } from '../arguments/args.ts';
+import { argsOf, bool, int, list, optional, str } from '../arguments/args.ts';
 import { defineAction } from '../arguments/define.ts';
 import { isVaultedFile } from '../files/content-source.ts';
 
-const args = z.strictObject({
+const args = argsOf(() => ({
   file: optional(str).describe('A file of variables, looked for in vars/ of the role and beside the playbook.'),
   dir: optional(str).describe('A folder; all of its files are read, in alphabetical order.'),
   name: optional(str).describe('Put the variables into a dictionary of this name.'),
@@ -20,7 +20,7 @@ const args = z.strictObject({
   ignore_files: list.default([]).describe('Names in `dir` to leave out, as regular expressions for their ends.'),
   extensions: list.default(['yaml', 'yml', 'json']).describe('Extensions that count as files of variables in `dir`.'),
   ignore_unknown_extensions: bool.default(false).describe('Pass over other extensions instead of failing.'),
-});
+}));
 type Args = z.output<typeof args>;
 
 /** What Ansible tells as `message`, without a `msg`, and not as an error of the task. */

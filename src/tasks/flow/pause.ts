@@ -3,7 +3,7 @@ import { KplayError } from '../../model/errors.ts';
 import { ExactNumber } from '../../model/exact-number.ts';
 import type { ActionContext } from '../../model/module.ts';
 import { CTRL_C } from '../../model/question.ts';
-import { bool, optional, str } from '../arguments/args.ts';
+import { argsOf, bool, optional, str } from '../arguments/args.ts';
 import { defineAction } from '../arguments/define.ts';
 import { pythonTime } from '../commands/program.ts';
 
@@ -13,14 +13,14 @@ const whole = z.union([z.number(), z.string(), z.boolean(), z.instanceof(ExactNu
   if (Number.isNaN(number)) context.addIssue(`unable to convert to int: invalid literal for int() with base 10: '${value}'`);
   return number;
 });
-const args = z.strictObject({
+const args = argsOf(() => ({
   seconds: optional(whole).describe('How long to wait, at least 1.'),
   minutes: optional(whole).describe('How long to wait.'),
   prompt: optional(str).describe(
     'What to ask. Without a length of time the run goes on when Enter is pressed; one with no terminal goes on at once, with a warning.',
   ),
   echo: bool.default(true).describe('Whether to show what is typed.'),
-});
+}));
 
 /** https://docs.ansible.com/ansible/latest/collections/ansible/builtin/pause_module.html */
 export const pause = defineAction({

@@ -1,17 +1,16 @@
 import { isFields } from '../../model/json.ts';
-import * as z from 'zod';
 import { KplayError } from '../../model/errors.ts';
-import { any } from '../arguments/args.ts';
+import { any, argsOf } from '../arguments/args.ts';
 import { defineAction } from '../arguments/define.ts';
 
 /** Whatever is no word for yes is a no. */
 const flag = any.transform(value => /^(?:y|yes|on|1|true|t|1\.0)$/i.test(String(value)));
 
-const args = z.strictObject({
+const args = argsOf(() => ({
   data: any.default({}).describe('Names and values.'),
   per_host: flag.default(false).describe('They are about the host, not the run.'),
   aggregate: flag.default(true).describe('Add them to what was said before, and do not replace that.'),
-});
+}));
 
 /** ansible.builtin.set_stats: what the recap tells beside its counts. */
 export const setStats = defineAction({

@@ -4,19 +4,19 @@ import { isDict } from '../../value/kinds.ts';
 import { toPlain } from '../../value/plain.ts';
 import { str } from '../../value/repr.ts';
 import type { Dict, Value } from '../../value/value.ts';
-import { any } from '../arguments/args.ts';
+import { any, argsOf } from '../arguments/args.ts';
 import { complaints, tellable } from '../arguments/argument-spec.ts';
 import { classOf } from '../arguments/argument-types.ts';
 import { defineAction } from '../arguments/define.ts';
 
 const value = z.custom<Value>(given => given !== undefined, { error: 'received undefined' });
-const args = z.strictObject({
+const args = argsOf(() => ({
   argument_spec: value.describe("Options by name, each with its type, choices and so on, as in a role's `meta/argument_specs.yml`."),
   provided_arguments: value
     .default(() => new Map())
     .describe('Options that are given, by name; they come before variables of the same names.'),
   validate_args_context: any.default({}).describe('Comes back in the result.'),
-});
+}));
 
 /** https://docs.ansible.com/ansible/latest/collections/ansible/builtin/validate_argument_spec_module.html */
 export const validateArgumentSpec = defineAction({

@@ -1,7 +1,7 @@
-import * as z from 'zod';
+import type * as z from 'zod';
 import type { Condition } from '../../kubernetes/ready.ts';
 import type { PollLimits } from '../../kubernetes/poll.ts';
-import { bool, choice, int, optional, path, str } from '../arguments/args.ts';
+import { argsOf, bool, choice, int, optional, path, str } from '../arguments/args.ts';
 
 /** The collection that the modules are named after. */
 export const collections = ['kubernetes.core', 'community.kubernetes'];
@@ -12,11 +12,11 @@ export const accessArgs = {
   context: optional(str).describe('Context of the kubeconfig, if not its current one.'),
 };
 
-const conditionArgs = z.strictObject({
+const conditionArgs = argsOf(() => ({
   type: optional(str),
   status: choice('True', 'False', 'Unknown').default('True'),
   reason: optional(str),
-});
+}));
 export const waitArgs = {
   wait: bool
     .default(false)

@@ -4,7 +4,7 @@ import { KplayError } from '../../model/errors.ts';
 import { isFields } from '../../model/json.ts';
 import type { Controller, Plain } from '../../model/module.ts';
 import { parseManifests } from '../../kubernetes/manifests.ts';
-import { bool, optional, str } from '../arguments/args.ts';
+import { argsOf, bool, optional, str } from '../arguments/args.ts';
 import { readDecrypted } from '../files/content-source.ts';
 
 /** What a k8s task says of the objects it is about. */
@@ -26,7 +26,7 @@ export interface Definition {
   readonly manifest: Manifest;
 }
 
-const templateArgs = z.strictObject({
+const templateArgs = argsOf(() => ({
   path: str,
   newline_sequence: optional(str),
   block_start_string: optional(str),
@@ -35,7 +35,7 @@ const templateArgs = z.strictObject({
   variable_end_string: optional(str),
   trim_blocks: bool.default(true),
   lstrip_blocks: bool.default(false),
-});
+}));
 
 /** All objects in the order they are written; lists are taken apart. What a definition does not say of itself, the arguments say. */
 export const definitionsOf = async (params: DefinitionArgs, controller: Controller): Promise<readonly Definition[]> => {

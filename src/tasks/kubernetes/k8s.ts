@@ -2,37 +2,35 @@ import * as z from 'zod';
 import { Kubernetes, type Manifest } from '../../kubernetes/client.ts';
 import { withoutSecrets } from '../../kubernetes/diff-text.ts';
 import type { Fields } from '../../model/module.ts';
-import { any, bool, choice, dict, optional, path, str } from '../arguments/args.ts';
+import { any, argsOf, bool, choice, dict, optional, path, str } from '../arguments/args.ts';
 import { defineApi } from '../arguments/define.ts';
 import { accessArgs, collections, conditionOf, patienceOf, waitArgs } from './arguments.ts';
 import { type Definition, definitionsOf } from './definitions.ts';
 import { apply, changeOf, explainConflict, resolveRef, diffApply, diffRemoval, type ObjectDiff } from './objects.ts';
 import { untilGone, untilReady } from './waiting.ts';
 
-const args = z
-  .strictObject({
-    state: choice('present', 'absent').default('present').describe('Applied, or deleted.'),
-    definition: optional(any).describe('The objects: a mapping, a list of them, or YAML of one or more documents.'),
-    src: optional(path).describe('File of the controller with such YAML.'),
-    template: optional(any).describe('Template of the controller that gives such YAML: its path, a mapping with `path`, or a list.'),
-    kind: optional(str).describe('Kind of an object that does not say it.'),
-    api_version: str.default('v1').describe('Its API version.'),
-    name: optional(str).describe('Its name.'),
-    namespace: optional(str).describe('Its namespace.'),
-    field_manager: str.default('kplay').describe('Whose fields they are from then on (server-side apply).'),
-    force_conflicts: bool.default(false).describe('Take over fields that another manager has set otherwise.'),
-    apply: bool.default(true).describe('Taken: objects are always applied, by the server.'),
-    server_side_apply: optional(z.strictObject({ field_manager: optional(str), force_conflicts: optional(bool) })).describe(
-      '`field_manager` and `force_conflicts`, written as kubernetes.core does.',
-    ),
-    delete_options: dict.default({}).describe('`propagationPolicy`, `gracePeriodSeconds`, `preconditions` of a deletion.'),
-    ...waitArgs,
-    ...accessArgs,
-  })
-  .superRefine(({ definition, src, template }, context) => {
-    const params = Object.entries({ definition, src, template }).filter(([, value]) => value !== undefined);
-    if (params.length > 1) context.addIssue(`parameters are mutually exclusive: ${params.map(([name]) => name).join('|')}`);
-  });
+const args = argsOf(() => ({
+  state: choice('present', 'absent').default('present').describe('Applied, or deleted.'),
+  definition: optional(any).describe('The objects: a mapping, a list of them, or YAML of one or more documents.'),
+  src: optional(path).describe('File of the controller with such YAML.'),
+  template: optional(any).describe('Template of the controller that gives such YAML: its path, a mapping with `path`, or a list.'),
+  kind: optional(str).describe('Kind of an object that does not say it.'),
+  api_version: str.default('v1').describe('Its API version.'),
+  name: optional(str).describe('Its name.'),
+  namespace: optional(str).describe('Its namespace.'),
+  field_manager: str.default('kplay').describe('Whose fields they are from then on (server-side apply).'),
+  force_conflicts: bool.default(false).describe('Take over fields that another manager has set otherwise.'),
+  apply: bool.default(true).describe('Taken: objects are always applied, by the server.'),
+  server_side_apply: optional(z.strictObject({ field_manager: optional(str), force_conflicts: optional(bool) })).describe(
+    '`field_manager` and `force_conflicts`, written as kubernetes.core does.',
+  ),
+  delete_options: dict.default({}).describe('`propagationPolicy`, `gracePeriodSeconds`, `preconditions` of a deletion.'),
+  ...waitArgs,
+  ...accessArgs,
+})).superRefine(({ definition, src, template }, context) => {
+  const params = Object.entries({ definition, src, template }).filter(([, value]) => value !== undefined);
+  if (params.length > 1) context.addIssue(`parameters are mutually exclusive: ${params.map(([name]) => name).join('|')}`);
+});
 type Args = z.output<typeof args>;
 interface Prepared {
   readonly params: Args;

@@ -1,19 +1,19 @@
-import * as z from 'zod';
+import type * as z from 'zod';
 import { updateObject, getExisting } from '../../kubernetes/update.ts';
 import { Kubernetes, type Manifest } from '../../kubernetes/client.ts';
 import { cordonChanges, cordonPatch, isCordonRecorded, restorePatch } from '../../kubernetes/cordon.ts';
 import { nodeRef } from '../../kubernetes/drain.ts';
 import type { Changes } from '../../model/module.ts';
-import { bool, str } from '../arguments/args.ts';
+import { argsOf, bool, str } from '../arguments/args.ts';
 import { defineApi } from '../arguments/define.ts';
 import { accessArgs, ownerArg } from './arguments.ts';
 
-const cordonArgs = z.strictObject({ name: str.describe('The node.'), owner: ownerArg, ...accessArgs });
-const uncordonArgs = z.strictObject({
+const cordonArgs = argsOf(() => ({ name: str.describe('The node.'), owner: ownerArg, ...accessArgs }));
+const uncordonArgs = argsOf(() => ({
   name: str.describe('The node.'),
   force: bool.default(false).describe('Make it schedulable, whoever cordoned it.'),
   ...accessArgs,
-});
+}));
 type Cordon = z.output<typeof cordonArgs>;
 type Uncordon = z.output<typeof uncordonArgs>;
 

@@ -4,7 +4,7 @@ import { Kubernetes } from '../../kubernetes/client.ts';
 import { cordonChanges, cordonPatch, restorePatch } from '../../kubernetes/cordon.ts';
 import { type Drain, drain, drainChanges, type Drained, nodeRef, preflight, observeNode } from '../../kubernetes/drain.ts';
 import { podName } from '../../kubernetes/pods.ts';
-import { bool, choice, int, list, optional, str } from '../arguments/args.ts';
+import { argsOf, bool, choice, int, list, optional, str } from '../arguments/args.ts';
 import { defineApi } from '../arguments/define.ts';
 import { cordonMessage, uncordonMessage } from './k8s_cordon.ts';
 import { accessArgs, collections, ownerArg } from './arguments.ts';
@@ -17,7 +17,7 @@ const options = z.strictObject({
   wait_timeout: int.default(300).describe('Seconds until all pods must be gone; 0: no limit.'),
   wait_sleep: int.default(1).describe('Seconds between looks whether a pod is gone.'),
 });
-const args = z.strictObject({
+const args = argsOf(() => ({
   name: str.describe('The node.'),
   state: choice('drain', 'cordon', 'uncordon').default('drain').describe('`cordon` and `uncordon` are k8s_cordon and k8s_uncordon.'),
   pod_selectors: list.default([]).describe('Only pods with these labels.'),
@@ -28,7 +28,7 @@ const args = z.strictObject({
   ),
   owner: ownerArg,
   ...accessArgs,
-});
+}));
 type Args = z.output<typeof args>;
 
 const drainOf = ({ name, owner, pod_selectors, delete_options: params }: Args): Drain => ({

@@ -1,13 +1,13 @@
-import * as z from 'zod';
+import type * as z from 'zod';
 import { Kubernetes, type Manifest } from '../../kubernetes/client.ts';
 import { isReady } from '../../kubernetes/ready.ts';
 import { pollUntil } from '../../kubernetes/poll.ts';
 import { KplayError } from '../../model/errors.ts';
-import { list, optional, str } from '../arguments/args.ts';
+import { argsOf, list, optional, str } from '../arguments/args.ts';
 import { defineApi } from '../arguments/define.ts';
 import { accessArgs, collections, conditionOf, patienceOf, waitArgs } from './arguments.ts';
 
-const args = z.strictObject({
+const args = argsOf(() => ({
   kind: str.describe('Kind of the objects; plural, singular and short names do too.'),
   api_version: str.default('v1').describe('Its API version.'),
   name: optional(str).describe('Only the object of this name.'),
@@ -16,7 +16,7 @@ const args = z.strictObject({
   field_selectors: list.default([]).describe('Only with these fields: `status.phase=Running`.'),
   ...waitArgs,
   ...accessArgs,
-});
+}));
 type Args = z.output<typeof args>;
 
 /** Undefined: the API serves no such kind. */

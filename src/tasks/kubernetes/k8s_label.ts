@@ -3,7 +3,7 @@ import { updateObject, getExisting } from '../../kubernetes/update.ts';
 import { describeObject, Kubernetes, type Manifest, type ObjectRef } from '../../kubernetes/client.ts';
 import { withoutSecrets } from '../../kubernetes/diff-text.ts';
 import type { Plain } from '../../model/module.ts';
-import { any, choice, optional, str } from '../arguments/args.ts';
+import { any, argsOf, choice, optional, str } from '../arguments/args.ts';
 import { defineApi } from '../arguments/define.ts';
 import { accessArgs } from './arguments.ts';
 import { resolveRef } from './objects.ts';
@@ -14,7 +14,7 @@ const labelled = z
     Array.isArray(params) ? Object.fromEntries(params.map(key => [key, ''])) : params,
   );
 
-const args = z.strictObject({
+const args = argsOf(() => ({
   kind: str.default('Node').describe('Kind of the object.'),
   api_version: str.default('v1').describe('Its API version.'),
   name: str.describe('Its name.'),
@@ -22,7 +22,7 @@ const args = z.strictObject({
   labels: labelled.describe('Labels by name; a list of names where they are to be absent. A label of null is removed.'),
   state: choice('present', 'absent').default('present').describe('Whether it is to have them.'),
   ...accessArgs,
-});
+}));
 type Args = z.output<typeof args>;
 interface Seen {
   readonly ref: ObjectRef;

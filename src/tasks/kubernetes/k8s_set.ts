@@ -1,9 +1,9 @@
-import * as z from 'zod';
+import type * as z from 'zod';
 import { Kubernetes, type Manifest } from '../../kubernetes/client.ts';
 import { isReady } from '../../kubernetes/ready.ts';
 import { KplayError } from '../../model/errors.ts';
 import type { Change } from '../../model/module.ts';
-import { any, bool, choice, int, optional, str } from '../arguments/args.ts';
+import { any, argsOf, bool, choice, int, optional, str } from '../arguments/args.ts';
 import { defineApi } from '../arguments/define.ts';
 import { accessArgs, patienceOf } from './arguments.ts';
 import { type Definition, definitionsOf } from './definitions.ts';
@@ -13,23 +13,21 @@ import { untilGone, untilReady } from './waiting.ts';
 
 const NAME = /^(?=.{1,63}$)[a-z0-9]+((-+|\.)[a-z0-9]+)*$/;
 
-const args = z
-  .strictObject({
-    name: str.describe('Name of the set, one in the whole cluster. Its objects have it in the label `kplay.dev/set`.'),
-    state: choice('present', 'absent').default('present').describe('These objects and no others, or none at all.'),
-    definition: optional(any).describe('The objects: a mapping, a list of them, or YAML of one or more documents.'),
-    template: optional(any).describe('Template of the controller that gives such YAML: its path, a mapping with `path`, or a list.'),
-    namespace: optional(str).describe('Namespace of objects that do not say theirs.'),
-    wait: bool.default(true).describe('Wait until the objects are ready before the others are deleted, and until those are gone.'),
-    wait_sleep: int.default(1).describe('Seconds between looks.'),
-    wait_timeout: int.default(300).describe('Seconds to wait at most for each object.'),
-    ...accessArgs,
-  })
-  .superRefine(({ name, state, definition, template }, context) => {
-    if (!NAME.test(name)) context.addIssue(`name: up to 63 lower-case letters and digits, with - or . between them, not ${name}`);
-    if (state === 'present' && (definition === undefined) === (template === undefined))
-      context.addIssue('exactly one of the following is required: definition, template');
-  });
+const args = argsOf(() => ({
+  name: str.describe('Name of the set, one in the whole cluster. Its objects have it in the label `kplay.dev/set`.'),
+  state: choice('present', 'absent').default('present').describe('These objects and no others, or none at all.'),
+  definition: optional(any).describe('The objects: a mapping, a list of them, or YAML of one or more documents.'),
+  template: optional(any).describe('Template of the controller that gives such YAML: its path, a mapping with `path`, or a list.'),
+  namespace: optional(str).describe('Namespace of objects that do not say theirs.'),
+  wait: bool.default(true).describe('Wait until the objects are ready before the others are deleted, and until those are gone.'),
+  wait_sleep: int.default(1).describe('Seconds between looks.'),
+  wait_timeout: int.default(300).describe('Seconds to wait at most for each object.'),
+  ...accessArgs,
+})).superRefine(({ name, state, definition, template }, context) => {
+  if (!NAME.test(name)) context.addIssue(`name: up to 63 lower-case letters and digits, with - or . between them, not ${name}`);
+  if (state === 'present' && (definition === undefined) === (template === undefined))
+    context.addIssue('exactly one of the following is required: definition, template');
+});
 type Args = z.output<typeof args>;
 interface Prepared {
   readonly params: Args;

@@ -2,7 +2,7 @@ import * as z from 'zod';
 import { updateObject, getExisting } from '../../kubernetes/update.ts';
 import { Kubernetes, type Manifest } from '../../kubernetes/client.ts';
 import { nodeRef } from '../../kubernetes/drain.ts';
-import { bool, choice, optional, str } from '../arguments/args.ts';
+import { argsOf, bool, choice, optional, str } from '../arguments/args.ts';
 import { defineApi } from '../arguments/define.ts';
 import { accessArgs, collections } from './arguments.ts';
 
@@ -13,17 +13,15 @@ const taint = z.strictObject({
 });
 type Taint = z.output<typeof taint>;
 
-const args = z
-  .strictObject({
-    name: str.describe('The node.'),
-    taints: z.array(taint).describe('Taints: `key`, `value`, `effect`. To remove one, its key is enough.'),
-    state: choice('present', 'absent').default('present').describe('Whether it is to have them.'),
-    replace: bool.default(false).describe('The node is to have no others.'),
-    ...accessArgs,
-  })
-  .superRefine(({ state, taints }, context) => {
-    if (state === 'present' && taints.some(({ effect }) => effect === undefined)) context.addIssue('a taint needs an effect');
-  });
+const args = argsOf(() => ({
+  name: str.describe('The node.'),
+  taints: z.array(taint).describe('Taints: `key`, `value`, `effect`. To remove one, its key is enough.'),
+  state: choice('present', 'absent').default('present').describe('Whether it is to have them.'),
+  replace: bool.default(false).describe('The node is to have no others.'),
+  ...accessArgs,
+})).superRefine(({ state, taints }, context) => {
+  if (state === 'present' && taints.some(({ effect }) => effect === undefined)) context.addIssue('a taint needs an effect');
+});
 type Args = z.output<typeof args>;
 
 const node = z.object({ spec: z.object({ taints: z.array(taint.loose()).default([]) }).prefault({}) });

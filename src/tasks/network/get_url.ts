@@ -1,9 +1,9 @@
-import * as z from 'zod';
+import type * as z from 'zod';
 import { KplayError } from '../../model/errors.ts';
 import type { Change, Fields, Mode } from '../../model/module.ts';
 import { type Algorithm, ALGORITHMS, digests } from '../../probes/digest.ts';
 import { type Stat, stat } from '../../probes/stat.ts';
-import { bool, dict, int, list, optional, path, str } from '../arguments/args.ts';
+import { argsOf, bool, dict, int, list, optional, path, str } from '../arguments/args.ts';
 import {
   accountProbes,
   attributeArgs,
@@ -21,41 +21,39 @@ import { type HttpResponse, type HttpRequest, httpScript, parseResponse } from '
 import { httpProbe } from './http-probe.ts';
 import { parseSavedFile, saveFileScript } from './saved-file.ts';
 
-const args = z
-  .strictObject({
-    url: str.describe('Where the file is: http or https.'),
-    dest: path.describe('File on the host; in a folder that is there it gets the name the server or the URL gives.'),
-    checksum: str
-      .default('')
-      .describe('`ALGORITHM:DIGEST`, or `ALGORITHM:URL` of a list of digests. A file that has it is not fetched again.'),
-    force: bool.default(false).describe('Fetch it though the host has the same or a newer one.'),
-    backup: bool.default(false).describe('Keep the old file beside the new one, with a time in its name.'),
-    headers: dict.default({}).describe('Further headers.'),
-    timeout: int.default(10).describe('Seconds to wait for a connection, and for data.'),
-    validate_certs: bool.default(true).describe('Check the certificate.'),
-    url_username: optional(str).describe('User for basic authentication.'),
-    url_password: optional(str).describe('Password for basic authentication.'),
-    force_basic_auth: bool.default(false).describe('Taken: authentication is always sent with the first request.'),
-    use_proxy: bool.default(true).describe("Use the host's proxy settings."),
-    use_netrc: bool.default(true).describe("Use the user's .netrc."),
-    http_agent: str.default('ansible-httpget').describe('User-Agent.'),
-    client_cert: optional(path).describe('Certificate of the client.'),
-    client_key: optional(path).describe('Its key.'),
-    tmp_dest: optional(path).describe('Taken and ignored: the file is put together beside its place.'),
-    decompress: bool.default(true).describe('Taken: no compressed answer is asked for.'),
-    ciphers: optional(list).describe('Taken and ignored.'),
-    use_gssapi: bool.default(false).describe('Taken and ignored.'),
-    unredirected_headers: list.default([]).describe('Taken and ignored.'),
-    ...attributeArgs,
-  })
-  .superRefine(({ url, checksum }, context) => {
-    if (!/^(?:https?|file):\/\//i.test(url)) context.addIssue(`unknown url type: ${url}`);
-    if (checksum === '') return;
-    const [, algorithm = '', digest = ''] = /^([^:]*):(.*)$/s.exec(checksum) ?? [];
-    if (digest === '') context.addIssue('The checksum parameter has to be in format <algorithm>:<checksum>');
-    else if (!ALGORITHMS.includes(algorithm as Algorithm)) context.addIssue(`no digest that a host can make: ${algorithm}`);
-    else if (!isUrl(digest) && !/^[\da-f]+$/i.test(digest.replace(/\W+/g, ''))) context.addIssue('The checksum format is invalid');
-  });
+const args = argsOf(() => ({
+  url: str.describe('Where the file is: http or https.'),
+  dest: path.describe('File on the host; in a folder that is there it gets the name the server or the URL gives.'),
+  checksum: str
+    .default('')
+    .describe('`ALGORITHM:DIGEST`, or `ALGORITHM:URL` of a list of digests. A file that has it is not fetched again.'),
+  force: bool.default(false).describe('Fetch it though the host has the same or a newer one.'),
+  backup: bool.default(false).describe('Keep the old file beside the new one, with a time in its name.'),
+  headers: dict.default({}).describe('Further headers.'),
+  timeout: int.default(10).describe('Seconds to wait for a connection, and for data.'),
+  validate_certs: bool.default(true).describe('Check the certificate.'),
+  url_username: optional(str).describe('User for basic authentication.'),
+  url_password: optional(str).describe('Password for basic authentication.'),
+  force_basic_auth: bool.default(false).describe('Taken: authentication is always sent with the first request.'),
+  use_proxy: bool.default(true).describe("Use the host's proxy settings."),
+  use_netrc: bool.default(true).describe("Use the user's .netrc."),
+  http_agent: str.default('ansible-httpget').describe('User-Agent.'),
+  client_cert: optional(path).describe('Certificate of the client.'),
+  client_key: optional(path).describe('Its key.'),
+  tmp_dest: optional(path).describe('Taken and ignored: the file is put together beside its place.'),
+  decompress: bool.default(true).describe('Taken: no compressed answer is asked for.'),
+  ciphers: optional(list).describe('Taken and ignored.'),
+  use_gssapi: bool.default(false).describe('Taken and ignored.'),
+  unredirected_headers: list.default([]).describe('Taken and ignored.'),
+  ...attributeArgs,
+})).superRefine(({ url, checksum }, context) => {
+  if (!/^(?:https?|file):\/\//i.test(url)) context.addIssue(`unknown url type: ${url}`);
+  if (checksum === '') return;
+  const [, algorithm = '', digest = ''] = /^([^:]*):(.*)$/s.exec(checksum) ?? [];
+  if (digest === '') context.addIssue('The checksum parameter has to be in format <algorithm>:<checksum>');
+  else if (!ALGORITHMS.includes(algorithm as Algorithm)) context.addIssue(`no digest that a host can make: ${algorithm}`);
+  else if (!isUrl(digest) && !/^[\da-f]+$/i.test(digest.replace(/\W+/g, ''))) context.addIssue('The checksum format is invalid');
+});
 type Args = z.output<typeof args>;
 interface Seen extends AccountIds {
   readonly at: Stat;

@@ -1,41 +1,39 @@
-import * as z from 'zod';
+import type * as z from 'zod';
 import { KplayError } from '../../model/errors.ts';
 import { reasonIn } from '../../model/text/reason.ts';
 import type { Changes } from '../../model/module.ts';
 import { type FirewallAnswer, firewall, firewallSubject } from '../../probes/system/iptables.ts';
 import { sh } from '../../shell/sh.ts';
-import { bool, choice, optional, str } from '../arguments/args.ts';
+import { argsOf, bool, choice, optional, str } from '../arguments/args.ts';
 import { definePrepared } from '../arguments/define.ts';
 import { outputFields } from '../commands/program.ts';
 import { ruleArgs, ruleOf } from './firewall-rule.ts';
 
-const args = z
-  .strictObject({
-    table: choice('filter', 'nat', 'mangle', 'raw', 'security').default('filter').describe('The table.'),
-    chain: optional(str).describe('The chain: `INPUT`, or one of your own. Needed but for `flush`.'),
-    state: choice('present', 'absent').default('present').describe('Whether the rule is there; without a rule: the chain.'),
-    action: choice('append', 'insert').default('append').describe('Where a new rule goes: to the end or to the top.'),
-    rule_num: optional(str).describe('The place of a rule that is inserted.'),
-    flush: bool.default(false).describe('Remove all rules of the chain, or of the table.'),
-    policy: optional(choice('ACCEPT', 'DROP', 'QUEUE', 'RETURN')).describe(
-      'What becomes of packets that no rule of the chain decides about.',
-    ),
-    chain_management: bool.default(false).describe('Make and remove chains, where the task has no rule.'),
-    numeric: bool.default(false).describe('Look no names up.'),
-    ...ruleArgs,
-  })
-  .superRefine((params, context) => {
-    const both = (one: keyof typeof params, other: keyof typeof params): boolean => Boolean(params[one]) && Boolean(params[other]);
-    const { jump, flush, chain, gateway } = params;
-    if (both('set_dscp_mark', 'set_dscp_mark_class'))
-      context.addIssue('parameters are mutually exclusive: set_dscp_mark|set_dscp_mark_class');
-    if (both('flush', 'policy')) context.addIssue('parameters are mutually exclusive: flush|policy');
-    for (const name of ['set_dscp_mark', 'set_dscp_mark_class'] as const)
-      if (params[name] !== undefined && jump === undefined) context.addIssue(`missing parameter(s) required by '${name}': jump`);
-    if (jump?.toLowerCase() === 'tee' && gateway === undefined)
-      context.addIssue(`jump is ${jump} but all of the following are missing: gateway`);
-    if (!flush && chain === undefined) context.addIssue('flush is False but all of the following are missing: chain');
-  });
+const args = argsOf(() => ({
+  table: choice('filter', 'nat', 'mangle', 'raw', 'security').default('filter').describe('The table.'),
+  chain: optional(str).describe('The chain: `INPUT`, or one of your own. Needed but for `flush`.'),
+  state: choice('present', 'absent').default('present').describe('Whether the rule is there; without a rule: the chain.'),
+  action: choice('append', 'insert').default('append').describe('Where a new rule goes: to the end or to the top.'),
+  rule_num: optional(str).describe('The place of a rule that is inserted.'),
+  flush: bool.default(false).describe('Remove all rules of the chain, or of the table.'),
+  policy: optional(choice('ACCEPT', 'DROP', 'QUEUE', 'RETURN')).describe(
+    'What becomes of packets that no rule of the chain decides about.',
+  ),
+  chain_management: bool.default(false).describe('Make and remove chains, where the task has no rule.'),
+  numeric: bool.default(false).describe('Look no names up.'),
+  ...ruleArgs,
+})).superRefine((params, context) => {
+  const both = (one: keyof typeof params, other: keyof typeof params): boolean => Boolean(params[one]) && Boolean(params[other]);
+  const { jump, flush, chain, gateway } = params;
+  if (both('set_dscp_mark', 'set_dscp_mark_class'))
+    context.addIssue('parameters are mutually exclusive: set_dscp_mark|set_dscp_mark_class');
+  if (both('flush', 'policy')) context.addIssue('parameters are mutually exclusive: flush|policy');
+  for (const name of ['set_dscp_mark', 'set_dscp_mark_class'] as const)
+    if (params[name] !== undefined && jump === undefined) context.addIssue(`missing parameter(s) required by '${name}': jump`);
+  if (jump?.toLowerCase() === 'tee' && gateway === undefined)
+    context.addIssue(`jump is ${jump} but all of the following are missing: gateway`);
+  if (!flush && chain === undefined) context.addIssue('flush is False but all of the following are missing: chain');
+});
 type Args = z.output<typeof args>;
 
 interface Wanted extends Args {

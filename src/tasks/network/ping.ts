@@ -1,11 +1,10 @@
-import * as z from 'zod';
 import { KplayError } from '../../model/errors.ts';
 import type { Fields } from '../../model/module.ts';
 import { shellAnswers } from '../../probes/shell.ts';
-import { str } from '../arguments/args.ts';
+import { argsOf, str } from '../arguments/args.ts';
 import { defineModule } from '../arguments/define.ts';
 
-const args = z.strictObject({ data: str.default('pong').describe('What to answer; `crash` fails, as in Ansible.') });
+const args = argsOf(() => ({ data: str.default('pong').describe('What to answer; `crash` fails, as in Ansible.') }));
 
 export const ping = defineModule<string>()({
   name: 'ping',

@@ -1,11 +1,11 @@
 import { isIP } from 'node:net';
-import * as z from 'zod';
+import type * as z from 'zod';
 import { KplayError } from '../../model/errors.ts';
 import type { Fields, Plain } from '../../model/module.ts';
 import { shellPath } from '../../shell/path.ts';
 import { NODE_FORMAT, parseNode } from '../../probes/stat.ts';
 import { raw, sh } from '../../shell/sh.ts';
-import { choice, int, list, optional, path, str } from '../arguments/args.ts';
+import { argsOf, choice, int, list, optional, path, str } from '../arguments/args.ts';
 import { defineModule } from '../arguments/define.ts';
 import { octal } from '../files/mode.ts';
 
@@ -19,33 +19,30 @@ const TCP_STATES: Readonly<Record<string, string>> = {
   TIME_WAIT: '06',
 };
 
-const args = z
-  .strictObject({
-    host: str.default('127.0.0.1').describe('Name or address, as the target sees it.'),
-    port: optional(int).describe('Port to wait for.'),
-    path: optional(path).describe('File on the target to wait for.'),
-    state: choice('started', 'stopped', 'present', 'absent', 'drained')
-      .default('started')
-      .describe('For a port: open, closed or without connections; for a file: there or not.'),
-    search_regex: optional(str).describe('Text that a line of the file, or what the port sends, must match.'),
-    timeout: int.default(300).describe('Seconds to wait in all.'),
-    connect_timeout: int.default(5).describe('Seconds to wait for one connection.'),
-    delay: int.default(0).describe('Seconds to wait before the first look.'),
-    sleep: int.default(1).describe('Seconds between looks.'),
-    exclude_hosts: optional(list).describe('With drained: addresses whose connections do not count.'),
-    active_connection_states: list.default(Object.keys(TCP_STATES)).describe('With drained: TCP states that count.'),
-    msg: optional(str).describe('What to say when it took too long.'),
-  })
-  .superRefine((params, context) => {
-    if (params.port !== undefined && params.path !== undefined)
-      context.addIssue('port and path parameter can not both be passed to wait_for');
-    if (params.path !== undefined && (params.state === 'stopped' || params.state === 'drained'))
-      context.addIssue(`state=${params.state} should only be used for checking a port in the wait_for module`);
-    if (params.exclude_hosts !== undefined && params.state !== 'drained')
-      context.addIssue('exclude_hosts should only be with state=drained');
-    for (const state of params.active_connection_states)
-      if (TCP_STATES[state] === undefined) context.addIssue(`unknown active_connection_state (${state}) defined`);
-  });
+const args = argsOf(() => ({
+  host: str.default('127.0.0.1').describe('Name or address, as the target sees it.'),
+  port: optional(int).describe('Port to wait for.'),
+  path: optional(path).describe('File on the target to wait for.'),
+  state: choice('started', 'stopped', 'present', 'absent', 'drained')
+    .default('started')
+    .describe('For a port: open, closed or without connections; for a file: there or not.'),
+  search_regex: optional(str).describe('Text that a line of the file, or what the port sends, must match.'),
+  timeout: int.default(300).describe('Seconds to wait in all.'),
+  connect_timeout: int.default(5).describe('Seconds to wait for one connection.'),
+  delay: int.default(0).describe('Seconds to wait before the first look.'),
+  sleep: int.default(1).describe('Seconds between looks.'),
+  exclude_hosts: optional(list).describe('With drained: addresses whose connections do not count.'),
+  active_connection_states: list.default(Object.keys(TCP_STATES)).describe('With drained: TCP states that count.'),
+  msg: optional(str).describe('What to say when it took too long.'),
+})).superRefine((params, context) => {
+  if (params.port !== undefined && params.path !== undefined)
+    context.addIssue('port and path parameter can not both be passed to wait_for');
+  if (params.path !== undefined && (params.state === 'stopped' || params.state === 'drained'))
+    context.addIssue(`state=${params.state} should only be used for checking a port in the wait_for module`);
+  if (params.exclude_hosts !== undefined && params.state !== 'drained') context.addIssue('exclude_hosts should only be with state=drained');
+  for (const state of params.active_connection_states)
+    if (TCP_STATES[state] === undefined) context.addIssue(`unknown active_connection_state (${state}) defined`);
+});
 type Args = z.output<typeof args>;
 
 /** Connects with nc, bash or curl, whichever the host has. nc and bash can tell a refused connection from a timeout; for curl the time to connect tells. */

@@ -1,14 +1,13 @@
-import * as z from 'zod';
 import type { ActionContext, Fields } from '../../model/module.ts';
-import { int, optional } from '../arguments/args.ts';
+import { argsOf, int, optional } from '../arguments/args.ts';
 import { defineAction } from '../arguments/define.ts';
 
-const args = z.strictObject({
+const args = argsOf(() => ({
   timeout: int.default(600).describe('Seconds to wait in all, after `delay`.'),
   delay: int.default(0).describe('Seconds before the host is looked for.'),
   sleep: int.default(1).describe('Seconds between looks.'),
   connect_timeout: optional(int).describe("Seconds to wait for each connection; unset: the run's own, as Ansible's ssh takes it."),
-});
+}));
 
 /** https://docs.ansible.com/ansible/latest/collections/ansible/builtin/wait_for_connection_module.html */
 export const waitForConnection = defineAction({

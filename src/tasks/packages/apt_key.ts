@@ -1,11 +1,11 @@
-import * as z from 'zod';
+import type * as z from 'zod';
 import { KplayError } from '../../model/errors.ts';
 import type { Change, Fields, Output, Step } from '../../model/module.ts';
 import { aptKeys, keyIdsIn, listKeysScript } from '../../probes/packages/apt-keys.ts';
 import { content } from '../../probes/content.ts';
 import { shellPath } from '../../shell/path.ts';
 import { raw, sh } from '../../shell/sh.ts';
-import { bool, choice, optional, path, str } from '../arguments/args.ts';
+import { argsOf, bool, choice, optional, path, str } from '../arguments/args.ts';
 import { defineModule } from '../arguments/define.ts';
 import { httpProbe } from '../network/http-probe.ts';
 import { httpScript, type HttpResponse, plainGet } from '../network/http.ts';
@@ -13,20 +13,18 @@ import { keyIdOf } from './openpgp.ts';
 
 const SOURCES = ['data', 'file', 'keyserver', 'url'] as const;
 
-const args = z
-  .strictObject({
-    id: optional(str).describe("The key's id or fingerprint. Unset: that of the first key in `data`, `file` or `url`."),
-    data: optional(str).describe('The key itself.'),
-    file: optional(path).describe('A file on the host that has the key.'),
-    url: optional(str).describe('Where the host fetches the key from.'),
-    keyserver: optional(str).describe('A server that the host asks for `id`.'),
-    keyring: optional(path).describe('Keyring to use, in /etc/apt/trusted.gpg.d; unset: /etc/apt/trusted.gpg.'),
-    state: choice('present', 'absent').default('present').describe('Whether apt trusts the key.'),
-    validate_certs: bool.default(true).describe("Check the web server's certificate."),
-  })
-  .refine(params => SOURCES.filter(name => params[name] !== undefined).length < 2, {
-    error: `parameters are mutually exclusive: ${SOURCES.join('|')}`,
-  });
+const args = argsOf(() => ({
+  id: optional(str).describe("The key's id or fingerprint. Unset: that of the first key in `data`, `file` or `url`."),
+  data: optional(str).describe('The key itself.'),
+  file: optional(path).describe('A file on the host that has the key.'),
+  url: optional(str).describe('Where the host fetches the key from.'),
+  keyserver: optional(str).describe('A server that the host asks for `id`.'),
+  keyring: optional(path).describe('Keyring to use, in /etc/apt/trusted.gpg.d; unset: /etc/apt/trusted.gpg.'),
+  state: choice('present', 'absent').default('present').describe('Whether apt trusts the key.'),
+  validate_certs: bool.default(true).describe("Check the web server's certificate."),
+})).refine(params => SOURCES.filter(name => params[name] !== undefined).length < 2, {
+  error: `parameters are mutually exclusive: ${SOURCES.join('|')}`,
+});
 type Args = z.output<typeof args>;
 
 interface Seen {

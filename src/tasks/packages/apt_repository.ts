@@ -1,17 +1,17 @@
-import * as z from 'zod';
+import type * as z from 'zod';
 import { KplayError } from '../../model/errors.ts';
 import type { Change, Output, Step } from '../../model/module.ts';
 import { type FolderFile, folderFiles } from '../../probes/folder.ts';
 import type { Node } from '../../probes/stat.ts';
 import { sh } from '../../shell/sh.ts';
-import { bool, choice, int, mode, optional, str } from '../arguments/args.ts';
+import { argsOf, bool, choice, int, mode, optional, str } from '../arguments/args.ts';
 import { defineModule } from '../arguments/define.ts';
 import { type EditArgs, editOnly, type EditPlan, type EditSeen, editStep, observeEdit, planEdit } from '../edit/edit.ts';
 import { writeTextFile } from '../files/atomic-write.ts';
 import { updateListsScript } from './apt-script.ts';
 import { enableIn, fileNameFor, type ListChange, readLine, removeFrom, type SourceList, withSource } from './source-lists.ts';
 
-const args = z.strictObject({
+const args = argsOf(() => ({
   repo: str.describe('The repository as a line of sources.list(5): `deb [signed-by=…] https://… bookworm main`.'),
   state: choice('present', 'absent')
     .default('present')
@@ -24,7 +24,7 @@ const args = z.strictObject({
   codename: optional(str).describe('Taken and ignored: it is for PPAs.'),
   install_python_apt: bool.default(true).describe('Taken and ignored: no Python is needed.'),
   validate_certs: bool.default(true).describe('Taken and ignored: it is for PPAs.'),
-});
+}));
 type Args = z.output<typeof args>;
 
 const MAIN_LIST = '/etc/apt/sources.list';

@@ -1,9 +1,9 @@
-import * as z from 'zod';
+import type * as z from 'zod';
 import { KplayError } from '../../model/errors.ts';
 import type { Change, Mode, Plain } from '../../model/module.ts';
 import { type Stat, stat } from '../../probes/stat.ts';
 import { sh } from '../../shell/sh.ts';
-import { bool, choice, int, list, listOf, mode, optional, str } from '../arguments/args.ts';
+import { argsOf, bool, choice, int, list, listOf, mode, optional, str } from '../arguments/args.ts';
 import { defineModule } from '../arguments/define.ts';
 import { editStep, type EditArgs, editOnly, type EditPlan, type EditSeen, observeEdit, planEdit } from '../edit/edit.ts';
 import { httpProbe } from '../network/http-probe.ts';
@@ -34,11 +34,11 @@ const fields = {
   types: listOf(choice('deb', 'deb-src')).default(['deb']).describe('What is in it.'),
   uris: optional(list).describe('Where it is.'),
 };
-const args = z.strictObject({
+const args = argsOf(() => ({
   ...fields,
   mode: mode.default('0644').describe("Permissions of the repository's file."),
   state: choice('present', 'absent').default('present').describe('Whether the file is there.'),
-});
+}));
 type Args = z.output<typeof args>;
 interface Seen extends EditSeen {
   readonly keys: readonly Stat[];

@@ -1,28 +1,26 @@
-import * as z from 'zod';
+import type * as z from 'zod';
 import type { Fields, Plain } from '../../model/module.ts';
 import { answers, password, passwordSubject } from '../../probes/packages/debconf.ts';
 import { sh } from '../../shell/sh.ts';
-import { any, bool, choice, optional, str } from '../arguments/args.ts';
+import { any, argsOf, bool, choice, optional, str } from '../arguments/args.ts';
 import { defineModule } from '../arguments/define.ts';
 
-const args = z
-  .strictObject({
-    name: str.describe('The package.'),
-    question: optional(str).describe('The question; unset: only tell all answers.'),
-    vtype: optional(choice('boolean', 'error', 'multiselect', 'note', 'password', 'seen', 'select', 'string', 'text', 'title')).describe(
-      "The question's type.",
-    ),
-    value: optional(any).describe('The answer. For `multiselect` it may be a list.'),
-    unseen: bool.default(false).describe('Let debconf ask the question all the same.'),
-  })
-  .superRefine(({ question, vtype, value }, context) => {
-    const given = [question, vtype, value].filter(item => item !== undefined).length;
-    if (given !== 0 && given !== 3) context.addIssue('parameters are required together: question, vtype, value');
-    if (Array.isArray(value) && value.some(item => typeof item !== 'string'))
-      context.addIssue("Invalid value provided for 'multiselect': every item must be a text");
-    else if (typeof value === 'object' && (vtype !== 'multiselect' || !Array.isArray(value)))
-      context.addIssue('value must be a text; a list is for vtype multiselect');
-  });
+const args = argsOf(() => ({
+  name: str.describe('The package.'),
+  question: optional(str).describe('The question; unset: only tell all answers.'),
+  vtype: optional(choice('boolean', 'error', 'multiselect', 'note', 'password', 'seen', 'select', 'string', 'text', 'title')).describe(
+    "The question's type.",
+  ),
+  value: optional(any).describe('The answer. For `multiselect` it may be a list.'),
+  unseen: bool.default(false).describe('Let debconf ask the question all the same.'),
+})).superRefine(({ question, vtype, value }, context) => {
+  const given = [question, vtype, value].filter(item => item !== undefined).length;
+  if (given !== 0 && given !== 3) context.addIssue('parameters are required together: question, vtype, value');
+  if (Array.isArray(value) && value.some(item => typeof item !== 'string'))
+    context.addIssue("Invalid value provided for 'multiselect': every item must be a text");
+  else if (typeof value === 'object' && (vtype !== 'multiselect' || !Array.isArray(value)))
+    context.addIssue('value must be a text; a list is for vtype multiselect');
+});
 type Args = z.output<typeof args>;
 interface Seen {
   readonly answers: ReadonlyMap<string, string>;

@@ -1,16 +1,15 @@
-import * as z from 'zod';
 import { KplayError } from '../../model/errors.ts';
 import { selection } from '../../probes/packages/selection.ts';
 import { sh } from '../../shell/sh.ts';
-import { choice, str } from '../arguments/args.ts';
+import { argsOf, choice, str } from '../arguments/args.ts';
 import { defineModule } from '../arguments/define.ts';
 
-const args = z.strictObject({
+const args = argsOf(() => ({
   name: str.describe('The package.'),
   selection: choice('install', 'hold', 'deinstall', 'purge').describe(
     'What dpkg is to do with it: `hold` keeps its version, `install` lets it be upgraded. Nothing is installed or removed by this.',
   ),
-});
+}));
 
 /** ansible.builtin.dpkg_selections: packages that keep their version. */
 export const dpkgSelections = defineModule<{ readonly current: string | undefined }>()({

@@ -1,20 +1,19 @@
-import * as z from 'zod';
 import { KplayError } from '../../model/errors.ts';
 import type { Fields, Plain } from '../../model/module.ts';
 import type { ProbeKind } from '../../model/probe.ts';
 import { type ApkAnswer, apkPackages } from '../../probes/packages/apk.ts';
 import { type InstalledPackage, installedPackages } from '../../probes/packages/installed-packages.ts';
-import { choice, list } from '../arguments/args.ts';
+import { argsOf, choice, list } from '../arguments/args.ts';
 import { defineModule } from '../arguments/define.ts';
 
 /** Those that Ansible reads. */
 const MANAGERS = 'apk apt dnf dnf5 openbsd_pkg pacman pkg pkg5 pkg_info pkgng portage rpm yum zypper'.split(' ');
 const ASKED: readonly string[] = ['apt', 'apk'];
 
-const args = z.strictObject({
+const args = argsOf(() => ({
   manager: list.default(['auto']).describe("Package managers to ask; `auto` is the host's. Only apt and apk can be asked."),
   strategy: choice('first', 'all').default('first').describe('Whether to stop at the first one that answers.'),
-});
+}));
 
 interface Seen {
   readonly apt: AptAnswer | undefined;

@@ -1,13 +1,13 @@
 import { createHash } from 'node:crypto';
 import { posix } from 'node:path';
-import * as z from 'zod';
+import type * as z from 'zod';
 import { KplayError } from '../../model/errors.ts';
 import type { Changes } from '../../model/module.ts';
 import { content } from '../../probes/content.ts';
 import { type Stat, stat } from '../../probes/stat.ts';
 import { type User, user as userProbe } from '../../probes/user.ts';
 import { raw, sh } from '../../shell/sh.ts';
-import { bool, choice, optional, path, str } from '../arguments/args.ts';
+import { argsOf, bool, choice, optional, path, str } from '../arguments/args.ts';
 import { defineModule } from '../arguments/define.ts';
 import { latin1Bytes, latin1Text } from '../edit/edit.ts';
 import { nodeFields, printedNode } from '../files/attributes.ts';
@@ -16,7 +16,7 @@ import { httpProbe } from '../network/http-probe.ts';
 import { type HttpResponse, plainGet } from '../network/http.ts';
 import { editKeys, type Key, keyIn, optionsOf } from './authorized-keys.ts';
 
-const args = z.strictObject({
+const args = argsOf(() => ({
   user: str.describe('Whose keys they are.'),
   key: str.describe('Public keys, one a line, or a URL that gives them.'),
   path: optional(path).describe('Another file than .ssh/authorized_keys in the home of the user.'),
@@ -27,7 +27,7 @@ const args = z.strictObject({
   comment: optional(str).describe('Comment after the key, instead of its own.'),
   validate_certs: bool.default(true).describe('Check the certificate of the web server.'),
   follow: bool.default(false).describe('Write what a symlink leads to, instead of replacing it.'),
-});
+}));
 type Args = z.output<typeof args>;
 
 interface Seen {

@@ -1,9 +1,9 @@
-import * as z from 'zod';
+import type * as z from 'zod';
 import { KplayError } from '../../model/errors.ts';
 import { hashName, matchesHost } from '../../model/host-names.ts';
 import { sh } from '../../shell/sh.ts';
 import { linesWithEnds } from '../../value/text/lines.ts';
-import { bool, choice, optional, path, str } from '../arguments/args.ts';
+import { argsOf, bool, choice, optional, path, str } from '../arguments/args.ts';
 import { defineModule } from '../arguments/define.ts';
 import {
   editOnly,
@@ -18,24 +18,20 @@ import {
 } from '../edit/edit.ts';
 import { nodeFields, printedNode } from '../files/attributes.ts';
 
-const args = z
-  .strictObject({
-    name: str.describe('The host, as `ssh` is told it; with another port than 22 `[HOST]:PORT`.'),
-    key: optional(str).describe('A line of a known_hosts file: the host, the type and the key. Needed with state present.'),
-    path: path.default('~/.ssh/known_hosts').describe('The file. Its folder must be there.'),
-    hash_host: bool.default(false).describe('Write a hash instead of the name of the host.'),
-    state: choice('present', 'absent')
-      .default('present')
-      .describe('Whether the key is there; if absent without key, no key of the host is.'),
-  })
-  .superRefine(({ name, key = '', state }, context) => {
-    if (key === '' && state === 'present') context.addIssue('No key specified when adding a host');
-    if (key === '') return;
-    if (/\S\s*,/.test(name))
-      context.addIssue('Comma separated list of names is not supported. Please pass a single name to lookup in the known_hosts file.');
-    else if (!key.split('\n').some(line => isOf(entryIn(line), name)))
-      context.addIssue('Host parameter does not match hashed host field in supplied key');
-  });
+const args = argsOf(() => ({
+  name: str.describe('The host, as `ssh` is told it; with another port than 22 `[HOST]:PORT`.'),
+  key: optional(str).describe('A line of a known_hosts file: the host, the type and the key. Needed with state present.'),
+  path: path.default('~/.ssh/known_hosts').describe('The file. Its folder must be there.'),
+  hash_host: bool.default(false).describe('Write a hash instead of the name of the host.'),
+  state: choice('present', 'absent').default('present').describe('Whether the key is there; if absent without key, no key of the host is.'),
+})).superRefine(({ name, key = '', state }, context) => {
+  if (key === '' && state === 'present') context.addIssue('No key specified when adding a host');
+  if (key === '') return;
+  if (/\S\s*,/.test(name))
+    context.addIssue('Comma separated list of names is not supported. Please pass a single name to lookup in the known_hosts file.');
+  else if (!key.split('\n').some(line => isOf(entryIn(line), name)))
+    context.addIssue('Host parameter does not match hashed host field in supplied key');
+});
 type Args = z.output<typeof args>;
 
 interface Entry {

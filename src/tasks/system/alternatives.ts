@@ -4,7 +4,7 @@ import type { Change } from '../../model/module.ts';
 import { type Alternative, type Alternatives, alternatives as known, type Subcommand } from '../../probes/system/alternatives.ts';
 import { type Stat, stat } from '../../probes/stat.ts';
 import { sh } from '../../shell/sh.ts';
-import { choice, int, listOf, optional, path, str } from '../arguments/args.ts';
+import { argsOf, choice, int, listOf, optional, path, str } from '../arguments/args.ts';
 import { defineModule } from '../arguments/define.ts';
 
 const subcommand = z.strictObject({
@@ -12,19 +12,17 @@ const subcommand = z.strictObject({
   link: path.describe('The link.'),
   path: path.describe('What it leads to.'),
 });
-const args = z
-  .strictObject({
-    name: str.describe('The name of the group: `editor`.'),
-    path: optional(path).describe('The program that its link is to lead to.'),
-    family: optional(str).describe("Family of programs, on Red Hat's kin only."),
-    link: optional(path).describe('The link itself: `/usr/bin/editor`. Needed for a new group.'),
-    priority: optional(int).describe('The highest one wins where nobody chose. 50, if it is new.'),
-    state: choice('present', 'selected', 'auto', 'absent')
-      .default('selected')
-      .describe('`present` only makes it known, `selected` chooses it, `auto` leaves the choice to the priorities.'),
-    subcommands: optional(listOf(subcommand)).describe('Links that follow: `name`, `link`, `path`.'),
-  })
-  .refine(params => params.path !== undefined || params.family !== undefined, { error: 'one of the following is required: path, family' });
+const args = argsOf(() => ({
+  name: str.describe('The name of the group: `editor`.'),
+  path: optional(path).describe('The program that its link is to lead to.'),
+  family: optional(str).describe("Family of programs, on Red Hat's kin only."),
+  link: optional(path).describe('The link itself: `/usr/bin/editor`. Needed for a new group.'),
+  priority: optional(int).describe('The highest one wins where nobody chose. 50, if it is new.'),
+  state: choice('present', 'selected', 'auto', 'absent')
+    .default('selected')
+    .describe('`present` only makes it known, `selected` chooses it, `auto` leaves the choice to the priorities.'),
+  subcommands: optional(listOf(subcommand)).describe('Links that follow: `name`, `link`, `path`.'),
+})).refine(params => params.path !== undefined || params.family !== undefined, { error: 'one of the following is required: path, family' });
 type Args = z.output<typeof args>;
 
 interface Seen {

@@ -1,11 +1,11 @@
 import { posix } from 'node:path';
-import * as z from 'zod';
+import type * as z from 'zod';
 import type { Change, Fields, Step } from '../../model/module.ts';
 import { content } from '../../probes/content.ts';
 import { CRONTAB, crontab } from '../../probes/crontab.ts';
 import { type Stat, stat } from '../../probes/stat.ts';
 import { raw, sh } from '../../shell/sh.ts';
-import { bool, choice, optional, path, str } from '../arguments/args.ts';
+import { argsOf, bool, choice, optional, path, str } from '../arguments/args.ts';
 import {
   type Crontab,
   jobNames,
@@ -22,41 +22,37 @@ import { defineModule } from '../arguments/define.ts';
 import { writeTextFile } from '../files/atomic-write.ts';
 
 const when = (what: string) => str.default('*').describe(`${what}, as crontab(5) has it.`);
-const args = z
-  .strictObject({
-    name: str.describe('The name of the job, kept in a line `#Ansible: NAME` above it; with env the name of the variable.'),
-    job: optional(str).describe('The command, or with env the value of the variable. Needed with state present.'),
-    state: choice('present', 'absent').default('present').describe('Whether it is there.'),
-    user: optional(str).describe("Whose crontab, unset the remote user's; in a cron_file who runs the job."),
-    cron_file: optional(path).describe('A file instead of a crontab; relative to /etc/cron.d.'),
-    minute: when('Minute'),
-    hour: when('Hour'),
-    day: when('Day of the month'),
-    month: when('Month'),
-    weekday: when('Day of the week'),
-    special_time: optional(choice('reboot', 'yearly', 'annually', 'monthly', 'weekly', 'daily', 'hourly')).describe(
-      'Instead of the fields.',
-    ),
-    disabled: bool.default(false).describe('The job is a comment.'),
-    env: bool.default(false).describe('It is a variable, not a job. New ones go to the top.'),
-    insertafter: optional(str).describe('The variable goes below this one.'),
-    insertbefore: optional(str).describe('The variable goes above this one.'),
-    backup: bool.default(false).describe('Keep the old crontab in a temporary file.'),
-  })
-  .superRefine((params, context) => {
-    const { minute, hour, day, month, weekday, special_time, cron_file, user, job, name, env, insertafter, insertbefore } = params;
-    if (insertafter !== undefined && insertbefore !== undefined)
-      context.addIssue('parameters are mutually exclusive: insertafter|insertbefore');
-    if (cron_file === '/etc/crontab') context.addIssue('Will not manage /etc/crontab via cron_file, see documentation.');
-    if (special_time !== undefined && [minute, hour, day, month, weekday].some(field => field !== '*'))
-      context.addIssue('You must specify time and date fields or special time.');
-    if (env && name.includes(' ')) context.addIssue('Invalid name for environment variable');
-    if (params.state === 'absent') return;
-    if (cron_file !== undefined && user === undefined) context.addIssue('To use cron_file=... parameter you must specify user=... as well');
-    if (job === undefined) context.addIssue("You must specify 'job' to install a new cron job or variable");
-    if (!env && (insertafter ?? insertbefore) !== undefined)
-      context.addIssue('Insertafter and insertbefore parameters are valid only with env=yes');
-  });
+const args = argsOf(() => ({
+  name: str.describe('The name of the job, kept in a line `#Ansible: NAME` above it; with env the name of the variable.'),
+  job: optional(str).describe('The command, or with env the value of the variable. Needed with state present.'),
+  state: choice('present', 'absent').default('present').describe('Whether it is there.'),
+  user: optional(str).describe("Whose crontab, unset the remote user's; in a cron_file who runs the job."),
+  cron_file: optional(path).describe('A file instead of a crontab; relative to /etc/cron.d.'),
+  minute: when('Minute'),
+  hour: when('Hour'),
+  day: when('Day of the month'),
+  month: when('Month'),
+  weekday: when('Day of the week'),
+  special_time: optional(choice('reboot', 'yearly', 'annually', 'monthly', 'weekly', 'daily', 'hourly')).describe('Instead of the fields.'),
+  disabled: bool.default(false).describe('The job is a comment.'),
+  env: bool.default(false).describe('It is a variable, not a job. New ones go to the top.'),
+  insertafter: optional(str).describe('The variable goes below this one.'),
+  insertbefore: optional(str).describe('The variable goes above this one.'),
+  backup: bool.default(false).describe('Keep the old crontab in a temporary file.'),
+})).superRefine((params, context) => {
+  const { minute, hour, day, month, weekday, special_time, cron_file, user, job, name, env, insertafter, insertbefore } = params;
+  if (insertafter !== undefined && insertbefore !== undefined)
+    context.addIssue('parameters are mutually exclusive: insertafter|insertbefore');
+  if (cron_file === '/etc/crontab') context.addIssue('Will not manage /etc/crontab via cron_file, see documentation.');
+  if (special_time !== undefined && [minute, hour, day, month, weekday].some(field => field !== '*'))
+    context.addIssue('You must specify time and date fields or special time.');
+  if (env && name.includes(' ')) context.addIssue('Invalid name for environment variable');
+  if (params.state === 'absent') return;
+  if (cron_file !== undefined && user === undefined) context.addIssue('To use cron_file=... parameter you must specify user=... as well');
+  if (job === undefined) context.addIssue("You must specify 'job' to install a new cron job or variable");
+  if (!env && (insertafter ?? insertbefore) !== undefined)
+    context.addIssue('Insertafter and insertbefore parameters are valid only with env=yes');
+});
 type Args = z.output<typeof args>;
 /** Of a crontab its text, of a cron_file the others. */
 interface Seen {

@@ -1,19 +1,18 @@
-import * as z from 'zod';
 import { KplayError } from '../../model/errors.ts';
 import type { Plain } from '../../model/module.ts';
 import type { ProbeKind } from '../../model/probe.ts';
 import { sh } from '../../shell/sh.ts';
 import { splitLines } from '../../value/text/methods.ts';
-import { bool, optional, str } from '../arguments/args.ts';
+import { argsOf, bool, optional, str } from '../arguments/args.ts';
 import { defineModule } from '../arguments/define.ts';
 
-const args = z.strictObject({
+const args = argsOf(() => ({
   database: str.describe('Name of the database: passwd, group, hosts, services …'),
   key: optional(str).describe('Only this entry.'),
   service: optional(str).describe('Ask only this source, such as `files`.'),
   split: optional(str).describe('What separates fields. Unset: a colon in passwd, shadow, group and gshadow, else blanks.'),
   fail_key: bool.default(true).describe('Fail where there is no such entry. If false, its value is null.'),
-});
+}));
 
 interface Answer {
   readonly rc: number;

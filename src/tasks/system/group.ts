@@ -1,28 +1,26 @@
-import * as z from 'zod';
+import type * as z from 'zod';
 import { type Group, groups } from '../../probes/user.ts';
 import { raw, sh } from '../../shell/sh.ts';
 import { ACCOUNT_FILES } from './account-files.ts';
 import { failure, outputFields } from './account-results.ts';
-import { bool, choice, int, optional, str } from '../arguments/args.ts';
+import { argsOf, bool, choice, int, optional, str } from '../arguments/args.ts';
 import { defineModule } from '../arguments/define.ts';
 
-const args = z
-  .strictObject({
-    name: str.describe('The group.'),
-    gid: optional(int).describe('Its number.'),
-    state: choice('present', 'absent').default('present').describe('Whether it exists.'),
-    system: bool.default(false).describe('A new group gets a number of the range for the system.'),
-    force: bool.default(false).describe('Remove it though it is the primary group of a user.'),
-    local: bool.default(false).describe('Look only at /etc/group.'),
-    non_unique: bool.default(false).describe('The number may be that of another group.'),
-    gid_min: optional(int).describe('Least number of a new group.'),
-    gid_max: optional(int).describe('Greatest number of a new group.'),
-  })
-  .superRefine(({ force, local, non_unique, gid, gid_min, gid_max }, context) => {
-    if (force && local) context.addIssue('force is not a valid option for local, force=True and local=True are mutually exclusive');
-    if (non_unique && gid === undefined) context.addIssue('non_unique is True but all of the following are missing: gid');
-    if (local && (gid_min ?? gid_max) !== undefined) context.addIssue("'gid_min' and 'gid_max' can not be used with 'local'");
-  });
+const args = argsOf(() => ({
+  name: str.describe('The group.'),
+  gid: optional(int).describe('Its number.'),
+  state: choice('present', 'absent').default('present').describe('Whether it exists.'),
+  system: bool.default(false).describe('A new group gets a number of the range for the system.'),
+  force: bool.default(false).describe('Remove it though it is the primary group of a user.'),
+  local: bool.default(false).describe('Look only at /etc/group.'),
+  non_unique: bool.default(false).describe('The number may be that of another group.'),
+  gid_min: optional(int).describe('Least number of a new group.'),
+  gid_max: optional(int).describe('Greatest number of a new group.'),
+})).superRefine(({ force, local, non_unique, gid, gid_min, gid_max }, context) => {
+  if (force && local) context.addIssue('force is not a valid option for local, force=True and local=True are mutually exclusive');
+  if (non_unique && gid === undefined) context.addIssue('non_unique is True but all of the following are missing: gid');
+  if (local && (gid_min ?? gid_max) !== undefined) context.addIssue("'gid_min' and 'gid_max' can not be used with 'local'");
+});
 type Args = z.output<typeof args>;
 
 const find = ({ name, local }: Args, table: readonly Group[]): Group | undefined =>

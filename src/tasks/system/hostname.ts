@@ -1,19 +1,19 @@
-import * as z from 'zod';
+import type * as z from 'zod';
 import { KplayError } from '../../model/errors.ts';
 import type { Changes, Fields, Step } from '../../model/module.ts';
 import { NAME_FILES, type NameFile, NAMES_SCRIPT, type Names, hostNames, parseNames } from '../../probes/hostname.ts';
 import { type Stat, stat } from '../../probes/stat.ts';
 import { sh } from '../../shell/sh.ts';
-import { choice, optional, str } from '../arguments/args.ts';
+import { argsOf, choice, optional, str } from '../arguments/args.ts';
 import { defineModule } from '../arguments/define.ts';
 import { writeTextFile } from '../files/atomic-write.ts';
 
-const args = z.strictObject({
+const args = argsOf(() => ({
   name: str.describe('The name.'),
   use: optional(choice('alpine', 'debian', 'openrc', 'redhat', 'sles', 'systemd')).describe(
     "How the name is kept. Unset: systemd's way where it runs, else the distribution's.",
   ),
-});
+}));
 type Args = z.output<typeof args>;
 interface Seen {
   readonly names: Names;

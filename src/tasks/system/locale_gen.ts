@@ -1,15 +1,15 @@
-import * as z from 'zod';
+import type * as z from 'zod';
 import { KplayError } from '../../model/errors.ts';
 import type { Change } from '../../model/module.ts';
 import { type Locale, locales } from '../../probes/system/locales.ts';
-import { choice, list } from '../arguments/args.ts';
+import { argsOf, choice, list } from '../arguments/args.ts';
 import { defineModule } from '../arguments/define.ts';
 import { editOnly, type EditPlan, type EditSeen, editStep, observeEdit, planEdit } from '../edit/edit.ts';
 
-const args = z.strictObject({
+const args = argsOf(() => ({
   name: list.describe('The locales: `de_DE.UTF-8`.'),
   state: choice('present', 'absent').default('present').describe('Whether programs can use them.'),
-});
+}));
 type Args = z.output<typeof args>;
 const FILE = editOnly('/etc/locale.gen');
 

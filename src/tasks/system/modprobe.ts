@@ -1,14 +1,14 @@
-import * as z from 'zod';
+import type * as z from 'zod';
 import type { Change, Step } from '../../model/module.ts';
 import { folderFiles, type FolderFile } from '../../probes/folder.ts';
 import { loaded, LOADED } from '../../probes/kernel.ts';
 import { raw, sh } from '../../shell/sh.ts';
-import { choice, str } from '../arguments/args.ts';
+import { argsOf, choice, str } from '../arguments/args.ts';
 import { defineModule } from '../arguments/define.ts';
 import { shlexSplit } from '../../value/text/shlex.ts';
 import { writeTextFile } from '../files/atomic-write.ts';
 
-const args = z.strictObject({
+const args = argsOf(() => ({
   name: str.describe('The kernel module.'),
   state: choice('present', 'absent').default('present').describe('Whether it is to be loaded.'),
   params: str.default('').describe('Parameters to load it with, and with `persistent` to keep: `name=value …`.'),
@@ -17,7 +17,7 @@ const args = z.strictObject({
     .describe(
       'Whether systemd loads it when the host boots: /etc/modules-load.d and /etc/modprobe.d are changed. `disabled` leaves both alone.',
     ),
-});
+}));
 type Args = z.output<typeof args>;
 interface Seen {
   readonly loaded: boolean;

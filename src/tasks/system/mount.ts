@@ -1,37 +1,35 @@
-import * as z from 'zod';
+import type * as z from 'zod';
 import { KplayError } from '../../model/errors.ts';
 import type { Change, Fields, Mode, Step } from '../../model/module.ts';
 import { type Mounted, mounted } from '../../probes/mounts.ts';
 import { type Stat, stat } from '../../probes/stat.ts';
 import { raw, sh } from '../../shell/sh.ts';
-import { bool, choice, optional, path, str } from '../arguments/args.ts';
+import { argsOf, bool, choice, optional, path, str } from '../arguments/args.ts';
 import { defineModule } from '../arguments/define.ts';
 import { editStep, backupPathOf, type EditArgs, editOnly, type EditPlan, type EditSeen, observeEdit, planEdit } from '../edit/edit.ts';
 import { type Entry, withEntry, withoutEntry } from './fstab.ts';
 import { writeTextFile } from '../files/atomic-write.ts';
 
 const FSTAB = '/etc/fstab';
-const args = z
-  .strictObject({
-    path: path.describe('The mount point.'),
-    state: choice('absent', 'absent_from_fstab', 'mounted', 'present', 'unmounted', 'remounted', 'ephemeral').describe(
-      '`mounted`: in fstab and mounted. `present`: in fstab. `ephemeral`: mounted. `unmounted`: not mounted, whatever fstab says. `absent`: taken out of fstab, unmounted, and the mount point removed. `absent_from_fstab`: only taken out. `remounted` and `ephemeral` always act.',
-    ),
-    src: optional(str).describe('What to mount: a device, `LABEL=…`, `UUID=…`, an NFS volume, a folder to bind. Needed to mount.'),
-    fstype: optional(str).describe('Kind of file system. Needed to mount.'),
-    opts: optional(str).describe('Mount options; unset: defaults.'),
-    opts_no_log: bool.default(false).describe('Do not show the options.'),
-    dump: str.default('0').describe("fstab's fifth field."),
-    passno: str.default('0').describe("fstab's sixth field."),
-    fstab: optional(path).describe('A file instead of /etc/fstab.'),
-    boot: bool.default(true).describe('Mount it when the host boots; else `noauto` is added to the options.'),
-    backup: bool.default(false).describe('Keep the old fstab beside the new one, with a time in its name.'),
-  })
-  .superRefine(({ state, src, fstype }, context) => {
-    const missing = [...(src === undefined ? ['src'] : []), ...(fstype === undefined ? ['fstype'] : [])];
-    if (['mounted', 'present', 'ephemeral'].includes(state) && missing.length > 0)
-      context.addIssue(`state is ${state} but all of the following are missing: ${missing.join(', ')}`);
-  });
+const args = argsOf(() => ({
+  path: path.describe('The mount point.'),
+  state: choice('absent', 'absent_from_fstab', 'mounted', 'present', 'unmounted', 'remounted', 'ephemeral').describe(
+    '`mounted`: in fstab and mounted. `present`: in fstab. `ephemeral`: mounted. `unmounted`: not mounted, whatever fstab says. `absent`: taken out of fstab, unmounted, and the mount point removed. `absent_from_fstab`: only taken out. `remounted` and `ephemeral` always act.',
+  ),
+  src: optional(str).describe('What to mount: a device, `LABEL=…`, `UUID=…`, an NFS volume, a folder to bind. Needed to mount.'),
+  fstype: optional(str).describe('Kind of file system. Needed to mount.'),
+  opts: optional(str).describe('Mount options; unset: defaults.'),
+  opts_no_log: bool.default(false).describe('Do not show the options.'),
+  dump: str.default('0').describe("fstab's fifth field."),
+  passno: str.default('0').describe("fstab's sixth field."),
+  fstab: optional(path).describe('A file instead of /etc/fstab.'),
+  boot: bool.default(true).describe('Mount it when the host boots; else `noauto` is added to the options.'),
+  backup: bool.default(false).describe('Keep the old fstab beside the new one, with a time in its name.'),
+})).superRefine(({ state, src, fstype }, context) => {
+  const missing = [...(src === undefined ? ['src'] : []), ...(fstype === undefined ? ['fstype'] : [])];
+  if (['mounted', 'present', 'ephemeral'].includes(state) && missing.length > 0)
+    context.addIssue(`state is ${state} but all of the following are missing: ${missing.join(', ')}`);
+});
 type Args = z.output<typeof args>;
 /** Of fstab, and of the mount point. */
 interface Seen extends EditSeen {

@@ -1,7 +1,7 @@
-import * as z from 'zod';
+import type * as z from 'zod';
 import { KplayError } from '../../model/errors.ts';
 import { linesWithEnds } from '../../value/text/lines.ts';
-import { bool, choice, path, str } from '../arguments/args.ts';
+import { argsOf, bool, choice, path, str } from '../arguments/args.ts';
 import { defineModule } from '../arguments/define.ts';
 import {
   backupPathOf,
@@ -33,23 +33,21 @@ const complaint = (item: string, value: string): string | undefined => {
   return isValid ? undefined : `Value of '${value}' for item '${item}' is invalid. Value must be ${wanted}. See limits.conf(5).`;
 };
 
-const args = z
-  .strictObject({
-    domain: str.describe('User, `@GROUP`, `*`, or whatever else limits.conf(5) knows.'),
-    limit_type: choice('soft', 'hard', '-').describe('Which limit; `-` is both.'),
-    limit_item: choice(...ITEMS).describe('What is limited.'),
-    value: str.describe('The limit. `unlimited`, `infinity` and -1: none.'),
-    use_max: bool.default(false).describe('Leave a greater value alone.'),
-    use_min: bool.default(false).describe('Leave a smaller value alone.'),
-    backup: bool.default(false).describe('Keep the old file beside the new one, with a time in its name.'),
-    dest: path.default('/etc/security/limits.conf').describe('The file.'),
-    comment: str.default('').describe('Comment at the end of the line.'),
-  })
-  .superRefine(({ use_max, use_min, limit_item, value }, context) => {
-    if (use_max && use_min) context.addIssue('Cannot use use_min and use_max at the same time.');
-    const wrong = complaint(limit_item, value);
-    if (wrong !== undefined) context.addIssue(wrong);
-  });
+const args = argsOf(() => ({
+  domain: str.describe('User, `@GROUP`, `*`, or whatever else limits.conf(5) knows.'),
+  limit_type: choice('soft', 'hard', '-').describe('Which limit; `-` is both.'),
+  limit_item: choice(...ITEMS).describe('What is limited.'),
+  value: str.describe('The limit. `unlimited`, `infinity` and -1: none.'),
+  use_max: bool.default(false).describe('Leave a greater value alone.'),
+  use_min: bool.default(false).describe('Leave a smaller value alone.'),
+  backup: bool.default(false).describe('Keep the old file beside the new one, with a time in its name.'),
+  dest: path.default('/etc/security/limits.conf').describe('The file.'),
+  comment: str.default('').describe('Comment at the end of the line.'),
+})).superRefine(({ use_max, use_min, limit_item, value }, context) => {
+  if (use_max && use_min) context.addIssue('Cannot use use_min and use_max at the same time.');
+  const wrong = complaint(limit_item, value);
+  if (wrong !== undefined) context.addIssue(wrong);
+});
 type Args = z.output<typeof args>;
 
 /** The value to write, where there is one already. */

@@ -1,12 +1,12 @@
-import * as z from 'zod';
+import type * as z from 'zod';
 import type { Fields } from '../../model/module.ts';
 import { boot, bootScript } from '../../probes/boot.ts';
 import { EXEC_IN_SESSION } from '../../shell/session.ts';
 import { raw, sh } from '../../shell/sh.ts';
-import { int, list, optional, str } from '../arguments/args.ts';
+import { argsOf, int, list, optional, str } from '../arguments/args.ts';
 import { defineModule } from '../arguments/define.ts';
 
-const args = z.strictObject({
+const args = argsOf(() => ({
   reboot_timeout: int.default(600).describe('Seconds to wait until the host is back and the test command succeeds.'),
   connect_timeout: optional(int).describe("Seconds to wait for each connection; unset: the run's own."),
   pre_reboot_delay: int.default(0).describe('Seconds between the warning and the reboot, in whole minutes.'),
@@ -16,7 +16,7 @@ const args = z.strictObject({
   boot_time_command: optional(str).describe('Prints what is another after every boot; unset: the boot id, and the start of PID 1.'),
   reboot_command: optional(str).describe('Command instead of shutdown(8).'),
   search_paths: list.default(['/sbin', '/bin', '/usr/sbin', '/usr/bin', '/usr/local/sbin']).describe('Where shutdown is looked for.'),
-});
+}));
 type Args = z.output<typeof args>;
 
 /** Where there is no shutdown, as with busybox, reboot does it. */

@@ -1,20 +1,19 @@
-import * as z from 'zod';
 import { KplayError } from '../../model/errors.ts';
 import type { Fields, Plain } from '../../model/module.ts';
 import { COLLECTORS, facts } from '../../probes/facts.ts';
 import { failuresIn, localFacts } from '../../probes/facts/local.ts';
 import { fnmatch } from '../../value/text/fnmatch.ts';
-import { bool, int, list, path } from '../arguments/args.ts';
+import { argsOf, bool, int, list, path } from '../arguments/args.ts';
 import { defineModule, type Definition } from '../arguments/define.ts';
 
-const args = z.strictObject({
+const args = argsOf(() => ({
   gather_subset: list
     .default(['all'])
     .describe('What to gather: names of collectors, `all`, `min`, or with `!` what to leave out. `!all` leaves `min`.'),
   gather_timeout: int.default(10).describe("Taken and ignored: the task's own timeout holds."),
   filter: list.default([]).describe('Globs: only facts with such names are given.'),
   fact_path: path.default('/etc/ansible/facts.d').describe("Folder on the host with the host's own facts, `*.fact`."),
-});
+}));
 
 /** What Ansible gathers unless told `!min`. */
 const MINIMAL =

@@ -1,8 +1,8 @@
-import * as z from 'zod';
+import type * as z from 'zod';
 import type { Changes, Mode, Step } from '../../model/module.ts';
 import { parameter } from '../../probes/kernel.ts';
 import { sh } from '../../shell/sh.ts';
-import { bool, choice, optional, path, str } from '../arguments/args.ts';
+import { argsOf, bool, choice, optional, path, str } from '../arguments/args.ts';
 import { defineModule } from '../arguments/define.ts';
 import {
   editStep,
@@ -16,21 +16,19 @@ import {
   planEdit,
 } from '../edit/edit.ts';
 
-const args = z
-  .strictObject({
-    name: str.describe('The kernel parameter, with dots.'),
-    value: optional(str).describe('Its value. Needed with state present; words that mean yes and no become 1 and 0.'),
-    state: choice('present', 'absent').default('present').describe('Whether the file is to set it.'),
-    sysctl_file: path.default('/etc/sysctl.conf').describe('The file.'),
-    reload: bool.default(true).describe('Load the file when it or the present value was not as wanted.'),
-    sysctl_set: bool.default(false).describe('Set the present value itself.'),
-    ignoreerrors: bool.default(false).describe('Parameters that the kernel does not know are no error.'),
-  })
-  .superRefine(({ name, value, state }, context) => {
-    if (name === '') context.addIssue('name cannot be blank');
-    if (state === 'present' && value === undefined) context.addIssue('state is present but all of the following are missing: value');
-    if (state === 'present' && value === '') context.addIssue('value cannot be blank');
-  });
+const args = argsOf(() => ({
+  name: str.describe('The kernel parameter, with dots.'),
+  value: optional(str).describe('Its value. Needed with state present; words that mean yes and no become 1 and 0.'),
+  state: choice('present', 'absent').default('present').describe('Whether the file is to set it.'),
+  sysctl_file: path.default('/etc/sysctl.conf').describe('The file.'),
+  reload: bool.default(true).describe('Load the file when it or the present value was not as wanted.'),
+  sysctl_set: bool.default(false).describe('Set the present value itself.'),
+  ignoreerrors: bool.default(false).describe('Parameters that the kernel does not know are no error.'),
+})).superRefine(({ name, value, state }, context) => {
+  if (name === '') context.addIssue('name cannot be blank');
+  if (state === 'present' && value === undefined) context.addIssue('state is present but all of the following are missing: value');
+  if (state === 'present' && value === '') context.addIssue('value cannot be blank');
+});
 type Args = z.output<typeof args>;
 interface Seen extends EditSeen {
   /** The value in the running kernel. */

@@ -1,34 +1,32 @@
-import * as z from 'zod';
+import type * as z from 'zod';
 import { KplayError } from '../../model/errors.ts';
 import type { Change, Fields, Output } from '../../model/module.ts';
 import { enablement, SCOPES, systemctl, type Unit, unit } from '../../probes/unit.ts';
 import { quote } from '../../shell/sh.ts';
-import { bool, choice, optional, str } from '../arguments/args.ts';
+import { argsOf, bool, choice, optional, str } from '../arguments/args.ts';
 import { defineModule, type Definition } from '../arguments/define.ts';
 
-export const systemdArgs = z
-  .strictObject({
-    name: optional(str).describe('The unit; `.service` is added where there is no suffix.'),
-    state: optional(choice('started', 'stopped', 'restarted', 'reloaded')).describe(
-      '`restarted` and `reloaded` always act; on a unit that does not run they start it.',
-    ),
-    enabled: optional(bool).describe('Whether it starts on boot.'),
-    masked: optional(bool).describe('Whether it is masked, so that nothing can start it.'),
-    force: optional(bool).describe('Overwrite existing symlinks.'),
-    daemon_reload: bool.default(false).describe('Make systemd read its unit files again first. Is no change by itself.'),
-    daemon_reexec: bool.default(false).describe('Make systemd execute itself again first. Is no change by itself.'),
-    scope: choice(...SCOPES)
-      .default('system')
-      .describe("The system's manager, the present user's, or the files of all users."),
-    no_block: bool.default(false).describe('Do not wait for the unit to be started or stopped.'),
-  })
-  .superRefine(({ name, state, enabled, masked }, context) => {
-    for (const [key, value] of Object.entries({ state, enabled, masked }))
-      if (value !== undefined && name === undefined) context.addIssue(`missing parameter(s) required by '${key}': name`);
-    const glob = /[*?[]/.exec(name ?? '')?.[0];
-    if (glob !== undefined)
-      context.addIssue(`This module does not currently support using glob patterns, found '${glob}' in service name: ${name}`);
-  });
+export const systemdArgs = argsOf(() => ({
+  name: optional(str).describe('The unit; `.service` is added where there is no suffix.'),
+  state: optional(choice('started', 'stopped', 'restarted', 'reloaded')).describe(
+    '`restarted` and `reloaded` always act; on a unit that does not run they start it.',
+  ),
+  enabled: optional(bool).describe('Whether it starts on boot.'),
+  masked: optional(bool).describe('Whether it is masked, so that nothing can start it.'),
+  force: optional(bool).describe('Overwrite existing symlinks.'),
+  daemon_reload: bool.default(false).describe('Make systemd read its unit files again first. Is no change by itself.'),
+  daemon_reexec: bool.default(false).describe('Make systemd execute itself again first. Is no change by itself.'),
+  scope: choice(...SCOPES)
+    .default('system')
+    .describe("The system's manager, the present user's, or the files of all users."),
+  no_block: bool.default(false).describe('Do not wait for the unit to be started or stopped.'),
+})).superRefine(({ name, state, enabled, masked }, context) => {
+  for (const [key, value] of Object.entries({ state, enabled, masked }))
+    if (value !== undefined && name === undefined) context.addIssue(`missing parameter(s) required by '${key}': name`);
+  const glob = /[*?[]/.exec(name ?? '')?.[0];
+  if (glob !== undefined)
+    context.addIssue(`This module does not currently support using glob patterns, found '${glob}' in service name: ${name}`);
+});
 type Args = z.output<typeof systemdArgs>;
 export interface UnitSeen {
   readonly unit: Unit | undefined;

@@ -1,19 +1,16 @@
-import * as z from 'zod';
 import { KplayError } from '../../model/errors.ts';
 import type { Fields } from '../../model/module.ts';
 import { type Clocks, clocks } from '../../probes/system/timezone.ts';
 import { sh } from '../../shell/sh.ts';
-import { choice, optional, str } from '../arguments/args.ts';
+import { argsOf, choice, optional, str } from '../arguments/args.ts';
 import { defineModule, differing } from '../arguments/define.ts';
 
-const args = z
-  .strictObject({
-    name: optional(str).describe('The timezone: `Europe/Berlin`.'),
-    hwclock: optional(choice('UTC', 'local')).describe("What the hardware's clock tells. Only where systemd runs."),
-  })
-  .refine(({ name, hwclock }) => name !== undefined || hwclock !== undefined, {
-    error: 'one of the following is required: hwclock, name',
-  });
+const args = argsOf(() => ({
+  name: optional(str).describe('The timezone: `Europe/Berlin`.'),
+  hwclock: optional(choice('UTC', 'local')).describe("What the hardware's clock tells. Only where systemd runs."),
+})).refine(({ name, hwclock }) => name !== undefined || hwclock !== undefined, {
+  error: 'one of the following is required: hwclock, name',
+});
 
 /** Where no systemd keeps it: the file that programs read, the one that tells its name, and what the distribution makes of both. */
 const setByFiles = (name: string): string => sh`set -e
