@@ -19,7 +19,7 @@ import { EXIT } from '../exit-codes.ts';
 import type { Io } from '../io.ts';
 import { requireExtraVars } from '../journal/settings.ts';
 import { runJournalled } from '../journal/write.ts';
-import { tuneGarbageCollection } from '../startup/gc-tuning.ts';
+import { tuneV8 } from '../startup/v8-tuning.ts';
 import { openFactCache } from './kept-facts.ts';
 import { connectionDefaults, connectorOf } from './connections.ts';
 import { tellOfInventory } from './inventory-remarks.ts';
@@ -110,7 +110,7 @@ const checkAndRun = async (settings: RunSettings, project: Project, io: Io, onCo
 };
 
 const startRun = async (options: RunOptions): Promise<number> => {
-  using _tuned = tuneGarbageCollection(options.inventory.match('all', options.limit).hosts.length);
+  using _tuned = tuneV8(options.inventory.match('all', options.limit).hosts.length);
   return (await run(options)).exitCode;
 };
 

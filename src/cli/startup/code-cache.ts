@@ -33,12 +33,18 @@ interface CacheEntry {
 export const loadWithCodeCache = (file: string, folders: readonly string[]): unknown => {
   const { basename, dirname } = builtin('node:path');
   const vm = builtin('node:vm');
-  const entryFile = `${folders.at(-1)}/${basename(file)}-${cacheKeyOf(file)}`;
+  const key = cacheKeyOf(file);
+  const entryFile = `${folders.at(-1)}/${basename(file)}-${key}`;
   const [data, entry] = undefinedOnError(() => (areOwnFolders(folders) ? readEntry(entryFile) : undefined)) ?? [];
   const source = `(function (exports, require, module, __filename, __dirname) {${fs.readFileSync(file, 'latin1')}\n})`;
   const script = new vm.Script(source, { filename: file, ...(data && { cachedData: data }) });
   const accepted = script.cachedDataRejected === false ? entry : undefined;
-  process.once('exit', () => undefinedOnError(() => saveCode(script, accepted, folders, entryFile)));
+  process.once('exit', () =>
+    undefinedOnError(() => {
+      // V8 would refuse what is saved while its flags are other ones than at the start (v8-tuning.ts).
+      if (cacheKeyOf(file) === key) saveCode(script, accepted, folders, entryFile);
+    }),
+  );
   const module = { exports: {} };
   const run = script.runInThisContext() as (...named: readonly unknown[]) => void;
   run(module.exports, builtin('node:module').createRequire(file), module, file, dirname(file));

@@ -46,14 +46,15 @@ interface Loaded {
   readonly bytes: number;
 }
 /** A process that loads the file and calls so many of its functions. */
-const load = (calls: number, where: readonly string[] = [root, join(root, 'cache'), folder]): Loaded => {
+const load = (calls: number, where: readonly string[] = [root, join(root, 'cache'), folder], flags = ''): Loaded => {
   const program = `
-    import { getHeapCodeStatistics } from 'node:v8';
+    import { getHeapCodeStatistics, setFlagsFromString } from 'node:v8';
     import { loadWithCodeCache } from ${JSON.stringify(LOADER)};
     const before = getHeapCodeStatistics().bytecode_and_metadata_size;
     const { says, all } = loadWithCodeCache(${JSON.stringify(join(root, 'work.cjs'))}, ${JSON.stringify(where)});
     console.log(JSON.stringify({ says, bytes: getHeapCodeStatistics().bytecode_and_metadata_size - before }));
-    for (let n = 0; n < ${calls}; n++) all['f' + n](1);`;
+    for (let n = 0; n < ${calls}; n++) all['f' + n](1);
+    setFlagsFromString(${JSON.stringify(flags)});`;
   const options = { encoding: 'utf8', timeout: 20_000 } as const;
   const { status, stdout, stderr } = spawnSync(process.execPath, ['--input-type=module', '-e', program], options);
   expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
@@ -69,6 +70,13 @@ const age = (file: string, seconds: number): void => {
   const then = Date.now() / 1000 - seconds;
   utimesSync(file, then, then);
 };
+
+test("a process that ends with other flags of V8's than it began with leaves what is cached as it is", () => {
+  load(SOME);
+  const before = digest();
+  load(FUNCTIONS, undefined, '--invocation-count-for-turbofan=50000');
+  expect(digest()).toBe(before);
+});
 
 test('what a process called is there compiled for the next one', () => {
   const first = load(FUNCTIONS);
