@@ -1,3 +1,5 @@
+import { execFileSync } from 'node:child_process';
+import { randomUUID } from 'node:crypto';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Entry } from '../../../src/engine/journal/entry.ts';
@@ -167,6 +169,17 @@ describe('where nobody reads results', () => {
   test('two names of one new file are written in turn', async () => {
     await sameAsStrict({ options, before: ['mkdir d'], play: { environment: { E: 'x' } }, tasks: [files('w', 'x', 'y', '$E')] });
   });
+  test.runIf(process.getuid?.() === 0).for(['size=4k', 'size=12k', 'size=20k', 'nr_inodes=4', 'nr_inodes=6', 'nr_inodes=7'])(
+    'a disk with %s fills up at the same task',
+    async (limit, { onTestFinished }) => {
+      const disk = `kplay-${randomUUID()}`;
+      onTestFinished(() => void execFileSync('sh', ['-c', sh`findmnt -rno TARGET -S ${disk} | xargs umount -l`]));
+      const before = [sh`mkdir d; mount -t tmpfs -o ${limit} ${disk} d; echo b >d/x`];
+      const edits = ['a', 'c', 'e'].map(line => add(line, { path: 'd/x' }));
+      const tasks = [write('first'), ...edits, ...[...'pqrst'].map(name => write(`d/${name}`))];
+      expect((await sameAsStrict({ options, before, tasks })).chains[0]).toBe(3);
+    },
+  );
   test('a file that cannot be put in place fails its own task, and those behind it are not there', async () => {
     const mv = String.raw`for one do shift; case $one in */bad) failed=1 ;; *) set -- "$@" "$one" ;; esac; done
 [ $# -lt 4 ] || /bin/mv "$@"; [ -z "$failed" ] || { echo "mv: no space" >&2; exit 1; }`;
