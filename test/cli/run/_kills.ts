@@ -166,3 +166,37 @@ export const mixed = async (hosts: readonly string[]): Promise<Killed> => {
     state: () => on(hosts, STATE),
   };
 };
+
+/** Acts that a chain joins: the new files of a folder, and edits of one file. */
+const rowsIn = (path: string): readonly object[] => [
+  { file: { path, state: 'directory' } },
+  { copy: { dest: `${path}/{{ item }}`, content: '{{ item }}', owner: 'ops', mode: '0640' }, loop: [...'abcdef'] },
+  { lineinfile: { path: `${path}/lines`, line: '{{ item }}', create: true }, loop: [...'xyz'] },
+];
+
+/** A chain ends by itself when its run is killed. So the host's shell is killed instead, each time further on. Says how often that left something of kplay's. */
+export const killChains = async (host: string, times: number): Promise<number> => {
+  const tasks = Array.from({ length: times + 20 }, (_, at) => rowsIn(`/srv/kills/${at}`)).flat();
+  const cwd = folder({ 'site.yml': JSON.stringify([{ hosts: host, gather_facts: false, tasks }]) });
+  const run = async (): Promise<unknown> => (await started(cwd, ['run', 'site.yml', '-i', process.env['KPLAY_LAB'] ?? '']).ran).code;
+  const state = (): unknown => on([host], `cd /srv/kills && find . -printf '%p %y %m %u\\n' | sort && grep -r '' . | sort`);
+  const begin = (): unknown => on([host], 'rm -rf /srv/kills; touch /run/kills-began; sleep 0.02');
+  begin();
+  expect(await run()).toBe(0);
+  const undisturbed = state();
+  let littered = 0;
+  for (let at = 0; at < times; at++) {
+    begin();
+    const killed = run();
+    on(
+      [host],
+      `timeout 60 sh -c 'until [ -d /srv/kills/${at} ]; do sleep 0.01; done'\nfor act in $(${GOING_ON}); do kill -KILL -$act; done`,
+    );
+    await killed;
+    littered += Number(on([host], `find /srv/kills -name '.kplay*'`)[0] !== '');
+    expect([at, await run(), state()]).toEqual([at, 0, undisturbed]);
+    await expect.poll(() => on([host], LEFT), { timeout: 5000 }).toEqual(['']);
+  }
+  on([host], 'rm -r /run/kills-began /srv/kills');
+  return littered;
+};

@@ -1,7 +1,7 @@
-import { afterAll, beforeAll, test } from 'vitest';
+import { afterAll, beforeAll, expect, test } from 'vitest';
 import { down, images, list, up } from '../../../src/lab/index.ts';
 import { everywhere, found, get, healthy, INVENTORY, MEMBERS, NEW, put } from '../../etcd/_cluster.ts';
-import { type Killed, killRuns, mixed } from './_kills.ts';
+import { killChains, type Killed, killRuns, mixed } from './_kills.ts';
 import { folder } from '../_kplay.ts';
 
 const say = (line: string): void => console.log(`lab: ${line}`);
@@ -46,3 +46,9 @@ test.for([
   { timeout: 3_600_000 },
   async ([, what, times]) => say(await killRuns(await what(), times)),
 );
+
+test('joined acts that are killed halfway are put in order by the next run', { timeout: 3_600_000 }, async () => {
+  const littered = await killChains('h1', 20);
+  say(`${littered} of 20 kills left files of kplay's own`);
+  expect(littered).toBeGreaterThan(0);
+});
