@@ -236,8 +236,9 @@ const attributes = fc.record(
   { mode: fc.constantFrom('0600', '0755', 'g+w', '2770'), owner: fc.constantFrom('root', 'daemon'), group: fc.constant('7') },
   { requiredKeys: [] },
 );
-const of = (module: string, args: fc.Arbitrary<Data>): fc.Arbitrary<Data> =>
-  fc.tuple(args, fc.option(attributes, { nil: {}, freq: 2 })).map(([given, more]) => ({ [module]: { ...given, ...more } }));
+const someAttributes = fc.option(attributes, { nil: {}, freq: 2 });
+const of = (module: string, args: fc.Arbitrary<Data>, more: fc.Arbitrary<Data> = someAttributes): fc.Arbitrary<Data> =>
+  fc.tuple(args, more).map(([given, added]) => ({ [module]: { ...given, ...added } }));
 const module = fc.oneof(
   { weight: 8, arbitrary: of('copy', fc.record({ dest: path, content: text, force: fc.constantFrom(true, true, false) })) },
   { weight: 8, arbitrary: of('file', fc.record({ path, state: fc.constantFrom('directory', 'directory', 'absent', 'file') })) },
@@ -261,12 +262,11 @@ const block = fc.record({
   always: fc.array(task, { maxLength: 1 }),
 });
 /** Tasks of one kind at one place, as people write them. */
-const row = fc.tuple(fc.constantFrom('', 'd/', 'l/'), fc.option(attributes, { nil: {}, freq: 2 })).chain(([at, alike]) => {
+const row = fc.tuple(fc.constantFrom('', 'd/', 'l/'), someAttributes).chain(([at, alike]) => {
   const name = fc.constantFrom(...'xyvwabcefg', '-n', "it's $(a) name").map(one => at + one);
   const path = fc.constant(`${at}x`);
   const more = fc.oneof({ weight: 5, arbitrary: fc.constant(alike) }, attributes);
-  const one = (module: string, args: fc.Arbitrary<Data>): fc.Arbitrary<Data> =>
-    fc.tuple(args, more).map(([given, added]) => ({ [module]: { ...given, ...added } }));
+  const one = (module: string, args: fc.Arbitrary<Data>): fc.Arbitrary<Data> => of(module, args, more);
   const line = fc.constantFrom('one', 'two', 'three', 'four');
   const edit = fc.oneof(
     { weight: 5, arbitrary: one('lineinfile', fc.record({ path, line, create: fc.constant(true) })) },
@@ -321,6 +321,5 @@ test('and so does one whose acts are joined', { timeout: 3_600_000 }, async () =
     }),
     { numRuns },
   );
-  console.log('JOINED', joined);
   expect(joined).toBeGreaterThan(numRuns / 20);
 });
