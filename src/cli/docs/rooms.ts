@@ -16,14 +16,21 @@ export const ROOMS: Readonly<Record<string, Room>> = {
     holds: 'what others wrote for Ansible: plugins, run here, and modules, run on hosts',
     imports: ['model', 'value', 'vault', 'yaml', 'shell'],
   },
-  template: { holds: 'Jinja2: templates, filters, tests, lookups', imports: ['model', 'value', 'vault', 'python'] },
+  template: { holds: 'Jinja2: templates, filters, tests, lookups', imports: ['model', 'value', 'vault', 'python', 'cluster'] },
   inventory: { holds: 'inventories, host patterns', imports: ['model', 'value', 'vault', 'yaml'] },
   vars: { holds: 'variables by precedence', imports: ['model', 'value', 'vault', 'yaml', 'inventory'] },
   playbook: { holds: 'playbooks and roles, compiled and checked', imports: ['model', 'value', 'vault', 'yaml', 'vars'] },
   probes: { holds: 'read-only questions to a host', imports: ['model', 'shell'] },
   kubernetes: { holds: "a client of Kubernetes' API", imports: ['model', 'value', 'yaml', 'shell', 'probes', 'http'] },
   etcd: { holds: "a client of etcd's API", imports: ['model', 'probes', 'http'] },
-  tasks: { holds: 'modules: copy, apt, docker_run …', imports: ['model', 'value', 'vault', 'shell', 'probes', 'kubernetes', 'etcd'] },
+  cluster: {
+    holds: "the runbooks' decisions: variables, artifacts, preflight checks",
+    imports: ['model', 'shell', 'probes', 'http'],
+  },
+  tasks: {
+    holds: 'modules: copy, apt, docker_run …',
+    imports: ['model', 'value', 'vault', 'shell', 'probes', 'kubernetes', 'etcd', 'cluster'],
+  },
   transport: { holds: 'connections: ssh, local, kept ones', imports: ['model', 'shell'] },
   guard: { holds: 'who may be taken down now', imports: ['model', 'etcd'] },
   engine: {
@@ -42,7 +49,7 @@ export const ROOMS: Readonly<Record<string, Room>> = {
   logs: { holds: 'log lines, from the store or from hosts', imports: ['model', 'shell', 'http', 'kubernetes'] },
   galaxy: { holds: 'roles and collections, fetched and installed', imports: ['model', 'value', 'yaml', 'template'] },
   report: { holds: 'events as text, JSON, a web page', imports: ['model'] },
-  lab: { holds: 'throwaway hosts on this machine', imports: ['model', 'shell'] },
+  lab: { holds: 'throwaway hosts on this machine', imports: ['model', 'shell', 'cluster'] },
   cli: {
     holds: 'the command line; puts all others together',
     imports: [
@@ -68,6 +75,7 @@ export const ROOMS: Readonly<Record<string, Room>> = {
       'kubernetes',
       'operate',
       'logs',
+      'cluster',
     ],
   },
 };

@@ -1,5 +1,6 @@
 import { withoutCollection } from '../../model/builtin.ts';
 import type { Filter } from '../evaluation.ts';
+import { clusterFilters } from './cluster.ts';
 import { collectionFilters } from './collection.ts';
 import { communityFilters } from './community.ts';
 import { dataFilters } from './data.ts';
@@ -40,6 +41,7 @@ const filters: ReadonlyMap<string, Filter> = new Map(
     ...withCollection('ansible.utils', ipFilters),
     ...pick('json_query random_mac', communityFilters),
     ...withCollection('community.general', communityFilters),
+    ...withCollection('kplay.cluster', clusterFilters),
     // Where they were before.
     ...withCollection('ansible.netcommon', ipFilters),
   }),

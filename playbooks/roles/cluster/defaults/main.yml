@@ -13,6 +13,11 @@ node_name: "{{ inventory_hostname }}"
 node_address: "{{ ansible_host | default(inventory_hostname) }}"
 node_interface: eth0
 
+# Which set of defaults the cluster has. `kplay init` writes 2: upstream's images and release files. Inventories without it have 1: images from `registry`.
+kube_defaults: 1
+# Other versions of upstream projects than those of the defaults: {containerd: 2.4.2}.
+artifact_versions: {}
+
 # How components run: `docker` (docker run --restart=always), `systemd` (binaries under units), `systemd-docker` (docker run under units),
 # `static-pods` (pods of a kubelet that is under a unit), `self-hosted` (objects of the cluster itself), or `adopted` (as somebody else set them up:
 # adopt.yaml).

@@ -1,3 +1,11 @@
+kube_upstream: "{{ kube_defaults | int >= 2 }}"
+# The version that components are started with. A rollback sets it; it cannot set kube_version, which may come from -e.
+kube_release: "{{ kube_version }}"
+kube_chosen_versions: "{{ artifact_versions | combine({'kubernetes': kube_release}, {'etcd': etcd_version} if etcd_version is defined else {}) }}"
+# The version of each project, and upstream's image of each component (src/cluster/artifacts/table.ts).
+kube_versions: "{{ kube_chosen_versions | kplay.cluster.versions }}"
+kube_upstream_images: "{{ kube_chosen_versions | kplay.cluster.images }}"
+
 # Names and addresses of all masters, name before address.
 kube_master_names: >-
   {% for host in groups['masters'] | default([]) -%}

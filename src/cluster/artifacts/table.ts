@@ -1,0 +1,142 @@
+import { KplayError } from '../../model/errors.ts';
+import { didYouMean } from '../../model/text/nearest.ts';
+
+/** CPU architectures, as Go and upstream's file names spell them. */
+export const ARCHITECTURES = ['amd64', 'arm64'] as const;
+export type Architecture = (typeof ARCHITECTURES)[number];
+
+/**
+ * The version of each upstream project in `kube_defaults: 2`. Clusters depend on these: a change would upgrade them unasked, so newer versions belong to a
+ * new set of defaults. `kplay init` writes those of Kubernetes and etcd into the inventory.
+ */
+export const DEFAULT_VERSIONS = {
+  kubernetes: '1.37.3',
+  etcd: '3.7.4',
+  containerd: '2.3.7',
+  runc: '1.5.3',
+  crictl: '1.37.0',
+  'cni-plugins': '1.9.1',
+  pause: '3.10.2',
+  coredns: '1.14.6',
+  flannel: '0.28.10',
+  haproxy: '3.2',
+  agnhost: '2.66.1',
+} as const;
+export type Project = keyof typeof DEFAULT_VERSIONS;
+export type Versions = Readonly<Record<Project, string>>;
+
+/** Minor versions of Kubernetes, each with the oldest containerd 2 that containerd's RELEASES.md lists for it. */
+export const OLDEST_CONTAINERD: Readonly<Record<string, string>> = {
+  '1.33': '2.0.4',
+  '1.34': '2.1.3',
+  '1.35': '2.1.5',
+  '1.36': '2.2.0',
+  '1.37': '2.3.0',
+};
+
+interface ImageSource {
+  readonly project: Project;
+  readonly repository: string;
+  readonly tagPrefix: 'v' | '';
+}
+const kubernetesImage = (name: string): ImageSource => ({ project: 'kubernetes', repository: `registry.k8s.io/${name}`, tagPrefix: 'v' });
+
+const IMAGES = {
+  'kube-apiserver': kubernetesImage('kube-apiserver'),
+  'kube-controller-manager': kubernetesImage('kube-controller-manager'),
+  'kube-scheduler': kubernetesImage('kube-scheduler'),
+  'kube-proxy': kubernetesImage('kube-proxy'),
+  // The etcd project's own registry has every release; registry.k8s.io has only those that kubeadm uses.
+  etcd: { project: 'etcd', repository: 'gcr.io/etcd-development/etcd', tagPrefix: 'v' },
+  pause: { project: 'pause', repository: 'registry.k8s.io/pause', tagPrefix: '' },
+  coredns: { project: 'coredns', repository: 'registry.k8s.io/coredns/coredns', tagPrefix: 'v' },
+  flannel: { project: 'flannel', repository: 'ghcr.io/flannel-io/flannel', tagPrefix: 'v' },
+  haproxy: { project: 'haproxy', repository: 'docker.io/library/haproxy', tagPrefix: '' },
+  agnhost: { project: 'agnhost', repository: 'registry.k8s.io/e2e-test-images/agnhost', tagPrefix: '' },
+} as const satisfies Readonly<Record<string, ImageSource>>;
+export type ImageName = keyof typeof IMAGES;
+export const IMAGE_NAMES = Object.keys(IMAGES) as readonly ImageName[];
+
+/** A file of an upstream release, for one version and architecture. */
+export interface ReleaseFile {
+  readonly url: string;
+  /** Its published SHA-256: the bare digest, or `sha256sum` lines, which may be for several files and PGP-signed. */
+  readonly checksumUrl: string;
+  /** For a tar.gz archive, the directory in it that has the programs. Otherwise the file is the program. */
+  readonly archiveDirectory?: string;
+}
+interface FileSource {
+  readonly project: Project;
+  file(version: string, architecture: Architecture): ReleaseFile;
+}
+const kubernetesFile = (name: string): FileSource => ({
+  project: 'kubernetes',
+  file(version, architecture) {
+    const url = `https://dl.k8s.io/release/v${version}/bin/linux/${architecture}/${name}`;
+    return { url, checksumUrl: `${url}.sha256` };
+  },
+});
+const githubRelease = (repository: string, version: string): string => `https://github.com/${repository}/releases/download/v${version}`;
+
+const FILES = {
+  kubelet: kubernetesFile('kubelet'),
+  kubectl: kubernetesFile('kubectl'),
+  crictl: {
+    project: 'crictl',
+    file(version, architecture) {
+      const url = `${githubRelease('kubernetes-sigs/cri-tools', version)}/crictl-v${version}-linux-${architecture}.tar.gz`;
+      return { url, checksumUrl: `${url}.sha256`, archiveDirectory: '.' };
+    },
+  },
+  containerd: {
+    project: 'containerd',
+    file(version, architecture) {
+      // The static build, because the dynamic one needs a newer glibc than RHEL 9 has.
+      const url = `${githubRelease('containerd/containerd', version)}/containerd-static-${version}-linux-${architecture}.tar.gz`;
+      return { url, checksumUrl: `${url}.sha256sum`, archiveDirectory: 'bin' };
+    },
+  },
+  runc: {
+    project: 'runc',
+    file(version, architecture) {
+      const release = githubRelease('opencontainers/runc', version);
+      return { url: `${release}/runc.${architecture}`, checksumUrl: `${release}/runc.sha256sum` };
+    },
+  },
+  'cni-plugins': {
+    project: 'cni-plugins',
+    file(version, architecture) {
+      const url = `${githubRelease('containernetworking/plugins', version)}/cni-plugins-linux-${architecture}-v${version}.tgz`;
+      return { url, checksumUrl: `${url}.sha256`, archiveDirectory: '.' };
+    },
+  },
+} as const satisfies Readonly<Record<string, FileSource>>;
+export type FileName = keyof typeof FILES;
+export const FILE_NAMES = Object.keys(FILES) as readonly FileName[];
+
+const isProject = (name: string): name is Project => Object.hasOwn(DEFAULT_VERSIONS, name);
+
+/** The default versions with some replaced. A leading `v` is dropped. Fails with E_ARGS for an unknown project. */
+export const versionsWith = (overrides: Readonly<Record<string, string>>): Versions => {
+  const versions: Record<Project, string> = { ...DEFAULT_VERSIONS };
+  for (const [name, version] of Object.entries(overrides)) {
+    if (!isProject(name)) {
+      const known = Object.keys(DEFAULT_VERSIONS);
+      throw new KplayError('E_ARGS', `artifact_versions: unknown project ${name}`, {
+        hint: didYouMean(name, known) ?? `use one of ${known.join(', ')}`,
+      });
+    }
+    versions[name] = version.replace(/^v/, '');
+  }
+  return versions;
+};
+
+export const imageOf = (name: ImageName, versions: Versions): string => {
+  const { project, repository, tagPrefix } = IMAGES[name];
+  return `${repository}:${tagPrefix}${versions[project]}`;
+};
+
+export const fileVersionOf = (name: FileName, versions: Versions): string => versions[FILES[name].project];
+
+export const releaseFileOf = (name: FileName, version: string, architecture: Architecture): ReleaseFile =>
+  FILES[name].file(version, architecture);
