@@ -1,6 +1,7 @@
-import { chmod, mkdir, mkdtemp, readdir, rename, rm, writeFile } from 'node:fs/promises';
-import { dirname, join } from 'node:path';
-import { sh } from '../shell/sh.ts';
+import { chmod, mkdir, mkdtemp, readdir, rename, rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import { raw, sh } from '../shell/sh.ts';
+import { writeFiles } from './files.ts';
 import { mirror } from './images/archive.ts';
 import { keyOf } from './images/cache.ts';
 import type { Lab } from './lab.ts';
@@ -14,7 +15,7 @@ export const SUITE = 'bookworm';
 /** `usual`: what most machines have, and Docker. `bare`: what boots and answers on port 22, on Debian's smallest system. */
 export type BaseKind = 'usual' | 'bare';
 
-const BARE = 'systemd systemd-sysv dbus openssh-server sudo iproute2';
+export const BARE = 'systemd systemd-sysv dbus openssh-server sudo iproute2';
 const PACKAGES: Readonly<Record<BaseKind, readonly string[]>> = {
   bare: BARE.split(' '),
   usual: [
@@ -36,7 +37,7 @@ export const HOST_KEYS = ['/etc/ssh/ssh_host_ed25519_key', '/etc/ssh/ssh_host_ec
 /** Where a host keeps the program that its boot begins with. */
 export const BOOT = '/etc/kplay-lab/boot';
 
-const FILES: Readonly<Record<string, string>> = {
+export const FILES: Readonly<Record<string, string>> = {
   '/etc/ssh/sshd_config.d/kplay-lab.conf': ['MaxStartups 100:30:200', ...HOST_KEYS.map(path => `HostKey ${path}`), ''].join('\n'),
   '/etc/systemd/system.conf.d/kplay-lab.conf': '[Manager]\nDefaultTimeoutStopSec=5s\n',
   '/etc/systemd/system/kplay-lab.service': `[Unit]
@@ -58,7 +59,7 @@ const SETUP: Readonly<Record<BaseKind, string>> = {
   // No mirror of Debian's can be reached from the bridge, and apt fails where one of its sources does.
   bare: sh`rm /etc/apt/sources.list`,
 };
-const SETUP_EVERY = [
+export const SETUP_EVERY = [
   sh`set -eu`,
   ...USERS.map(({ name, uid }) => sh`useradd -m -s /bin/bash -u ${uid} ${name}`),
   sh`echo ops:secret | chpasswd`,
@@ -71,14 +72,15 @@ const SETUP_EVERY = [
 
 // Without CAP_SYS_RESOURCE no container may be given it, nor get an oom_score_adj below its parent's: Docker's privileged containers and
 // every Kubernetes sandbox ask for that.
-const RUNC = sh`#!/bin/sh
+export const STRIP_SYS_RESOURCE = sh`#!/bin/sh
 bundle=. next=
 for arg do
   [ "$next" ] && bundle=$arg next=
   case $arg in -b | --bundle) next=bundle ;; --bundle=*) bundle=$(echo "$arg" | cut -d= -f2-) ;; esac
 done
 [ ! -f "$bundle/config.json" ] ||
-  sed -i 's/"oomScoreAdj":-[0-9]*/"oomScoreAdj":0/; s/"CAP_SYS_RESOURCE",//g; s/,"CAP_SYS_RESOURCE"//g' "$bundle/config.json"
+  sed -i 's/"oomScoreAdj":-[0-9]*/"oomScoreAdj":0/; s/"CAP_SYS_RESOURCE",//g; s/,"CAP_SYS_RESOURCE"//g' "$bundle/config.json"`;
+const RUNC = sh`${raw(STRIP_SYS_RESOURCE)}
 exec /usr/sbin/runc.real "$@"
 `;
 // Diverted, the wrapper stays in its place when runc is installed or upgraded.
@@ -127,10 +129,7 @@ const build = async (lab: Lab, base: string, { packages, files, setup }: Recipe)
     unfinished,
     await mirror(),
   ]);
-  for (const [path, text] of Object.entries(files)) {
-    await mkdir(dirname(join(unfinished, path)), { recursive: true });
-    await writeFile(join(unfinished, path), text);
-  }
+  await writeFiles(unfinished, files);
   await run('chroot', [unfinished, '/bin/sh', '-c', setup]);
   await unmountUnder(unfinished);
   await rename(unfinished, base);

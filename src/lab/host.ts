@@ -1,25 +1,39 @@
 import { randomUUID } from 'node:crypto';
 import { appendFile, chmod, chown, mkdir, readFile, rm, writeFile } from 'node:fs/promises';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { sh } from '../shell/sh.ts';
 import { BOOT, HOST_KEYS, USERS } from './base.ts';
+import { writeFiles } from './files.ts';
 import { makeKey } from './keys.ts';
+import { kindNamed, kindOf, recordKind, repositoryUrl } from './kinds/index.ts';
+import type { KindName } from './kinds/names.ts';
 import type { Host, Lab } from './lab.ts';
 import { hostnameOf, keyOf, registryOf } from './lab.ts';
-import { exists } from './machine.ts';
+import { exists, maySysResource } from './machine.ts';
 import { mountsUnder } from './mounts.ts';
 import { run } from './run.ts';
+import { RUNC_WRAPPER } from './runc.ts';
 
 /** Folders of a host that lie on the machine's own file system: container engines cannot work on an overlay. */
 export const DATA = ['docker', 'containerd', 'kubelet'] as const;
 
+const baseRecordOf = ({ dir }: Host): string => join(dir, 'base');
+export const isMade = (host: Host): Promise<boolean> => exists(baseRecordOf(host));
+
+/** What a new host is made of. */
+export interface Template {
+  readonly base: string;
+  readonly kind?: KindName;
+}
+
 /** Makes a host's file system, a writable layer over the base; one that was made before is only mounted again, over the base it knows. */
-export const prepareHost = async (lab: Lab, host: Host, base: string): Promise<void> => {
-  const madeOf = join(host.dir, 'base');
-  const isNew = !(await exists(madeOf));
+export const prepareHost = async (lab: Lab, host: Host, { base, kind }: Template): Promise<void> => {
+  const madeOf = baseRecordOf(host);
+  const isNew = !(await isMade(host));
   for (const name of ['upper', 'work', 'root', ...DATA]) await mkdir(join(host.dir, name), { recursive: true });
   if ((await mountsUnder(host.root)).length === 0) await mountRoot(host, isNew ? base : await readFile(madeOf, 'utf8'));
   if (!isNew) return;
+  if (kind) await recordKind(host, kind);
   await individualize(lab, host);
   await writeFile(madeOf, base);
 };
@@ -37,21 +51,21 @@ const mountRoot = async ({ dir, root }: Host, base: string): Promise<void> => {
 /** What no two hosts may share. */
 const individualize = async (lab: Lab, host: Host): Promise<void> => {
   const docker = { '/etc/docker/daemon.json': `${JSON.stringify({ 'insecure-registries': [registryOf(lab)] })}\n` };
-  const files = {
+  const name = await kindOf(host);
+  const kind = name && kindNamed(name);
+  await writeFiles(host.root, {
     '/etc/hostname': `${hostnameOf(host)}\n`,
     '/etc/machine-id': `${randomUUID().replaceAll('-', '')}\n`,
     '/etc/hosts': `127.0.0.1 localhost\n::1 localhost\n`,
-    [BOOT]: bootScript(lab, host),
+    [BOOT]: [sh`set -eu`, ...(kind?.managesNetwork ? [] : [addressScript(lab, host)]), MOUNTS].join('\n'),
     ...((await exists(join(host.root, 'usr/sbin/dockerd'))) ? docker : {}),
-  };
-  for (const [path, text] of Object.entries(files)) {
-    await mkdir(dirname(join(host.root, path)), { recursive: true });
-    await writeFile(join(host.root, path), text);
-  }
+    ...((await maySysResource()) ? {} : RUNC_WRAPPER),
+    ...(name && kind?.files({ lab, host, repository: repositoryUrl(lab, name) })),
+  });
   for (const path of HOST_KEYS) await makeKey(join(host.root, path), `root@${host.name}`);
   const key = await readFile(`${keyOf(lab)}.pub`, 'utf8');
   await authorize(join(host.root, 'root'), 0, key);
-  for (const { name, uid } of USERS) await authorize(join(host.root, 'home', name), uid, key);
+  for (const user of [...USERS, ...(kind?.users ?? [])]) await authorize(join(host.root, 'home', user.name), user.uid, key);
 };
 
 /** Makes the hosts know each other's names, without touching what someone else wrote into their /etc/hosts. */
@@ -74,12 +88,12 @@ const authorize = async (home: string, uid: number, key: string): Promise<void> 
   for (const path of [folder, file]) await chown(path, uid, uid);
 };
 
-// systemd-nspawn mounts control groups and sysctls read-only, and no mount shared; Docker needs the contrary.
-const bootScript = (lab: Lab, { address }: Host): string => sh`set -eu
-ip address replace ${address}/${lab.prefix} dev host0
+const addressScript = (lab: Lab, { address }: Host): string => sh`ip address replace ${address}/${lab.prefix} dev host0
 ip link set host0 up
-ip route replace default via ${lab.gateway}
-while read -r _ at _; do
+ip route replace default via ${lab.gateway}`;
+
+// systemd-nspawn mounts control groups and sysctls read-only, and no mount shared; Docker needs the contrary.
+const MOUNTS = sh`while read -r _ at _; do
   case $at in /sys/fs/cgroup* | /proc/sys) mount -o remount,bind,rw "$at" ;; esac
 done </proc/mounts
 mount --make-rshared /

@@ -3,11 +3,13 @@ import { join } from 'node:path';
 import { KplayError } from '../model/errors.ts';
 import { baseSystem } from './base.ts';
 import { raiseBridge, removeBridge, requireBehind } from './bridge.ts';
-import { introduce, prepareHost } from './host.ts';
+import { type Template, introduce, isMade, prepareHost } from './host.ts';
 import type { ImageSet } from './images/sets.ts';
 import { images as buildImages } from './images/images.ts';
 import { inventoryIni, writeInventory } from './inventory.ts';
 import { makeKey } from './keys.ts';
+import { type Built, buildKind, distributionsService, kindOf, serveRepository } from './kinds/index.ts';
+import type { KindName } from './kinds/names.ts';
 import type { Host, Lab } from './lab.ts';
 import { asRecorded, hostOf, keyOf, labHere, recordHost, recordNetwork } from './lab.ts';
 import { withLock } from './lock.ts';
@@ -20,6 +22,7 @@ import { sshTo, untilReady } from './ssh.ts';
 import { isRunning, startHost, stopHost } from './supervisor.ts';
 
 export type { ImageSet } from './images/sets.ts';
+export type { KindName } from './kinds/names.ts';
 export type { Host, Lab } from './lab.ts';
 export { inventoryOf, labHere, registryOf } from './lab.ts';
 
@@ -36,6 +39,8 @@ export interface UpOptions {
   readonly registry?: boolean;
   /** Hosts that are new have the smallest system that a login is possible to, without Docker. */
   readonly bare?: boolean;
+  /** Hosts that are new are freshly installed servers of this kind, with a resolver and a package source. */
+  readonly kind?: KindName;
 }
 
 /**
@@ -43,11 +48,11 @@ export interface UpOptions {
  * then stays up, `down` removes it.
  */
 export const up = async (options: UpOptions, progress: Progress, lab: Lab = labHere()): Promise<readonly Host[]> => {
-  const { count, from = 1, docker = false, registry = docker, bare = false } = options;
+  const { count, from = 1, docker = false, registry = docker, bare = false, kind } = options;
   if (!Number.isInteger(count) || count < 1) throw new KplayError('E_USAGE', `a lab has at least one host, not ${count}`);
   refuseAnother(lab);
   const hosts = Array.from({ length: count }, (_, i) => hostOf(lab, from + i));
-  await bootHosts({ hosts: hosts.map(host => ({ ...host, docker, bare })), registry }, progress, lab);
+  await bootHosts({ hosts: hosts.map(host => ({ ...host, docker, bare, ...(kind && { kind }) })), registry }, progress, lab);
   return hosts;
 };
 
@@ -55,6 +60,7 @@ export const up = async (options: UpOptions, progress: Progress, lab: Lab = labH
 export interface Wanted extends Host {
   readonly docker: boolean;
   readonly bare: boolean;
+  readonly kind?: KindName;
 }
 interface Booting {
   readonly hosts: readonly Wanted[];
@@ -64,15 +70,29 @@ interface Booting {
 
 /** `up` for hosts that differ. When it ends, well or not, nothing of it goes on. */
 export const bootHosts = async ({ hosts: wanted, registry, signal }: Booting, progress: Progress, lab: Lab): Promise<void> => {
-  await requireMachine([...NEEDED, ...(registry ? (['docker-registry'] as const) : [])]);
+  const kinds = new Set(wanted.flatMap(({ kind }) => kind ?? []));
+  await requireMachine([
+    ...NEEDED,
+    ...(kinds.size > 0 ? (['busybox', 'dpkg-deb'] as const) : []),
+    ...(registry ? (['docker-registry'] as const) : []),
+  ]);
   await withLock(lab.dir, async () => {
-    const bases = new Map<string, string>();
-    for (const { dir, bare } of wanted) bases.set(dir, await baseSystem(lab, bare ? 'bare' : 'usual', progress, signal));
+    for (const host of wanted) await refuseOtherKind(host);
+    const built = new Map<KindName, Built>();
+    for (const kind of kinds) built.set(kind, await buildKind({ lab, progress, signal }, kind));
+    const bases = new Map<string, Template>();
+    for (const { dir, bare, kind } of wanted) {
+      bases.set(
+        dir,
+        kind ? { kind, base: built.get(kind)!.system } : { base: await baseSystem(lab, bare ? 'bare' : 'usual', progress, signal) },
+      );
+    }
     await mkdir(lab.dir, { recursive: true });
     await makeKey(keyOf(lab), 'kplay-lab');
     await raiseBridge(lab);
     await recordNetwork(lab);
     if (registry) await startRegistry(lab);
+    for (const [kind, files] of built) await serveRepository(lab, kind, files);
     await allEnded(wanted.map(recordHost));
     const hosts = await hostsOf(lab);
     // One that an interrupted `up` has left unfinished becomes like the first.
@@ -96,6 +116,12 @@ const refuseAnother = ({ dir, gateway, refused }: Lab): void => {
   throw new KplayError('E_LAB', `the lab in ${dir} is there already and not in ${refused}: its gateway is ${gateway}`, { hint });
 };
 
+const refuseOtherKind = async (host: Wanted): Promise<void> => {
+  if (host.kind === undefined || !(await isMade(host)) || (await kindOf(host)) === host.kind) return;
+  const hint = `kplay lab down ${host.name} removes it; --from gives new hosts other numbers`;
+  throw new KplayError('E_LAB', `${host.name} exists and is not of the kind ${host.kind}`, { hint });
+};
+
 const NEEDED = ['systemd-nspawn', 'debootstrap', 'ssh-keygen', 'ssh', 'ip', 'iptables'] as const;
 
 const boot = async (lab: Lab, host: Wanted, progress: Progress, signal?: AbortSignal): Promise<void> => {
@@ -111,7 +137,7 @@ export const down = async (progress: Progress, lab: Lab = labHere()): Promise<vo
   await withLock(lab.dir, async () => {
     const hosts = await hostsOf(lab);
     await allEnded(hosts.map(stopHost));
-    await Promise.all([registryService(lab), packagesService(lab)].map(stopServing));
+    await Promise.all([registryService(lab), packagesService(lab), distributionsService(lab)].map(stopServing));
     await removeBridge(lab);
     await unmountUnder(lab.dir);
     await rm(lab.dir, { recursive: true, force: true });

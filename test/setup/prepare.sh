@@ -8,11 +8,11 @@ cd "$(dirname "$0")/../.."
 
 packages=(
   # the lab (src/lab/machine.ts names them where they are missing)
-  systemd-container debootstrap openssh-client iproute2 iptables docker-registry dpkg
+  systemd-container debootstrap openssh-client iproute2 iptables docker-registry dpkg busybox-static
 )
 [ "${1:-}" = lab ] || packages+=(
-  # tests on this machine itself: a second shell, an sshd on the loopback, users and their rights
-  busybox-static openssh-server sudo acl cron
+  # tests on this machine itself: an sshd on the loopback, users and their rights
+  openssh-server sudo acl cron
   # completion, and the manual page
   zsh fish mandoc man-db
   # Ansible

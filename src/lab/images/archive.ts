@@ -2,6 +2,7 @@ import { mkdir, readdir, rename, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { KplayError } from '../../model/errors.ts';
 import type { Lab } from '../lab.ts';
+import { lockInTurn } from '../lock.ts';
 import { run } from '../run.ts';
 
 /** A package of the archive, `name` or `name=version`; the version may be a glob. */
@@ -59,6 +60,8 @@ export const downloadPackages = async (
 const freshApt = async (lab: Lab, suite: string): Promise<readonly string[]> => {
   const apt = join(lab.cacheDir, 'apt', suite);
   await mkdir(join(apt, 'lists/partial'), { recursive: true });
+  // apt fails where it would have to wait for another update of the same lists.
+  using _lock = await lockInTurn(apt, () => undefined);
   const sources = join(apt, 'sources.list');
   await writeFile(sources, `deb ${await mirror()} ${suite} main\n`);
   const options = optionWords({

@@ -50,9 +50,14 @@ export const repositoryOf = (lab: Lab, packages: readonly string[], base: string
   cached(join(lab.cacheDir, 'packages', keyOf([SUITE, packages, basename(base)])), async folder => {
     progress(`getting ${packages.join(', ')} and what they depend on (once)`);
     await downloadPackages(lab, SUITE, packages, base, folder);
-    const entries = await Promise.all((await readdir(folder)).map(deb => entryOf(folder, deb)));
-    await writeFile(join(folder, 'Packages'), entries.join('\n'));
+    await writeIndex(folder);
   });
+
+/** Makes a directory of packages a flat repository. */
+export const writeIndex = async (directory: string): Promise<void> => {
+  const entries = await Promise.all((await readdir(directory)).map(deb => entryOf(directory, deb)));
+  await writeFile(join(directory, 'Packages'), entries.join('\n'));
+};
 
 /** One package in the index of a repository (https://wiki.debian.org/DebianRepository/Format#A.22Packages.22_Indices). */
 const entryOf = async (folder: string, deb: string): Promise<string> => {

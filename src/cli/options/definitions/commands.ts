@@ -1,3 +1,4 @@
+import { KINDS } from '../../../lab/kinds/names.ts';
 import { group } from '../option.ts';
 import * as type from '../value-types.ts';
 
@@ -132,6 +133,12 @@ export const labHosts = group({
     flag: '--bare',
     help: 'each with nothing but a boot and sshd: no Python, no Docker',
     conflicts: ['docker'],
+  },
+  kind: {
+    type: type.oneOf(KINDS),
+    flag: '--kind <kind>',
+    help: 'each a freshly installed server of this kind, with DNS and a package source',
+    conflicts: ['docker', 'bare'],
   },
   from: { type: type.atLeast(1), flag: '--from <k>', help: 'number of the first host' },
 });

@@ -1,0 +1,19 @@
+import { raw, sh } from '../shell/sh.ts';
+import { STRIP_SYS_RESOURCE } from './base.ts';
+import type { Files } from './files.ts';
+import { SYSTEM_PATH } from './run.ts';
+
+const DIRECTORY = '/usr/lib/kplay-lab';
+
+const WRAPPER = sh`${raw(STRIP_SYS_RESOURCE)}
+PATH=${SYSTEM_PATH} exec runc "$@"
+`;
+
+/**
+ * For a machine without CAP_SYS_RESOURCE: containerd's shims find a wrapper before any runc, whether a package or a release file brings that
+ * later. The drop-in is outside /etc, so it outlives whatever a runbook does to the unit.
+ */
+export const RUNC_WRAPPER: Files = {
+  [`${DIRECTORY}/runc`]: { text: WRAPPER, mode: 0o755 },
+  '/usr/lib/systemd/system/containerd.service.d/kplay-lab.conf': `[Service]\nEnvironment=PATH=${DIRECTORY}:${SYSTEM_PATH}\n`,
+};
