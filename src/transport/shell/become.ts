@@ -19,9 +19,21 @@ export const becomeCommand = (become: Become, prompt: string, marker: string): s
   return sh`exec ${raw(becomeBy(become, prompt))} ${raw(end)} ${remoteShellCommand(marker)}`;
 };
 
-/** Whether the output so far ends in a password prompt. We cannot choose that of su, but it ends in a colon in every language. */
+/**
+ * Whether the output so far holds a password prompt. sudo prints ours as it is; sudo-rs wraps it and appends PAM's, in any language: `[sudo: OURS] Password: `.
+ * We cannot choose that of su, but it ends in a colon in every language.
+ */
 export const asksPassword = ({ method }: Become, prompt: string, printed: string): boolean =>
-  method === 'sudo' ? printed.endsWith(prompt) : /\S[:\uff1a]\s?$/.test(printed);
+  method === 'sudo' ? printed.endsWith(prompt) || printed.includes(`${prompt}]`) : /\S[:\uff1a]\s?$/.test(printed);
+
+/** The output without sudo's prompts, which explain no failure. */
+export const withoutPrompts = (printed: string, prompt: string): string =>
+  printed.replaceAll(prompt, '').replaceAll(/\[sudo: \] [^:\uff1a\n]*[:\uff1a] ?/g, '');
+
+/** What sudo and sudo-rs print instead of another prompt when no attempt is left (`passwd_tries`). */
+const NO_ATTEMPT_LEFT = /incorrect (?:password|authentication) attempt/i;
+/** sudo and su name the password; sudo-rs reports "interactive authentication is required" or "Interaction is required". */
+const PASSWORD_NEEDED = /password|Authentication failure|interact(?:ion|ive authentication)(?: is)? required/i;
 
 /** Finds out from the output of sudo or su why it failed, and what to do. */
 export const becomeFailure = (
@@ -29,14 +41,20 @@ export const becomeFailure = (
   output: string,
   isPasswordRefused: boolean,
 ): { message: string; hint?: string } => {
-  if (isPasswordRefused)
+  if (isPasswordRefused || (password !== undefined && NO_ATTEMPT_LEFT.test(output)))
     return {
       message: `The become password for ${user} was not accepted.`,
       hint: 'Check what -K, --become-password-file or ansible_become_password gives.',
     };
   if (method === 'su' && /terminal/i.test(output))
     return { message: `This host's su asks for passwords only on a terminal.`, hint: 'Use become_method: sudo, or log in as root.' };
-  if (password === undefined && /password|Authentication failure/i.test(output))
+  if (password === undefined && PASSWORD_NEEDED.test(output))
     return { message: `${method} to ${user} needs a password.`, hint: 'Give it with -K or ansible_become_password.' };
-  return { message: `${method} to ${user} failed: ${reasonIn(output)}` };
+  const message = `${method} to ${user} failed: ${reasonIn(output)}`;
+  if (/I'm afraid I can't do that/.test(output))
+    return { message, hint: `The host's sudoers must let the login user run commands as ${user}.` };
+  // Both translate their messages, so a request for a password may not have been recognized.
+  if (password === undefined && /^sudo(?:-rs)?: /m.test(output))
+    return { message, hint: 'If sudo needs a password, give it with -K or ansible_become_password.' };
+  return { message };
 };

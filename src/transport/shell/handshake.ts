@@ -4,7 +4,7 @@ import { KplayError } from '../../model/errors.ts';
 import type { Become } from '../../model/session.ts';
 import type { Channel } from '../../shell/channel.ts';
 import { findReady, type Ready, remoteShellCommand } from '../../shell/remote-shell.ts';
-import { asksPassword, becomeCommand, becomeFailure } from './become.ts';
+import { asksPassword, becomeCommand, becomeFailure, withoutPrompts } from './become.ts';
 
 /** What is needed to start a remote shell. */
 export interface ShellLauncher {
@@ -47,7 +47,7 @@ const waitUntilReady = async (
   const answeredAt = { out: 0, err: 0 };
   let isAnswered = false;
   const fail = (reason: string, isPasswordRefused = become?.method === 'su' && isAnswered): void => {
-    const text = Buffer.concat([output.err, output.out]).toString().replaceAll(prompt, '');
+    const text = withoutPrompts(Buffer.concat([output.err, output.out]).toString(), prompt);
     reject(startError(host, become, text, reason, isPasswordRefused));
   };
   // sudo asks on stderr, and so does su. Only busybox's su asks on stdout.
