@@ -4,6 +4,13 @@
 set -u
 cd "$(dirname "$0")/.."
 
+# Earlier versions stored etcd snapshots, and the keys of the shipped inventories, inside the installation. While this script runs, npm keeps the version
+# that it replaces in ../.kplay-XXXXXXXX, and deletes it afterwards. If a copy fails, so does the installation, and npm puts the old version back.
+for old in ../.kplay-????????/playbooks/backups ../.kplay-????????/inventories/*; do
+  new=${old#../.kplay-*/}
+  [ ! -e "$old" ] || [ -e "$new" ] || cp -pPR "$old" "$new" || exit
+done
+
 # A clone has one for its tests.
 for node in node_modules/node-linux-*/bin/node; do [ -x "$node" ] && exit; done
 mkdir -p own-node

@@ -11,4 +11,6 @@ if [ -n "${_PACOTE_NO_PREPARE_:-}" ] && [ "${npm_config_global:-}" = true ]; the
 fi
 command -v esbuild >/dev/null || npm install --no-global --no-save --workspaces=false --ignore-scripts --no-audit --no-fund --loglevel=error
 
-sh src/cli/build.sh
+# The build runs parts of kplay, which need the same Node.js as kplay itself.
+sh bin/postinstall.sh
+PATH=$PWD/own-node:$PATH sh src/cli/build.sh
