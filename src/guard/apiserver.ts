@@ -1,4 +1,13 @@
-import type { GuardClient, Guard, Health, HandOverDelay, Refused, FinalVerdict, Verdict } from './guard.ts';
+import {
+  type GuardClient,
+  type Guard,
+  type Health,
+  type HandOverDelay,
+  type Refused,
+  type FinalVerdict,
+  type Verdict,
+  viewIn,
+} from './guard.ts';
 import { addressOf, bracketed, loginsOf, portOf, registeredServers, type Serving, servingAt } from './masters.ts';
 
 interface Server {
@@ -19,7 +28,7 @@ const serversOf = async (group: string, ask: GuardClient): Promise<readonly Serv
 /** Hosts may be reached at other addresses than those they register. */
 const isAmong = async (address: string, hosts: readonly string[], ask: GuardClient): Promise<boolean> => {
   const views = await Promise.all(hosts.map(host => ask.view(host, PROGRAM)));
-  return views.some(view => view?.addresses.has(address));
+  return views.some(view => viewIn(view)?.addresses.has(address));
 };
 const PROGRAM = 'kube-apiserver';
 
@@ -78,7 +87,7 @@ export const apiserver: Guard = {
   exclusive: true,
 
   async assess(host, group, ask, doubted = new Set()): Promise<Verdict> {
-    const view = await ask.view(host, PROGRAM);
+    const view = viewIn(await ask.view(host, PROGRAM));
     const port = Number(portOf(host, ask));
     const isStopped = view !== undefined && view.processes.length === 0 && !view.ports.has(port);
     const isGone = isStopped && view.returning.length === 0;

@@ -11,17 +11,20 @@ import {
 } from '../etcd/answers.ts';
 import { endpointOf } from '../model/endpoint.ts';
 import { type Access, accessOf } from './etcd-access.ts';
-import { type GuardClient, jsonOf, type Login, type Reply, type HostView } from './guard.ts';
+import { type GuardClient, jsonOf, type Login, type Reply, type HostView, type NoView, viewIn } from './guard.ts';
 
 /** What a host shows and says of the member that it carries. */
 export interface MemberHost {
   readonly host: string;
   readonly view: HostView | undefined;
+  /** Set where there is no view. */
+  readonly noView: NoView | undefined;
   readonly access: Access;
 }
 export const memberHostOf = async (host: string, ask: GuardClient): Promise<MemberHost> => {
-  const view = await ask.view(host, 'etcd');
-  return { host, view, access: accessOf(host, view, ask) };
+  const result = await ask.view(host, 'etcd');
+  const view = viewIn(result);
+  return { host, view, noView: 'cause' in result ? result : undefined, access: accessOf(host, view, ask) };
 };
 /** Proof that no member runs on a host now; under another name, it would still listen. */
 export const isStopped = ({ view, access }: MemberHost): boolean =>

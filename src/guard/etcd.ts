@@ -214,15 +214,15 @@ const refusal = (host: string, { voters, down, peers }: Cluster, others: readonl
 };
 
 /** Something of etcd is there, and nothing says what it belongs to. */
-const unseen = ({ host, view, access }: MemberHost): Refused => {
-  if (view === undefined)
+const unseen = ({ host, view, noView, access }: MemberHost): Refused => {
+  if (noView)
     return {
       permit: 'refused',
-      why: `whether etcd runs on ${host} cannot be seen: nothing answers, and the processes of others are hidden from this user`,
-      hint: 'become root (become: true)',
+      why: `whether etcd runs on ${host} cannot be seen: nothing answers, and ${noView.cause}`,
+      hint: noView.hint,
     };
-  const [process] = view.processes;
-  const there = process ? `its process ${process.pid} runs` : (view.returning[0] ?? 'something listens on its port');
+  const [process] = view?.processes ?? [];
+  const there = process ? `its process ${process.pid} runs` : (view?.returning[0] ?? 'something listens on its port');
   return {
     permit: 'refused',
     why: `etcd on ${host} is there (${there}), but does not say what is registered, neither at ${[...access.client, ...access.peer].join(', ')} nor does any other member`,

@@ -73,8 +73,8 @@ export interface GuardClient {
   /** A variable of a host, templated; undefined when it is not defined. */
   variable(host: string, name: string): string | undefined;
   http(from: string, question: Question): Promise<Reply>;
-  /** What a host shows of a program, whatever its ports answer; undefined where that cannot be seen. */
-  view(host: string, program: string): Promise<HostView | undefined>;
+  /** What a host shows of a program, whatever its ports answer. */
+  view(host: string, program: string): Promise<HostView | NoView>;
   /** Has any run a claim on a host? */
   isClaimed(host: string, permit: string): Promise<boolean>;
   /** Lays this run's claim on a host, and tells of others'; undefined where the host cannot be reached. */
@@ -106,13 +106,20 @@ export interface HostView {
   readonly ports: ReadonlySet<number>;
   /** The host's own addresses. */
   readonly addresses: ReadonlySet<string>;
-  /** What will start the program again by itself: a container that restarts, a unit, a static pod. */
+  /** What will start the program again by itself: a container that restarts, a unit, a static pod; or may, as its manager does not answer. */
   readonly returning: readonly string[];
   /** What has run it, and will when told to: a stopped container, a unit. */
   readonly stopped: readonly string[];
   /** Does anything run that a kubelet has started? */
   readonly pods: boolean;
 }
+/** Why a host could not be inspected, and what to do about it. */
+export interface NoView {
+  readonly cause: string;
+  readonly hint: string;
+}
+export const viewIn = (result: HostView | NoView): HostView | undefined => ('cause' in result ? undefined : result);
+
 export interface Process {
   readonly pid: number;
   /** With the program's own name first. */

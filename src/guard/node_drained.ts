@@ -1,5 +1,5 @@
 import * as z from 'zod';
-import type { GuardClient, Guard, Health, Refused, HostView, Verdict } from './guard.ts';
+import { type GuardClient, type Guard, type Health, type Refused, type HostView, type Verdict, viewIn } from './guard.ts';
 import { addressOf, fromApi } from './masters.ts';
 
 const condition = z.object({ type: z.string(), status: z.string() });
@@ -91,7 +91,7 @@ export const nodeDrained: Guard = {
   exclusive: false,
 
   async assess(host, _group, ask): Promise<Verdict> {
-    const view = await ask.view(host, 'kubelet');
+    const view = viewIn(await ask.view(host, 'kubelet'));
     if (view && view.processes.length === 0 && view.returning.length === 0 && !view.pods) return { permit: 'not needed' };
     const node = await nodeOf(host, view, ask);
     if (node === 'none') return refused(host, `a kubelet or its pods run on ${host}, but no Node has its name or address`);
@@ -101,7 +101,7 @@ export const nodeDrained: Guard = {
   },
 
   async health(host, _group, ask): Promise<Health> {
-    const node = await nodeOf(host, await ask.view(host, 'kubelet'), ask);
+    const node = await nodeOf(host, viewIn(await ask.view(host, 'kubelet')), ask);
     if (node === undefined) return { healthy: false, why: SILENT };
     if (node === 'none') return { healthy: false, why: `${host} is no Node` };
     return isReady(node) ? { healthy: true, why: '' } : { healthy: false, why: `Node ${node.metadata.name} is not Ready` };

@@ -63,7 +63,10 @@ test('a closed port is no proof: a process that runs, or what starts it again, k
     stopped: [],
   });
   expect(await may(THREE, 'h1', {}, { http, view })).toMatchObject(later(refusedFor('unit etcd.service')));
-  expect(await may(THREE, 'h1', {}, { http, view: async () => undefined })).toMatchObject(later(refusedFor('cannot be seen')));
+  const noView = { cause: 'listing its processes failed: timed out', hint: 'check the host' };
+  expect(await may(THREE, 'h1', {}, { http, view: async () => noView })).toMatchObject(
+    later({ ...refusedFor(`cannot be seen: nothing answers, and ${noView.cause}`), hint: noView.hint }),
+  );
 });
 
 test('a member on which a run that is gone was at work counts as down until its host says otherwise', async () => {

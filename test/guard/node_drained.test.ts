@@ -49,7 +49,7 @@ const cluster = (given: Cluster) => {
       name === 'node_name' && host === 'n1' ? 'node-1' : name === 'node_address' ? `10.0.0.${host[1]}` : undefined,
     view: async (host, program) => {
       expect([host, program]).toEqual(['n1', 'kubelet']);
-      return sight && { ...nothing, ...sight };
+      return sight ? { ...nothing, ...sight } : { cause: 'the host is unreachable', hint: 'check it' };
     },
     claim: () => Promise.reject(new Error('several may hold this permit')),
     isClaimed: () => Promise.reject(new Error('several may hold this permit')),

@@ -6,15 +6,18 @@ import { endpointOf } from '../../model/endpoint.ts';
 import type { GuardClient, Login, Question, Reply } from '../../guard/guard.ts';
 import { HttpClient, type HttpRequest, type HttpResponse, type Origin } from '../../http/client.ts';
 import type { Inventory } from '../../inventory/inventory.ts';
+import type { Response } from '../../model/session.ts';
 import { sh } from '../../shell/sh.ts';
 import { toPlain } from '../../value/plain.ts';
 import type { Scope } from '../../value/scope.ts';
 import { claimedScript, claimScript, readClaims, unclaimScript } from './claims.ts';
-import { readHostView, hostViewScript } from './host-processes.ts';
+import { hostViewScript, noViewAfter, viewFrom } from './host-processes.ts';
 import type { ExecutionContext } from './targets.ts';
 
 const ANSWER_MS = 3_000;
 const SCRIPT_MS = 10_000;
+/** Leaves time for the rest when both Docker and systemd hang. */
+const VIEW_MS = 20_000;
 
 export interface GuardClientOptions {
   readonly inventory: Inventory;
@@ -49,11 +52,14 @@ export const guardClient = ({ inventory, scopeOf, contextOf: reach, run, clock, 
     signal.throwIfAborted();
     if (error instanceof KplayError && error.code === 'E_INTERRUPTED') throw error;
   };
+  const runOn = async (host: string, script: string, timeoutMs = SCRIPT_MS): Promise<Response> => {
+    const { target, become } = await contextOf(host);
+    return target.connection.run({ script, timeoutMs, signal, ...(become && { become }) });
+  };
   /** What a host prints; undefined where it cannot be reached, or the script fails. */
   const tell = async (host: string, script: string): Promise<string | undefined> => {
     try {
-      const { target, become } = await contextOf(host);
-      const { rc, stdout } = await target.connection.run({ script, timeoutMs: SCRIPT_MS, signal, ...(become && { become }) });
+      const { rc, stdout } = await runOn(host, script);
       return rc === 0 ? stdout.toString() : undefined;
     } catch (error) {
       return unlessInterrupted(error);
@@ -79,8 +85,12 @@ export const guardClient = ({ inventory, scopeOf, contextOf: reach, run, clock, 
       }
     },
     async view(host, program) {
-      const printed = await tell(host, hostViewScript(program));
-      return printed === undefined ? undefined : readHostView(printed);
+      try {
+        return viewFrom(await runOn(host, hostViewScript(program), VIEW_MS));
+      } catch (error) {
+        unlessInterrupted(error);
+        return noViewAfter(error);
+      }
     },
     isClaimed: async (host, permit) => (await tell(host, claimedScript(permit))) === 'yes\n',
     async claim(host, permit, acting) {

@@ -1,18 +1,29 @@
-import type { Process, HostView } from '../../guard/guard.ts';
+import type { Process, HostView, NoView } from '../../guard/guard.ts';
+import type { Response } from '../../model/session.ts';
+import { reasonIn } from '../../model/text/reason.ts';
 import { raw, sh } from '../../shell/sh.ts';
 
 /**
  * What a host shows of a program, a line a fact, without asking the program. Exits with 3 where processes of others are hidden (hidepid, proc(5)).
- * `returning`: what a container engine, systemd or a kubelet will start again.
+ * `returning`: what a container engine, systemd or a kubelet will start again. Docker and systemd get `patienceSeconds` for each query: a frozen one must
+ * not cost the rest of the view.
  */
-export const hostViewScript = (program: string): string => sh`program=${program}
+export const hostViewScript = (program: string, patienceSeconds = 7): string => sh`program=${program} patience=${String(patienceSeconds)}
 ${raw(SIGHT)}`;
+
+const HIDDEN = 3;
 
 /** All of Kubernetes may be one binary, which is told by its arguments. What ends while it is looked at shows nothing. */
 const SIGHT = `
-{ IFS= read -r name </proc/1/comm; } 2>/dev/null || exit 3
+{ IFS= read -r name </proc/1/comm; } 2>/dev/null || exit ${HIDDEN}
 prefix=$(printf %s "$program" | tr a-z- A-Z_)_ kubelet=
 words() { { tr '\\n\\0' ' \\n' <"$1"; } 2>/dev/null; }
+# The UID of a pod from the API server has dashes, or underscores with the systemd cgroup driver. That of a static pod is a hash without either.
+api_pod() { sed -n '/kubepods/s/.*pod\\([0-9a-f]\\{8\\}[-_][-_0-9a-f]\\{27\\}\\).*/\\1/p' "$1/cgroup" 2>/dev/null | sed -n 1p; }
+# A query that runs out of time fails: with 124 by coreutils' timeout, with 143 by busybox's.
+answered() { [ "$1" != 124 ] && [ "$1" != 143 ]; }
+limit=
+! command -v timeout >/dev/null || limit="timeout $patience"
 for process in /proc/[0-9]*; do
   { IFS= read -r name <"$process/comm"; } 2>/dev/null || continue
   [ "$name" != kubelet ] || kubelet=yes
@@ -25,6 +36,9 @@ for process in /proc/[0-9]*; do
   [ -n "$text" ] || continue
   # A pod with a network of its own is somebody's application, and no part of this host's.
   if grep -q kubepods "$process/cgroup" 2>/dev/null && [ "$(readlink "$process/ns/net")" != "$(readlink /proc/1/ns/net)" ]; then continue; fi
+  # So is a pod from the API server in the host's network, unless the host itself runs in that pod.
+  pod=$(api_pod "$process")
+  [ -z "$pod" ] || [ "$pod" = "$(api_pod /proc/1)" ] || continue
   echo "process \${process#/proc/}"
   printf '%s\\n' "$text" | sed 's/^/word /'
   words "$process/environ" | sed -n "s/^$prefix/env &/p"
@@ -38,18 +52,41 @@ cat /proc/net/tcp /proc/net/tcp6 2>/dev/null | sed -n 's/^ *[0-9]*: [0-9A-F]*:\\
 sed -n '/|--/{s/.*|-- //;h;};/host LOCAL/{x;s/^/address /p;x;}' /proc/net/fib_trie 2>/dev/null
 sed -n 's/^\\([0-9a-f]\\{32\\}\\) .*/address \\1/p' /proc/net/if_inet6 2>/dev/null
 if command -v docker >/dev/null; then
-  containers() { docker ps --all --no-trunc "$@" 2>/dev/null | grep -F -- "$program"; }
-  containers --filter status=restarting --format 'returning container {{.Names}} {{.Image}} {{.Command}}'
-  containers --filter status=exited --filter status=created --format 'stopped container {{.Names}} {{.Image}} {{.Command}}'
+  containers() {
+    { found=$($limit docker ps --all --no-trunc "$@"); } 2>/dev/null
+    answered $? && { printf '%s\\n' "$found" | grep -F -- "$program" || :; }
+  }
+  containers --filter status=restarting --format 'returning container {{.Names}} {{.Image}} {{.Command}}' &&
+    containers --filter status=exited --filter status=created --format 'stopped container {{.Names}} {{.Image}} {{.Command}}' ||
+    echo 'returning Docker does not answer, and may have a container of it'
 fi
 if command -v systemctl >/dev/null; then
-  systemctl list-units --all --plain --no-legend --state=activating "$program*" 2>/dev/null | sed 's/^\\([^ ]*\\).*/returning unit \\1/'
-  systemctl list-unit-files --no-legend "$program*" 2>/dev/null | sed 's/^\\([^ ]*\\).*/stopped unit \\1/'
+  units() {
+    kind=$1
+    shift
+    { found=$($limit systemctl "$@" --no-legend "$program*"); } 2>/dev/null
+    answered $? && printf '%s\\n' "$found" | sed -n "s/^\\([^ ][^ ]*\\).*/$kind unit \\1/p"
+  }
+  units returning list-units --all --plain --state=activating && units stopped list-unit-files ||
+    echo 'returning systemd does not answer, and may have a unit of it'
 fi
 if [ -n "$kubelet" ]; then
   grep -lE "^ +name: \\"?$program\\"?\\$" /etc/kubernetes/manifests/*.y*ml /etc/kubernetes/manifests/*.json 2>/dev/null | sed 's/^/returning static pod /'
 fi
 :`;
+
+/** The view that the script has printed, or why it has printed none. */
+export const viewFrom = ({ rc, stdout, stderr }: Response): HostView | NoView => {
+  if (rc === 0) return readHostView(stdout.toString());
+  if (rc === HIDDEN) return { cause: 'the processes of others are hidden from this user', hint: 'become root (become: true)' };
+  return noViewAfter(`exit status ${rc} ${reasonIn(stderr.toString())}`.trim());
+};
+
+/** The script did not run to its end: the host is unreachable, become failed, or time ran out. */
+export const noViewAfter = (error: unknown): NoView => ({
+  cause: `listing its processes failed: ${error instanceof Error ? error.message : String(error)}`,
+  hint: 'check that the host is reachable and not overloaded, then run again',
+});
 
 export const readHostView = (printed: string): HostView => {
   const facts = printed.split('\n').map(line => {
