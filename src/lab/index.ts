@@ -14,6 +14,7 @@ import type { Host, Lab } from './lab.ts';
 import { asRecorded, hostOf, keyOf, labHere, recordHost, recordNetwork } from './lab.ts';
 import { withLock } from './lock.ts';
 import { exists, requireMachine } from './machine.ts';
+import { mirrorServices, serveMirror, stopServingMirror } from './mirror/mirror.ts';
 import { unmountUnder } from './mounts.ts';
 import { packagesService, servePackages } from './images/packages.ts';
 import { registryService, startRegistry } from './images/registry.ts';
@@ -24,6 +25,7 @@ import { isRunning, startHost, stopHost } from './supervisor.ts';
 export type { ImageSet } from './images/sets.ts';
 export type { KindName } from './kinds/names.ts';
 export type { Host, Lab } from './lab.ts';
+export { mirrorCaOf, mirrorUrlOf } from './mirror/server.ts';
 export { inventoryOf, labHere, registryOf } from './lab.ts';
 
 /** Takes one line for people each time something took a while. */
@@ -137,7 +139,7 @@ export const down = async (progress: Progress, lab: Lab = labHere()): Promise<vo
   await withLock(lab.dir, async () => {
     const hosts = await hostsOf(lab);
     await allEnded(hosts.map(stopHost));
-    await Promise.all([registryService(lab), packagesService(lab), distributionsService(lab)].map(stopServing));
+    await Promise.all([registryService(lab), packagesService(lab), distributionsService(lab), ...mirrorServices(lab)].map(stopServing));
     await removeBridge(lab);
     await unmountUnder(lab.dir);
     await rm(lab.dir, { recursive: true, force: true });
@@ -212,3 +214,10 @@ export const images = (progress: Progress, set: ImageSet = 'etcd', lab: Lab = la
  * It is flat and not signed (sources.list(5)).
  */
 export const packages = (progress: Progress, lab: Lab = labHere()): Promise<string> => servePackages(lab, progress);
+
+/** Serves upstream's images and release files for these versions of Kubernetes, and DNS, on the bridge. Returns the mirror's URL. */
+export const mirror = (progress: Progress, versions: readonly string[] = [], lab: Lab = labHere()): Promise<string> =>
+  serveMirror(lab, versions, progress);
+
+/** Stops the mirror. The hosts and DNS keep running. */
+export const stopMirror = (lab: Lab = labHere()): Promise<void> => stopServingMirror(lab);

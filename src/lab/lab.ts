@@ -91,8 +91,11 @@ export interface Host {
 /** Addresses before the hosts': the network's own, the gateway's, and some to give away. */
 const RESERVED = 10;
 
+/** How many hosts a lab's network has addresses for. */
+export const capacityOf = (lab: Lab): number => 2 ** (32 - lab.prefix) - 2 - RESERVED;
+
 export const hostOf = (lab: Lab, number: number): Host => {
-  const last = 2 ** (32 - lab.prefix) - 2 - RESERVED;
+  const last = capacityOf(lab);
   if (!Number.isInteger(number) || number < 1 || number > last) {
     throw new KplayError('E_USAGE', `a lab has the hosts h1 to h${last}, not h${number}`);
   }

@@ -18,6 +18,11 @@ const PACKAGES = {
   gcc: 'build-essential',
   python3: 'python3-venv',
   mvn: 'maven',
+  nginx: 'nginx-light',
+  dnsmasq: 'dnsmasq-base',
+  openssl: 'openssl',
+  setcap: 'libcap2-bin',
+  'pkg-config': 'pkgconf',
 } as const;
 export type Program = keyof typeof PACKAGES;
 

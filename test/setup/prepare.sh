@@ -9,6 +9,8 @@ cd "$(dirname "$0")/../.."
 packages=(
   # the lab (src/lab/machine.ts names them where they are missing)
   systemd-container debootstrap openssh-client iproute2 iptables docker-registry dpkg busybox-static
+  # its mirror
+  nginx-light dnsmasq-base openssl libcap2-bin wget build-essential pkgconf libseccomp-dev
 )
 [ "${1:-}" = lab ] || packages+=(
   # tests on this machine itself: an sshd on the loopback, users and their rights

@@ -140,6 +140,11 @@ const LAB_COMMANDS: readonly CommandDefinition[] = [
     summary: 'serve a repository of packages that bare hosts lack',
     run: async system => (await lab()).labPackages(system),
   },
+  {
+    usage: 'mirror [kubernetes-version...]',
+    summary: "serve upstream's images and release files, and DNS",
+    run: async (system, versions: string[]) => (await lab()).labMirror(versions, system),
+  },
   { usage: 'list', summary: 'list hosts', run: async system => (await lab()).labList(system) },
   { usage: 'inventory', summary: 'print the lab as an inventory', run: async system => (await lab()).labInventory(system) },
   {

@@ -9,6 +9,7 @@ import {
   inventoryText,
   labHere,
   list,
+  mirror,
   packages,
   remove,
   sshCommand,
@@ -47,6 +48,12 @@ export const labImages = async (set: ImageSet, system: System): Promise<number> 
 /** `kplay lab packages`: the URL it is served at. */
 export const labPackages = async (system: System): Promise<number> => {
   system.stdout.write(`${await packages(progressTo(system))}\n`);
+  return 0;
+};
+
+/** `kplay lab mirror`: prints its URL. */
+export const labMirror = async (versions: readonly string[], system: System): Promise<number> => {
+  system.stdout.write(`${await mirror(progressTo(system), versions)}\n`);
   return 0;
 };
 

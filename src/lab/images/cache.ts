@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { mkdir, mkdtemp, rename, rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
+import { lockInTurn } from '../lock.ts';
 import { exists } from '../machine.ts';
 
 /** The name under which the cache keeps what was made of a recipe: a hash, so that another recipe makes another thing. */
@@ -11,6 +12,9 @@ export const keyOf = (recipe: unknown): string => createHash('sha256').update(JS
  * folder to work in, which is removed.
  */
 export const cached = async (path: string, make: (folder: string, scratch: string) => Promise<void>): Promise<string> => {
+  if (await exists(path)) return path;
+  // Labs share the cache, and image sets share programs with the mirror.
+  using _lock = await lockInTurn(`cache-${keyOf(path)}`, () => {});
   if (await exists(path)) return path;
   await mkdir(dirname(path), { recursive: true });
   const scratch = await mkdtemp(join(dirname(path), 'unfinished-'));

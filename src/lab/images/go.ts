@@ -1,5 +1,6 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { KplayError } from '../../model/errors.ts';
 import { cached, keyOf } from './cache.ts';
 import type { Lab } from '../lab.ts';
 import { requireMachine } from '../machine.ts';
@@ -13,12 +14,16 @@ export interface GoPrograms {
   readonly version: string;
   /** Modules of the same repository that are published under the same version. */
   readonly siblings?: readonly string[];
+  /** Version under which the modules of Kubernetes' `staging` directory are published. */
+  readonly stagingVersion?: string;
   /** Further lines of the go.mod. */
   readonly directives?: readonly string[];
   /** Package of each program, by the program's name; `.` is `main`. */
   readonly packages: Readonly<Record<string, string>>;
   /** Texts of the module that go beside the programs, by the name of the file that has them one after another. */
   readonly texts?: Readonly<Record<string, readonly string[]>>;
+  /** Source file in the module of each program that is written in C, by the program's name. */
+  readonly cSources?: Readonly<Record<string, string>>;
   /** Text of a main package of our own. */
   readonly main?: string;
   /** Values of string variables, by import path and name. */
@@ -27,21 +32,25 @@ export interface GoPrograms {
   readonly tags?: readonly string[];
   /** Parts of it are written in C. */
   readonly cgo?: boolean;
+  /** C libraries that it links, by their names in pkg-config. */
+  readonly libraries?: readonly string[];
 }
 
 /** What `go mod edit -json` tells of a module's go.mod, as far as it matters here. */
 export interface GoMod {
   readonly Go: string;
+  readonly Replace?: readonly { readonly Old: { readonly Path: string }; readonly New: { readonly Path: string } }[] | null;
 }
 
 /** The folder with the programs, all of them static; compiles them if the cache has none. */
 export const goPrograms = (lab: Lab, programs: GoPrograms, progress: (line: string) => void): Promise<string> => {
   const cache = join(lab.cacheDir, 'go');
   return cached(join(cache, `programs-${keyOf(programs)}`), async (folder, scratch) => {
-    const { module, version, packages, texts = {}, main, cgo } = programs;
-    if (cgo) await requireMachine(['gcc']);
+    const { module, version, packages, texts = {}, cSources, main, cgo } = programs;
+    if (cgo || cSources) await requireMachine(['gcc']);
+    for (const library of programs.libraries ?? []) await requireLibrary(library);
     const compiler = await goCompiler(lab);
-    progress(`compiling ${module} ${version} (once, some minutes)`);
+    progress(`compiling ${Object.keys(packages).join(', ')} from ${module} ${version} (once, some minutes)`);
     const variables = { ...variablesIn(cache), CGO_ENABLED: cgo ? '1' : '0' };
     const go = (...args: readonly string[]): Promise<string> => run(compiler, args, scratch, variables);
     const source = JSON.parse(await go('mod', 'download', '-json', `${module}@${version}`)) as { GoMod: string; Dir: string };
@@ -49,6 +58,8 @@ export const goPrograms = (lab: Lab, programs: GoPrograms, progress: (line: stri
     await writeFile(join(scratch, 'go.mod'), goModOf(programs, published));
     if (main !== undefined) await writeFile(join(scratch, 'main.go'), main);
     for (const [name, path] of Object.entries(packages)) await go('build', ...flagsOf(programs), '-o', join(folder, name), path);
+    for (const [name, path] of Object.entries(cSources ?? {}))
+      await run('gcc', ['-Os', '-static', '-s', '-o', join(folder, name), join(source.Dir, path)]);
     for (const [name, paths] of Object.entries(texts)) {
       const parts = await Promise.all(paths.map(path => readFile(join(source.Dir, path), 'utf8')));
       await writeFile(join(folder, name), parts.join('---\n'));
@@ -56,14 +67,39 @@ export const goPrograms = (lab: Lab, programs: GoPrograms, progress: (line: stri
   });
 };
 
+const requireLibrary = async (name: string): Promise<void> => {
+  await requireMachine(['pkg-config']);
+  await run('pkg-config', ['--exists', name]).catch((cause: unknown) => {
+    throw new KplayError('E_LAB', `this machine lacks ${name}-dev`, { hint: `apt-get install ${name}-dev`, cause });
+  });
+};
+
 /** The go.mod of a module that only requires others: what those replace in their own go.mod is not replaced for it (Go Modules Reference). */
-export const goModOf = ({ module, version, siblings = [], directives = [] }: GoPrograms, { Go }: GoMod): string =>
-  ['module programs', `go ${Go}`, ...[module, ...siblings].map(path => `require ${path} ${version}`), ...directives, ''].join('\n');
+export const goModOf = (
+  { module, version, siblings = [], stagingVersion, directives = [] }: GoPrograms,
+  { Go, Replace }: GoMod,
+): string => {
+  const staged = stagingVersion === undefined ? [] : (Replace ?? []).filter(({ New }) => New.Path.startsWith('./staging/'));
+  return [
+    'module programs',
+    `go ${Go}`,
+    ...[module, ...siblings].map(path => `require ${path} ${version}`),
+    ...staged.map(({ Old }) => `replace ${Old.Path} => ${Old.Path} ${stagingVersion}`),
+    ...directives,
+    '',
+  ].join('\n');
+};
 
 const flagsOf = ({ variables = {}, tags = [], cgo }: GoPrograms): readonly string[] => {
   const values = Object.entries(variables).map(([name, value]) => `-X ${name}=${value}`);
   const linker = ['-s -w', ...values, ...(cgo ? ['-extldflags -static'] : [])].join(' ');
-  return ['-trimpath', `-ldflags=${linker}`, `-tags=${[...tags, ...(cgo ? ['netgo', 'osusergo'] : [])].join(',')}`];
+  // The linker drops debug information, so the compiler need not spend time on it.
+  return [
+    '-trimpath',
+    '-gcflags=all=-dwarf=false',
+    `-ldflags=${linker}`,
+    `-tags=${[...tags, ...(cgo ? ['netgo', 'osusergo'] : [])].join(',')}`,
+  ];
 };
 
 // Where modules come from is the machine's affair (GOPROXY, GOSUMDB and their like); where they are kept, and that no other compiler is
@@ -75,4 +111,6 @@ const variablesIn = (cache: string): Variables => ({
   GOFLAGS: '-mod=mod',
   GOTOOLCHAIN: 'local',
   GOWORK: 'off',
+  // The compiler collects garbage less often: more memory, less time.
+  GOGC: '400',
 });

@@ -6,7 +6,8 @@ import { SYSTEM_PATH, run } from '../run.ts';
 
 /** Media type of a manifest. */
 export const MANIFEST = 'application/vnd.docker.distribution.manifest.v2+json';
-const CONFIG = 'application/vnd.docker.container.image.v1+json';
+/** Media type of an image's configuration. */
+export const CONFIG = 'application/vnd.docker.container.image.v1+json';
 // Not compressed: the bytes do not leave the machine, and all of its hosts would unpack them on the same processors.
 const LAYER = 'application/vnd.docker.image.rootfs.diff.tar';
 
@@ -47,7 +48,7 @@ export const packImage = async (
   return { layer, config, manifest };
 };
 
-const json = (value: unknown): Buffer => Buffer.from(JSON.stringify(value));
+export const json = (value: unknown): Buffer => Buffer.from(JSON.stringify(value));
 export const digestOf = (bytes: Buffer): string => `sha256:${createHash('sha256').update(bytes).digest('hex')}`;
 
 export const writeImage = async (image: Image, dir: string): Promise<void> => {

@@ -12,15 +12,24 @@ export interface Target {
 /** Pushes what the registry does not have yet (Docker Registry HTTP API V2) and says whether that was anything. Fails with E_LAB. */
 export const pushImage = async ({ registry, repository, tag }: Target, image: Image): Promise<boolean> => {
   const api = `http://${registry}/v2/${repository}`;
-  const held = await ask(`${api}/manifests/${tag}`, { method: 'HEAD', headers: { accept: MANIFEST } }, 200, 404);
-  if (held.headers.get('docker-content-digest') === digestOf(image.manifest)) return false;
+  if (await hasManifest(api, tag, MANIFEST, image.manifest)) return false;
   await pushBlob(api, image.config);
   await pushBlob(api, image.layer);
-  await ask(`${api}/manifests/${tag}`, { method: 'PUT', headers: { 'content-type': MANIFEST }, body: new Uint8Array(image.manifest) }, 201);
+  await pushManifest(api, tag, MANIFEST, image.manifest);
   return true;
 };
 
-const pushBlob = async (api: string, bytes: Buffer): Promise<void> => {
+/** Whether a tag names exactly this manifest. `api` is the repository's URL. */
+export const hasManifest = async (api: string, tag: string, mediaType: string, bytes: Buffer): Promise<boolean> => {
+  const held = await ask(`${api}/manifests/${tag}`, { method: 'HEAD', headers: { accept: mediaType } }, 200, 404);
+  return held.headers.get('docker-content-digest') === digestOf(bytes);
+};
+
+export const pushManifest = async (api: string, reference: string, mediaType: string, bytes: Buffer): Promise<void> => {
+  await ask(`${api}/manifests/${reference}`, { method: 'PUT', headers: { 'content-type': mediaType }, body: new Uint8Array(bytes) }, 201);
+};
+
+export const pushBlob = async (api: string, bytes: Buffer): Promise<void> => {
   const held = await ask(`${api}/blobs/${digestOf(bytes)}`, { method: 'HEAD' }, 200, 404);
   if (held.status === 200) return;
   const started = await ask(`${api}/blobs/uploads/`, { method: 'POST' }, 202);

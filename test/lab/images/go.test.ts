@@ -11,6 +11,18 @@ require example.org/server v3.5.35
 require example.org/client v3.5.35
 `);
   });
+  test("replaces Kubernetes' staging modules with their published versions", () => {
+    const programs = { module: 'k8s.io/kubernetes', version: 'v1.37.3', stagingVersion: 'v0.37.3', packages: {} };
+    const Replace = [
+      { Old: { Path: 'k8s.io/api' }, New: { Path: './staging/src/k8s.io/api' } },
+      { Old: { Path: 'example.org/old' }, New: { Path: 'example.org/fork' } },
+    ];
+    expect(goModOf(programs, { Go: '1.26.0', Replace })).toBe(`module programs
+go 1.26.0
+require k8s.io/kubernetes v1.37.3
+replace k8s.io/api => k8s.io/api v0.37.3
+`);
+  });
 });
 
 test.for([

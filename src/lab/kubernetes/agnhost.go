@@ -1,0 +1,19 @@
+// agnhost with only the subcommands that smoke tests use. The others would pull in most of Kubernetes.
+package main
+
+import (
+	"os"
+
+	"github.com/spf13/cobra"
+	"k8s.io/kubernetes/test/images/agnhost/connect"
+	"k8s.io/kubernetes/test/images/agnhost/netexec"
+	"k8s.io/kubernetes/test/images/agnhost/pause"
+)
+
+func main() {
+	root := &cobra.Command{Use: "agnhost"}
+	root.AddCommand(connect.CmdConnect, netexec.CmdNetexec, pause.CmdPause)
+	if root.Execute() != nil {
+		os.Exit(1)
+	}
+}

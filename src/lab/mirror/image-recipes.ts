@@ -1,0 +1,134 @@
+import type { ImageName, Versions } from '../../cluster/artifacts/table.ts';
+import { corednsPrograms, etcdPrograms } from '../kubernetes/programs.ts';
+import type { KubernetesProgram, Program } from './programs.ts';
+import { flannel, isPrebuilt, kubernetesProgram, programsIn, utilities } from './programs.ts';
+
+/** An image's bottom layer. Without packages it has no executable at all. */
+export interface Base {
+  /** Packages of Debian 13, unpacked with their dependencies. */
+  readonly packages?: readonly string[];
+  /** The only executables of those packages that are kept. `busybox` brings its applets. */
+  readonly tools?: readonly string[];
+  /** New paths of tools, by their path in the package. */
+  readonly moves?: Readonly<Record<string, string>>;
+  /** Targets of symbolic links, by path. */
+  readonly links?: Readonly<Record<string, string>>;
+  /** Without users there is no /etc/passwd, as in an image `FROM scratch`. */
+  readonly users?: readonly { readonly name: string; readonly id: number; readonly home: string }[];
+}
+
+/** The shape of an upstream image, as its Dockerfile has it. */
+export interface ImageRecipe {
+  readonly base: Base;
+  /** By path. */
+  readonly programs?: Readonly<Record<string, Program>>;
+  readonly scripts?: Readonly<Record<string, string>>;
+  readonly directories?: readonly string[];
+  /** The program that has the file capability to bind ports below 1024. */
+  readonly bindsLowPorts?: string;
+  /** Fields of the OCI image configuration. */
+  readonly config: {
+    readonly Entrypoint?: readonly string[];
+    readonly Cmd?: readonly string[];
+    readonly User?: string;
+    readonly WorkingDir?: string;
+    readonly StopSignal?: string;
+  };
+}
+
+const ROOT = { name: 'root', id: 0, home: '/root' };
+const DISTROLESS: Base = { users: [ROOT, { name: 'nonroot', id: 65532, home: '/home/nonroot' }] };
+
+// Upstream has a wrapper that picks the backend which the host uses. Every lab host uses nft.
+const IPTABLES_LINKS = Object.fromEntries(
+  ['iptables', 'ip6tables'].flatMap(name => ['', '-save', '-restore'].map(suffix => [`/usr/sbin/${name}${suffix}`, 'xtables-nft-multi'])),
+);
+const DISTROLESS_IPTABLES: Base = {
+  ...DISTROLESS,
+  packages: ['dash', 'iptables', 'nftables', 'ipset', 'kmod'],
+  tools: ['dash', 'sh', 'xtables-nft-multi', 'nft', 'ipset', 'kmod', 'modprobe'],
+  links: IPTABLES_LINKS,
+};
+
+const alpineWith = (packages: readonly string[], tools: readonly string[]): Base => ({
+  users: [ROOT],
+  packages: ['busybox-static', ...packages],
+  tools: ['busybox', ...tools],
+});
+
+const kubernetesImage = async (name: KubernetesProgram, version: string): Promise<ImageRecipe> => ({
+  // conda-forge links against the C library.
+  base: isPrebuilt(version) ? { ...DISTROLESS, packages: ['libc6'] } : DISTROLESS,
+  programs: { '/go-runner': { name: 'go-runner', go: await utilities() }, [`/usr/local/bin/${name}`]: kubernetesProgram(name, version) },
+  config: { Entrypoint: ['/go-runner'], User: '0', WorkingDir: '/' },
+});
+
+const HAPROXY_ENTRYPOINT = `#!/bin/sh
+case $1 in
+  -*) exec haproxy -W -db "$@" ;;
+  haproxy) shift; exec haproxy -W -db "$@" ;;
+esac
+exec "$@"
+`;
+
+const RECIPES: Readonly<Record<ImageName, (versions: Versions) => Promise<ImageRecipe>>> = {
+  'kube-apiserver': async ({ kubernetes }) => ({
+    ...(await kubernetesImage('kube-apiserver', kubernetes)),
+    bindsLowPorts: '/usr/local/bin/kube-apiserver',
+  }),
+  'kube-controller-manager': ({ kubernetes }) => kubernetesImage('kube-controller-manager', kubernetes),
+  'kube-scheduler': ({ kubernetes }) => kubernetesImage('kube-scheduler', kubernetes),
+  'kube-proxy': async ({ kubernetes }) => ({
+    ...(await kubernetesImage('kube-proxy', kubernetes)),
+    base: DISTROLESS_IPTABLES,
+    // Older releases take their entrypoint from the base image, and this one has none.
+    config: Number(kubernetes.split('.')[1]) < 37 ? {} : { Entrypoint: ['/go-runner'] },
+  }),
+  etcd: async ({ etcd }) => ({
+    base: DISTROLESS,
+    programs: Object.fromEntries(programsIn(etcdPrograms(etcd)).map(program => [`/usr/local/bin/${program.name}`, program])),
+    directories: ['/var/etcd', '/var/lib/etcd'],
+    config: { Cmd: ['/usr/local/bin/etcd'], User: '0', WorkingDir: '/var/lib/etcd/' },
+  }),
+  pause: async () => ({
+    base: {},
+    programs: { '/pause': { name: 'pause', go: await utilities() } },
+    config: { Entrypoint: ['/pause'], User: '65535:65535' },
+  }),
+  coredns: async () => ({
+    base: DISTROLESS,
+    programs: { '/coredns': { name: 'coredns', go: await corednsPrograms() } },
+    bindsLowPorts: '/coredns',
+    config: { Entrypoint: ['/coredns'], User: 'nonroot:nonroot', WorkingDir: '/' },
+  }),
+  flannel: async versions => ({
+    base: { ...alpineWith(['iptables', 'nftables', 'iproute2'], ['xtables-nft-multi', 'nft', 'ip']), links: IPTABLES_LINKS },
+    programs: { '/opt/bin/flanneld': { name: 'flanneld', go: flannel(versions.flannel) } },
+    config: { Entrypoint: ['/opt/bin/flanneld'] },
+  }),
+  haproxy: async () => ({
+    base: {
+      users: [ROOT, { name: 'haproxy', id: 99, home: '/var/lib/haproxy' }],
+      packages: ['haproxy', 'dash', 'bash', 'coreutils', 'grep'],
+      tools: ['haproxy', 'dash', 'sh', 'bash', 'cat', 'grep', 'id', 'ls', 'sleep'],
+      moves: { '/usr/sbin/haproxy': '/usr/local/sbin/haproxy' },
+    },
+    scripts: { '/usr/local/bin/docker-entrypoint.sh': HAPROXY_ENTRYPOINT },
+    directories: ['/usr/local/etc/haproxy'],
+    config: {
+      Entrypoint: ['docker-entrypoint.sh'],
+      Cmd: ['haproxy', '-f', '/usr/local/etc/haproxy/haproxy.cfg'],
+      User: 'haproxy',
+      WorkingDir: '/var/lib/haproxy',
+      StopSignal: 'SIGUSR1',
+    },
+  }),
+  agnhost: async () => ({
+    base: alpineWith(['bash', 'curl', 'bind9-dnsutils'], ['bash', 'curl', 'dig', 'nslookup']),
+    programs: { '/agnhost': { name: 'agnhost', go: await utilities() } },
+    directories: ['/uploads'],
+    config: { Entrypoint: ['/agnhost'], Cmd: ['pause'] },
+  }),
+};
+
+export const imageRecipeOf = (name: ImageName, versions: Versions): Promise<ImageRecipe> => RECIPES[name](versions);

@@ -1,0 +1,102 @@
+import { join } from 'node:path';
+import { DEFAULT_VERSIONS } from '../../cluster/artifacts/table.ts';
+import type { CondaPackage } from '../images/conda.ts';
+import { condaPrograms } from '../images/conda.ts';
+import type { GoPrograms } from '../images/go.ts';
+import { goPrograms } from '../images/go.ts';
+import { KUBERNETES, sourceOf } from '../kubernetes/programs.ts';
+import type { Lab } from '../lab.ts';
+
+/** One executable, and where the lab gets it. */
+export type Program = { readonly name: string } & ({ readonly go: GoPrograms } | { readonly conda: CondaPackage });
+
+/** Its path in the cache. Fetches or compiles it if it is not there. */
+export const pathOf = async (lab: Lab, program: Program, progress: (line: string) => void): Promise<string> =>
+  join(await ('go' in program ? goPrograms(lab, program.go, progress) : condaPrograms(lab, program.conda, progress)), program.name);
+
+export const programsIn = (go: GoPrograms): readonly Program[] => Object.keys(go.packages).map(name => ({ name, go }));
+
+const CONDA_PACKAGES = {
+  'kube-apiserver': 'server',
+  'kube-controller-manager': 'server',
+  'kube-scheduler': 'server',
+  'kube-proxy': 'node',
+  kubelet: 'node',
+  kubectl: 'client',
+} as const;
+export type KubernetesProgram = keyof typeof CONDA_PACKAGES;
+
+export const isPrebuilt = (version: string): boolean => KUBERNETES.some(release => release.version === version);
+
+export const kubernetesProgram = (name: KubernetesProgram, version: string): Program => {
+  const release = KUBERNETES.find(one => one.version === version);
+  if (release) return { name, conda: release[CONDA_PACKAGES[name]] };
+  const [gitMajor = '', gitMinor = ''] = version.split('.');
+  const stamps = Object.entries({ gitVersion: `v${version}`, gitMajor, gitMinor, gitTreeState: 'clean' });
+  const variables = ['k8s.io/component-base/version', 'k8s.io/client-go/pkg/version'].flatMap(path =>
+    stamps.map(([variable, value]) => [`${path}.${variable}`, value] as const),
+  );
+  const packages = packagesIn('k8s.io/kubernetes/cmd', Object.keys(CONDA_PACKAGES));
+  return { name, go: { ...kubernetesModule(version), packages, variables: Object.fromEntries(variables) } };
+};
+
+const kubernetesModule = (version: string): Omit<GoPrograms, 'packages'> => ({
+  module: 'k8s.io/kubernetes',
+  version: `v${version}`,
+  stagingVersion: version.replace(/^1/, 'v0'),
+});
+
+const packagesIn = (parent: string, paths: readonly string[]): GoPrograms['packages'] =>
+  Object.fromEntries(paths.map(path => [path.slice(path.lastIndexOf('/') + 1), `${parent}/${path}`]));
+
+/** `go-runner`, `agnhost` and `pause`: small programs of Kubernetes' repository that serve every version. */
+export const utilities = async (): Promise<GoPrograms> => ({
+  ...kubernetesModule(DEFAULT_VERSIONS.kubernetes),
+  packages: { 'go-runner': 'k8s.io/component-base/logs/kube-log-runner', agnhost: '.' },
+  cSources: { pause: 'build/pause/linux/pause.c' },
+  main: await sourceOf('agnhost.go'),
+});
+
+export const flannel = (version: string): GoPrograms => ({
+  module: 'github.com/flannel-io/flannel',
+  version: `v${version}`,
+  packages: { flanneld: 'github.com/flannel-io/flannel' },
+  variables: { 'github.com/flannel-io/flannel/pkg/version.Version': `v${version}` },
+  // Its UDP backend does not compile without.
+  cgo: true,
+});
+
+export const containerd = (version: string): GoPrograms => ({
+  module: 'github.com/containerd/containerd/v2',
+  version: `v${version}`,
+  packages: packagesIn('github.com/containerd/containerd/v2/cmd', ['containerd', 'ctr', 'containerd-shim-runc-v2']),
+  variables: { 'github.com/containerd/containerd/v2/version.Version': `v${version}` },
+});
+
+export const runc = (version: string): GoPrograms => ({
+  module: 'github.com/opencontainers/runc',
+  version: `v${version}`,
+  packages: { runc: 'github.com/opencontainers/runc' },
+  tags: ['seccomp', 'urfave_cli_no_docs'],
+  cgo: true,
+  libraries: ['libseccomp'],
+});
+
+export const crictl = (version: string): GoPrograms => ({
+  module: 'sigs.k8s.io/cri-tools',
+  version: `v${version}`,
+  packages: { crictl: 'sigs.k8s.io/cri-tools/cmd/crictl' },
+  variables: { 'sigs.k8s.io/cri-tools/pkg/version.Version': `v${version}` },
+});
+
+export const cniPlugins = (version: string): GoPrograms => ({
+  module: 'github.com/containernetworking/plugins',
+  version: `v${version}`,
+  packages: packagesIn('github.com/containernetworking/plugins/plugins', [
+    'main/bridge',
+    'main/loopback',
+    'ipam/host-local',
+    'meta/portmap',
+  ]),
+  variables: { 'github.com/containernetworking/plugins/pkg/utils/buildversion.BuildVersion': `v${version}` },
+});
