@@ -4,6 +4,7 @@ import { evaluationError, requireDefined } from '../../value/errors.ts';
 import { isDict, typeName } from '../../value/kinds.ts';
 import { str } from '../../value/repr.ts';
 import type { Value } from '../../value/value.ts';
+import { firewallCommandsFilter } from './cluster-firewall.ts';
 import { type Filters, defineFilter } from './define.ts';
 
 const versionsOf = (input: Value): ReturnType<typeof versionsWith> => {
@@ -14,6 +15,7 @@ const versionsOf = (input: Value): ReturnType<typeof versionsWith> => {
 
 /** How the runbooks call the decisions in src/cluster, as `kplay.cluster.NAME`. */
 export const clusterFilters: Filters = {
+  firewall_commands: firewallCommandsFilter,
   versions: defineFilter([], input => dictOf(Object.entries(versionsOf(input)))),
   images: defineFilter([], input => {
     const versions = versionsOf(input);

@@ -1,0 +1,29 @@
+# host_missing: the programs to install.
+- name: Check that the host has apt or dnf
+  assert:
+    that: host_package_manager != 'none'
+    fail_msg: "{{ inventory_hostname }} lacks {{ host_missing | join(', ') }} and has neither apt nor dnf. Install the programs there, then run again."
+    quiet: true
+
+- name: Install packages with {{ host_package_manager }}
+  include_tasks: install-{{ host_package_manager }}.yml
+  vars:
+    host_package_of: "{{ dict(host_missing | zip(host_missing)) | combine(host_package_names[host_package_manager], runtime_packages) }}"
+    host_packages: "{{ host_missing | map('extract', host_package_of) | flatten | unique | list }}"
+
+# Debian enables the service, which would start at boot with whatever is in /etc/keepalived.
+- name: Disable the keepalived service of the new package
+  command: systemctl disable keepalived.service
+  guard: none
+  when: "'keepalived' in host_missing"
+
+- name: Check that the packages provide the programs
+  shell: |
+    PATH=$PATH:/usr/local/sbin:/usr/local/bin:/usr/sbin:/sbin
+    for program in {{ host_missing | map('quote') | join(' ') }}; do
+      command -v "$program" >/dev/null && continue
+      echo "$program is still missing after its package was installed. Set the package that has it: runtime_packages: {$program: PACKAGE}" >&2
+      exit 1
+    done
+  guard: none
+  changed_when: false

@@ -1,0 +1,69 @@
+import { sh } from '../../shell/sh.ts';
+import { blockText, parseBlock } from './blocks.ts';
+import type { Opening } from './ports.ts';
+import { ANYWHERE, isSameRule, type Rule, rulesFor } from './rules.ts';
+
+/** Marks the rules that kplay may delete. */
+const COMMENT = 'kplay';
+
+interface UfwRule extends Rule {
+  readonly isRoute: boolean;
+  readonly destination: string;
+}
+const isSame = (a: UfwRule, b: UfwRule): boolean => isSameRule(a, b) && a.isRoute === b.isRoute && a.destination === b.destination;
+
+/** The `### tuple ###` lines of user.rules, of the shape that kplay writes, whatever their action. */
+const parseRules = (tuples: string): readonly (UfwRule & { readonly isOurs: boolean })[] =>
+  [...tuples.matchAll(/^(route:)?(\S+) (\S+) (\S+) (\S+) any (\S+) in(?: comment=(\S+))?$/gm)].map(
+    ([, route, action, protocol = '', ports = '', destination = '', source = '', comment = '']) => ({
+      isRoute: route !== undefined,
+      protocol,
+      ports: ports === 'any' ? '' : ports.replace(':', '-'),
+      destination,
+      source,
+      isOurs: action === 'allow' && Buffer.from(comment, 'hex').toString() === COMMENT,
+    }),
+  );
+
+const command = ({ isRoute, protocol, ports, source, destination }: UfwRule, verb: 'allow' | 'delete'): string =>
+  sh`ufw ${[
+    ...(isRoute ? ['route'] : []),
+    ...(verb === 'delete' ? ['delete', 'allow'] : ['allow']),
+    ...(protocol === 'any' ? [] : ['proto', protocol]),
+    ...['from', source, 'to', destination],
+    ...(ports === '' ? [] : ['port', ports.replace('-', ':')]),
+    ...['comment', COMMENT],
+  ]}`;
+
+/** ufw knows the protocol since 0.36.2; Ubuntu 22.04 has 0.36.1. */
+const knowsVrrp = (version: string): boolean =>
+  (/\d+(?:\.\d+)+/.exec(version)?.[0] ?? '0').localeCompare('0.36.2', 'en', { numeric: true }) >= 0;
+
+/** ufw stores a CIDR by its network address. */
+const stored = (cidr: string): string => {
+  const block = parseBlock(cidr);
+  return block === undefined ? cidr : blockText(block);
+};
+
+/** The commands that bring ufw's rules to these. A rule of the administrator's for the same traffic stays as it is: ufw would replace it. */
+export const ufwCommands = (tuples: string, version: string, openings: readonly Opening[], networks: readonly string[]): readonly string[] => {
+  const present = parseRules(tuples);
+  const ours = present.filter(({ isOurs }) => isOurs);
+  const expressible = openings.map(one => (one.protocol === 'vrrp' && !knowsVrrp(version) ? { ...one, protocol: 'any' } : one));
+  const all = { protocol: 'any', ports: '' };
+  const wanted: readonly UfwRule[] = [
+    ...rulesFor(
+      expressible,
+      ours.filter(({ isRoute }) => !isRoute),
+    ).map(rule => ({ ...rule, isRoute: false, destination: ANYWHERE })),
+    ...networks.map(stored).flatMap(network => [
+      { ...all, isRoute: false, source: network, destination: ANYWHERE },
+      { ...all, isRoute: true, source: network, destination: ANYWHERE },
+      { ...all, isRoute: true, source: ANYWHERE, destination: network },
+    ]),
+  ];
+  return [
+    ...wanted.filter(rule => !present.some(other => isSame(rule, other))).map(rule => command(rule, 'allow')),
+    ...ours.filter(rule => !wanted.some(other => isSame(rule, other))).map(rule => command(rule, 'delete')),
+  ];
+};
