@@ -41,3 +41,23 @@ for m in ${subjects}; do loaded "$m"; done`,
     return subjects.map((_, i) => lines[i] === '1');
   },
 };
+
+/** Whether a file of kernel parameters is applied at boot. systemd reads sysctl.d only, where a link may lead to the file; other inits are trusted. */
+export const appliedAtBoot: ProbeKind<boolean> = {
+  name: 'sysctl file at boot',
+  looksAt: 'host',
+  script: subjects => sh`for p in ${subjects}; do
+applied=1
+if [ -d /run/systemd/system ]; then
+applied=0 p=$(readlink -f "$p")
+for f in /etc/sysctl.d/*.conf /run/sysctl.d/*.conf /usr/local/lib/sysctl.d/*.conf /usr/lib/sysctl.d/*.conf /lib/sysctl.d/*.conf; do
+if [ "$f" = "$p" ] || { [ -L "$f" ] && [ "$(readlink -f "$f")" = "$p" ]; }; then applied=1; fi
+done
+fi
+echo $applied
+done`,
+  parse(stdout, subjects) {
+    const lines = stdout.toString().split('\n');
+    return subjects.map((_, i) => lines[i] !== '0');
+  },
+};

@@ -51,7 +51,11 @@ export interface FirewalldState {
 }
 
 /** The zones in which the cluster's traffic arrives: the interface's, and those that claim a peer by its address. */
-const clusterZones = (zones: readonly Zone[], { device = '', defaultZone }: FirewalldState, openings: readonly Opening[]): readonly string[] => {
+const clusterZones = (
+  zones: readonly Zone[],
+  { device = '', defaultZone }: FirewalldState,
+  openings: readonly Opening[],
+): readonly string[] => {
   const peers = openings.flatMap(opening => opening.peers ?? []);
   const claimsPeer = ({ sources }: Zone): boolean =>
     sources.flatMap(source => parseBlock(source) ?? []).some(block => peers.some(peer => contains(block, peer)));

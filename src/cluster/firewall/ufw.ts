@@ -30,9 +30,13 @@ const command = ({ isRoute, protocol, ports, source, destination }: UfwRule, ver
     ...(isRoute ? ['route'] : []),
     ...(verb === 'delete' ? ['delete', 'allow'] : ['allow']),
     ...(protocol === 'any' ? [] : ['proto', protocol]),
-    ...['from', source, 'to', destination],
+    'from',
+    source,
+    'to',
+    destination,
     ...(ports === '' ? [] : ['port', ports.replace('-', ':')]),
-    ...['comment', COMMENT],
+    'comment',
+    COMMENT,
   ]}`;
 
 /** ufw knows the protocol since 0.36.2; Ubuntu 22.04 has 0.36.1. */
@@ -46,7 +50,12 @@ const stored = (cidr: string): string => {
 };
 
 /** The commands that bring ufw's rules to these. A rule of the administrator's for the same traffic stays as it is: ufw would replace it. */
-export const ufwCommands = (tuples: string, version: string, openings: readonly Opening[], networks: readonly string[]): readonly string[] => {
+export const ufwCommands = (
+  tuples: string,
+  version: string,
+  openings: readonly Opening[],
+  networks: readonly string[],
+): readonly string[] => {
   const present = parseRules(tuples);
   const ours = present.filter(({ isOurs }) => isOurs);
   const expressible = openings.map(one => (one.protocol === 'vrrp' && !knowsVrrp(version) ? { ...one, protocol: 'any' } : one));

@@ -1,6 +1,6 @@
 import type * as z from 'zod';
 import type { Changes, Mode, Step } from '../../model/module.ts';
-import { parameter } from '../../probes/kernel.ts';
+import { appliedAtBoot, parameter } from '../../probes/kernel.ts';
 import { sh } from '../../shell/sh.ts';
 import { argsOf, bool, choice, optional, path, str } from '../arguments/args.ts';
 import { defineModule } from '../arguments/define.ts';
@@ -16,11 +16,14 @@ import {
   planEdit,
 } from '../edit/edit.ts';
 
+const DEFAULT_FILE = '/etc/sysctl.conf';
+const NOT_AT_BOOT = `${DEFAULT_FILE} is not read at boot on this host, so the value is lost then. Set sysctl_file: /etc/sysctl.d/99-NAME.conf`;
+
 const args = argsOf(() => ({
   name: str.describe('The kernel parameter, with dots.'),
   value: optional(str).describe('Its value. Needed with state present; words that mean yes and no become 1 and 0.'),
   state: choice('present', 'absent').default('present').describe('Whether the file is to set it.'),
-  sysctl_file: path.default('/etc/sysctl.conf').describe('The file.'),
+  sysctl_file: path.default(DEFAULT_FILE).describe('The file.'),
   reload: bool.default(true).describe('Load the file when it or the present value was not as wanted.'),
   sysctl_set: bool.default(false).describe('Set the present value itself.'),
   ignoreerrors: bool.default(false).describe('Parameters that the kernel does not know are no error.'),
@@ -33,6 +36,8 @@ type Args = z.output<typeof args>;
 interface Seen extends EditSeen {
   /** The value in the running kernel. */
   readonly live: string | undefined;
+  /** Probed for the default file only: a task that names another one has chosen it. */
+  readonly isAppliedAtBoot: boolean | undefined;
 }
 
 const TRUE = /^(?:y|yes|on|1|true|t)$/i;
@@ -103,7 +108,12 @@ export const sysctlModule = defineModule<Seen, Plan>()({
   reach: 'host',
   args,
   aliases: { key: 'name', val: 'value' },
-  observe: params => ({ ...observeEdit(editOnly(params.sysctl_file)), live: { kind: parameter, subject: params.name.trim() } }),
+  observe: params => ({
+    ...observeEdit(editOnly(params.sysctl_file)),
+    live: { kind: parameter, subject: params.name.trim() },
+    isAppliedAtBoot:
+      params.state === 'present' && params.sysctl_file === DEFAULT_FILE ? { kind: appliedAtBoot, subject: DEFAULT_FILE } : undefined,
+  }),
   analyze: plan,
 
   act(params, seen, { file, live }) {
@@ -116,4 +126,6 @@ export const sysctlModule = defineModule<Seen, Plan>()({
       ...(reload ? [sysctl([...lenient, '-p', seen.at.path], 'Failed to reload sysctl')] : []),
     ];
   },
+
+  result: (_params, { isAppliedAtBoot }) => (isAppliedAtBoot === false ? { warnings: [NOT_AT_BOOT] } : {}),
 });

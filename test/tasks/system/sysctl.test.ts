@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { sysctlModule } from '../../../src/tasks/system/sysctl.ts';
@@ -26,6 +26,17 @@ describe.runIf(process.getuid?.() === 0)('sysctl on a /proc of its own', () => {
     expect(await keys({ ...wanted, reload: false })).toEqual([]);
     expect(await keys(wanted)).toEqual([wanted.name]);
     expect(kernel('net/ipv4/ip_forward')).toBe('1');
+  });
+
+  test('a default file that systemd does not read at boot gets a warning', async () => {
+    const wanted = { name: 'net.ipv4.ip_forward', value: 1, reload: false };
+    const warnings = async (args: object): Promise<unknown> => (await run(args)).result['warnings'];
+    expect(await warnings(wanted)).toBeUndefined();
+    for (const directory of ['run/systemd/system', 'etc/sysctl.d']) mkdirSync(join(shell.root, directory), { recursive: true });
+    expect(await warnings(wanted)).toEqual([expect.stringContaining('/etc/sysctl.conf is not read at boot')]);
+    expect(await warnings({ ...wanted, sysctl_file: '/etc/sysctl.d/90-x.conf' })).toBeUndefined();
+    symlinkSync('../sysctl.conf', join(shell.root, 'etc/sysctl.d/99-sysctl.conf'));
+    expect(await warnings(wanted)).toBeUndefined();
   });
 
   test('a file gets one form, comments stay', async () => {

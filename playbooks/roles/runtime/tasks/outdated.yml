@@ -1,25 +1,25 @@
 # runtime_outdated: packages that have a newer version, held ones among them. runtime_wants_boot: another kernel than the newest one runs.
-- name: fetch the lists of packages
-  apt:
-    update_cache: true
-  changed_when: false
-  check_mode: false
+- name: Find the packages that have a newer version
+  include_role:
+    name: host
+    tasks_from: upgradable
 
-- name: see what has a newer version
-  shell: apt-get -s --ignore-hold -o Debug::NoLocking=true dist-upgrade | sed -n 's/^Inst \([^ ]*\) \[.*/\1/p'
-  register: runtime_newer
-  changed_when: false
-  check_mode: false
-
-- name: see whether a boot is due
+# The names of RPM kernels do not sort by age (427.el9 is older than 427.13.1.el9_4), and the one installed last is the one that boots.
+- name: Check whether a reboot is due
   shell: |
-    newest=$(ls -v /boot/vmlinuz-* 2>/dev/null | tail -n 1)
-    if [ -e /run/reboot-required ] || { [ -n "$newest" ] && [ "$newest" != "/boot/vmlinuz-$(uname -r)" ]; }; then echo due; fi
+    running=/boot/vmlinuz-$(uname -r)
+    if package=$(rpm -qf --queryformat '%{NAME}' "/lib/modules/$(uname -r)/vmlinuz" 2>/dev/null); then
+      newest=$(rpm -q --queryformat '%{INSTALLTIME} %{VERSION}-%{RELEASE}.%{ARCH}\n' "$package" | sort -n | tail -n 1)
+      newest=/boot/vmlinuz-${newest#* } running=${running%+*}
+    else
+      newest=$(ls -v /boot/vmlinuz-* 2>/dev/null | tail -n 1)
+    fi
+    if [ -e /run/reboot-required ] || { [ -n "$newest" ] && [ "$newest" != "$running" ]; }; then echo due; fi
   register: runtime_boot
   changed_when: false
   check_mode: false
 
-- name: know it
+- name: Record the pending upgrades and reboot
   set_fact:
-    runtime_outdated: "{{ runtime_newer.stdout_lines }}"
+    runtime_outdated: "{{ host_upgradable.stdout_lines }}"
     runtime_wants_boot: "{{ runtime_boot.stdout == 'due' }}"

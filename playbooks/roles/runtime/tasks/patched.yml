@@ -1,16 +1,16 @@
 # Whoever includes this has the permits for it: Docker may be restarted, and all containers with it.
-- name: upgrade them
-  apt:
-    name: "{{ runtime_outdated }}"
-    state: latest
-    only_upgrade: true
-    allow_change_held_packages: true
+- name: Upgrade the outdated packages
+  include_role:
+    name: host
+    tasks_from: upgrade
+  vars:
+    host_upgrades: "{{ runtime_outdated }}"
 
 # dpkg takes a package that it upgrades off hold.
-- name: keep it from being restarted by its own upgrade
+- name: Hold the container runtime's packages again
   include_tasks: held.yml
   when: runtime_hold | bool
 
-- name: see whether a boot is due now
+- name: Check whether the upgrade needs a reboot
   include_tasks: outdated.yml
   when: not ansible_check_mode
