@@ -8,11 +8,12 @@ import (
 	"k8s.io/kubernetes/test/images/agnhost/connect"
 	"k8s.io/kubernetes/test/images/agnhost/netexec"
 	"k8s.io/kubernetes/test/images/agnhost/pause"
+	servehostname "k8s.io/kubernetes/test/images/agnhost/serve-hostname"
 )
 
 func main() {
 	root := &cobra.Command{Use: "agnhost"}
-	root.AddCommand(connect.CmdConnect, netexec.CmdNetexec, pause.CmdPause)
+	root.AddCommand(connect.CmdConnect, netexec.CmdNetexec, pause.CmdPause, servehostname.CmdServeHostname)
 	if root.Execute() != nil {
 		os.Exit(1)
 	}
