@@ -5,6 +5,7 @@ import * as command from '../options/definitions/commands.ts';
 import * as galaxy from '../options/definitions/galaxy.ts';
 import { becoming, connection, hosts, vaultPasswords } from '../options/definitions/hosts.ts';
 import type { Options } from '../options/definitions/index.ts';
+import { newCluster } from '../options/definitions/init.ts';
 import { jobReports, testResults } from '../options/definitions/reports.ts';
 import { planned, planning } from '../options/definitions/plan.ts';
 import {
@@ -225,6 +226,13 @@ export const COMMANDS: readonly CommandDefinition[] = [
     options: [command.declaredObjects, command.inventoryScript],
     run: async (system, cluster: string, flags: Parameters<typeof import('./machines.ts').printMachines>[1]) =>
       (await import('./machines.ts')).printMachines(cluster, flags, system),
+  },
+  {
+    usage: 'init <name> <hosts...>',
+    summary: 'inspect hosts, given as [user@]host[:port], and write the inventory of a new cluster',
+    options: [newCluster, connection, becoming, verbose],
+    run: async (system, name: string, targets: string[], flags: Options) =>
+      (await import('./init.ts')).initCluster(name, targets, flags, system),
   },
   {
     usage: 'status',

@@ -1,0 +1,108 @@
+import { dirname, join, relative, resolve } from 'node:path';
+import { inventoryText } from '../../cluster/init/inventory-file.ts';
+import { type Layout, planLayout } from '../../cluster/init/layout.ts';
+import { initRequest } from '../../cluster/init/request.ts';
+import { type Finding, findingLines } from '../../cluster/preflight/finding.ts';
+import { preflight } from '../../cluster/preflight/preflight.ts';
+import { KplayError } from '../../model/errors.ts';
+import { sh } from '../../shell/sh.ts';
+import { EXIT } from '../exit-codes.ts';
+import { requireNewFile, writeInventory } from '../init/files.ts';
+import { type Failed, type Reached, Survey } from '../init/survey.ts';
+import { parseTargets } from '../init/targets.ts';
+import { errorText } from '../known-errors.ts';
+import { loadConfig } from '../options/config.ts';
+import type { Options } from '../options/definitions/index.ts';
+import type { newCluster } from '../options/definitions/init.ts';
+import type { ValuesOf } from '../options/option.ts';
+import { hostSettings } from '../options/settings.ts';
+import { HostLinks } from '../run/host-links.ts';
+import { withReports } from '../run/reports.ts';
+import type { System } from '../system.ts';
+
+export type InitFlags = Options & ValuesOf<typeof newCluster.options>;
+
+/** `kplay init`: inspects the hosts, changes nothing on them, and writes an inventory. */
+export const initCluster = async (name: string, words: readonly string[], flags: InitFlags, system: System): Promise<number> => {
+  const targets = parseTargets(words);
+  const request = initRequest(name, targets.length, flags);
+  const file = resolve(system.cwd, flags.directory ?? 'inventories', name);
+  requireNewFile(file);
+  const settings = await hostSettings(flags, await loadConfig(system.cwd, system.env), system);
+  return await withReports(settings, 'none', system, async io => {
+    await using links = new HostLinks(settings, io);
+    const survey = new Survey(links, settings.forks);
+    const results = await survey.inspect(targets);
+    const failed = results.filter(result => 'error' in result);
+    if (failed.length > 0) {
+      system.stderr.write(errorText(unreachableError(failed, targets.length), () => undefined));
+      return EXIT.unreachable;
+    }
+    const reached = results.filter(result => 'host' in result);
+    const surveyed = reached.map(({ host }) => host);
+    const layout = await survey.probe(planLayout(request, surveyed), reached);
+    io.signal.throwIfAborted();
+    const unignored = writeInventory(file, inventoryText(name, layout, connectionVariables(flags)));
+
+    const shown = file.startsWith(`${system.cwd}/`) ? relative(system.cwd, file) : file;
+    const warnings = findingLines([...becomeFindings(layout, reached), ...preflight(layout).filter(({ check }) => check !== 'root')]);
+    const ignoreHint = `${join(dirname(shown), '.gitignore')} was left as it is. Add ${unignored.join(' ')} to keep keys out of git.`;
+    for (const message of [...warnings, ...(unignored.length > 0 ? [ignoreHint] : [])]) io.emit({ type: 'warning', message });
+    io.write(summary(shown, layout, warnings.length > 0, repeatedOptions(flags, reached)));
+    return 0;
+  });
+};
+
+const unreachableError = (failed: readonly Failed[], total: number): KplayError =>
+  new KplayError('E_CONNECT', `cannot inspect ${failed.length} of ${total} hosts; nothing was written`, {
+    detail: failed.map(({ target, error }) => `${target.label}: ${error.message}`).join('\n'),
+    hint: [...new Set(failed.flatMap(({ error }) => error.hint ?? []))].join('\n        ') || undefined,
+  });
+
+/** The options that later runs need, as inventory variables. Passwords are never among them. */
+const connectionVariables = (flags: Options): Readonly<Record<string, string | undefined>> => ({
+  ansible_connection: flags.connection,
+  ansible_ssh_private_key_file: flags.privateKeyFile,
+  ansible_ssh_common_args: flags.sshCommonArgs,
+  ansible_ssh_extra_args: flags.sshExtraArgs,
+  ansible_become_method: flags.becomeMethod,
+  ansible_become_user: flags.becomeUser,
+});
+
+const needsBecomePassword = ({ becomeError }: Reached): boolean => becomeError?.hint?.includes('-K') === true;
+
+/** More exact than preflight's check `root`, which only sees who the tasks run as. */
+const becomeFindings = ({ hosts }: Layout, reached: readonly Reached[]): readonly Finding[] =>
+  reached.flatMap(({ becomeError }, i): readonly Finding[] => {
+    if (becomeError === undefined) return [];
+    const remedy = becomeError.hint ?? 'let this user run sudo, or log in as root';
+    return [{ host: hosts[i]!.name, check: 'root', severity: 'error', problem: becomeError.message.replace(/\.$/, ''), remedy }];
+  });
+
+/** The options that later runs need and an inventory must not or cannot hold. */
+const repeatedOptions = (flags: Options, reached: readonly Reached[]): readonly string[] => {
+  const { askPass, passwordFile, askBecomePass, becomePasswordFile, timeoutMs } = flags;
+  const asksBecome = askBecomePass === true || reached.some(needsBecomePassword);
+  return [
+    ...(askPass === true ? ['-k'] : []),
+    ...(passwordFile === undefined ? [] : ['--connection-password-file', passwordFile]),
+    ...(becomePasswordFile === undefined ? (asksBecome ? ['-K'] : []) : ['--become-password-file', becomePasswordFile]),
+    ...(timeoutMs === undefined ? [] : ['-T', String(timeoutMs / 1000)]),
+  ];
+};
+
+const summary = (file: string, { hosts, kubeVersion, vip }: Layout, hasWarnings: boolean, options: readonly string[]): string => {
+  const names = (chosen: Layout['hosts']): string =>
+    chosen.length > 6 ? `${chosen.length} hosts` : chosen.map(({ name }) => name).join(', ');
+  const inventory = ['-i', file, ...options];
+  return [
+    `Wrote ${file}: Kubernetes ${kubeVersion}, API at ${vip || hosts[0]?.address}`,
+    `  control plane: ${names(hosts.filter(host => host.isControlPlane))}`,
+    `  workloads:     ${names(hosts.filter(host => host.isWorker))}`,
+    '',
+    `Nothing was changed on the hosts. ${hasWarnings ? 'Resolve the warnings, then' : 'Next,'} install the cluster and get its kubeconfig:`,
+    sh`  kplay run ${inventory} site.yaml`,
+    sh`  kplay kubeconfig ${inventory} --merge`,
+    '',
+  ].join('\n');
+};

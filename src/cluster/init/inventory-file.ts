@@ -1,0 +1,79 @@
+import { quote } from '../../shell/sh.ts';
+import { DEFAULT_VERSIONS } from '../artifacts/table.ts';
+import type { Layout, PlacedHost } from './layout.ts';
+import { DEFAULT_POD_CIDR, DEFAULT_SERVICE_CIDR } from './ranges.ts';
+
+/** What must stay out of version control beside an inventory: CA keys, etcd snapshots and kubeconfigs. */
+export const IGNORED = ['pki/', 'backups/', '*.conf', '*.kubeconfig'] as const;
+export const GITIGNORE = `# CA keys, etcd snapshots and kubeconfigs. Back them up, but not in git.\n${IGNORED.join('\n')}\n`;
+
+export const missingIgnores = (gitignore: string): readonly string[] => {
+  const bare = (entry: string): string => entry.trim().replace(/^\/|\/$/g, '');
+  const present = new Set(gitignore.split('\n').map(bare));
+  return present.has('*') ? [] : IGNORED.filter(entry => !present.has(bare(entry)));
+};
+
+type Variables = Readonly<Record<string, string | number | undefined>>;
+const assignments = (variables: Variables, encode: (value: string) => string): readonly string[] =>
+  Object.entries(variables).flatMap(([name, value]) => (value === undefined ? [] : [`${name}=${encode(String(value))}`]));
+
+/** A value in a vars section is read as a Python literal if it is one, and ends with the line. */
+const sectionValue = (value: string): string => (/^[\w/~-]([ -~]*[!-~])?$/.test(value) ? value : JSON.stringify(value));
+const commented = (comment: string, variables: Variables): readonly string[] => {
+  const lines = assignments(variables, sectionValue);
+  return lines.length === 0 ? [] : [`# ${comment}`, ...lines];
+};
+
+/** The INI inventory. `[all:vars]` comes last, so that variables can be appended. `connection` holds the `ansible_*` variables of all hosts. */
+export const inventoryText = (name: string, layout: Layout, connection: Variables): string => {
+  const { hosts, podCidr, serviceCidr } = layout;
+  const sharedUser = hosts.every(({ user }) => user === hosts[0]?.user) ? hosts[0]?.user : undefined;
+  const definition = (host: PlacedHost): string => {
+    const variables = {
+      ansible_host: host.host === host.name ? undefined : host.host,
+      ansible_port: host.port,
+      ansible_user: sharedUser === undefined ? host.user : undefined,
+      node_address: host.address === host.host ? undefined : host.address,
+    };
+    return [host.name, ...assignments(variables, quote)].join(' ');
+  };
+  const controlPlane = hosts.filter(host => host.isControlPlane);
+  return [
+    `# Kubernetes cluster ${name}, written by kplay init. A host's name here is its Node name.`,
+    '# node_address is its address in the cluster, where that is not ansible_host.',
+    '',
+    '# Control plane nodes.',
+    '[masters]',
+    ...controlPlane.map(definition),
+    '',
+    '# etcd members: an odd number.',
+    '[etcds]',
+    ...controlPlane.map(host => host.name),
+    '',
+    '# Nodes that run workloads. A control plane node that is not listed here is tainted.',
+    '[nodes]',
+    ...hosts.filter(host => host.isWorker).map(host => (host.isControlPlane ? host.name : definition(host))),
+    '',
+    '[all:vars]',
+    ...commented("The set of defaults: upstream's images and release files, static pods on containerd.", {
+      kube_defaults: layout.defaults,
+    }),
+    ...commented('To upgrade, change these and run upgrade.yaml.', {
+      kube_version: layout.kubeVersion,
+      etcd_version: DEFAULT_VERSIONS.etcd,
+    }),
+    ...commented('etcd accepts only clients with a certificate.', { etcd_tls: String(layout.etcdTls) }),
+    ...commented('The virtual IP (VIP) of the Kubernetes API. It moves between the control plane nodes.', {
+      kube_vip: layout.vip || undefined,
+    }),
+    ...commented('Chosen to fit the number of hosts and avoid their networks. Fixed once the cluster exists.', {
+      kube_pod_cidr: podCidr === DEFAULT_POD_CIDR ? undefined : podCidr,
+      kube_service_cidr: serviceCidr === DEFAULT_SERVICE_CIDR ? undefined : serviceCidr,
+    }),
+    ...commented('SELinux is enforcing on some hosts. site.yaml will make it permissive.', {
+      host_selinux: hosts.some(({ report }) => report.isSelinuxEnforcing) ? 'permissive' : undefined,
+    }),
+    ...commented('How kplay logs in.', { ansible_user: sharedUser, ...connection }),
+    '',
+  ].join('\n');
+};

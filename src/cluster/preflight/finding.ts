@@ -1,0 +1,59 @@
+import type { Cluster, InspectedHost, Problem } from './cluster.ts';
+
+/** The checks by the names that reports, `preflight_ignore` and docs/requirements.md use. */
+export const CHECKS = [
+  'root',
+  'os',
+  'architecture',
+  'kernel',
+  'kernel-modules',
+  'cgroups',
+  'containerd',
+  'swap',
+  'selinux',
+  'disk',
+  'clock',
+  'defaults',
+  'node-address',
+  'interface',
+  'port-in-use',
+  'port-blocked',
+  'vip',
+  'vip-in-use',
+  'keepalived',
+  'cidr',
+  'pattern',
+  'node-name',
+  'etcd-count',
+  'etcd-tls',
+  'registry',
+  'artifacts',
+] as const;
+export type CheckName = (typeof CHECKS)[number];
+export type Severity = 'error' | 'warning';
+
+export interface Finding extends Problem {
+  readonly check: CheckName;
+  readonly severity: Severity;
+  /** Unset for a problem of the inventory as a whole. */
+  readonly host?: string;
+}
+
+export type HostCheck = (host: InspectedHost, cluster: Cluster) => readonly Finding[];
+export type ClusterCheck = (cluster: Cluster) => readonly Finding[];
+
+export const finding = (check: CheckName, severity: Severity, problem: string, remedy: string): readonly Finding[] => [
+  { check, severity, problem, remedy },
+];
+
+/** The host has joined, and this run does not change how it is set up. */
+export const isSettled = ({ report }: InspectedHost, { defaults }: Cluster): boolean => report.isMember && report.defaults === defaults;
+
+/** A host that has joined evidently works despite the problem, and refusing it would block every repair of its cluster. */
+export const errorUnlessSettled = (host: InspectedHost, cluster: Cluster): Severity => (isSettled(host, cluster) ? 'warning' : 'error');
+
+/** One line for each problem, with all the hosts that have it. */
+export const findingLines = (findings: readonly Finding[]): readonly string[] =>
+  [...Map.groupBy(findings, ({ check, problem, remedy }) => `${problem} [${check}]. Fix: ${remedy}`)].map(
+    ([text, same]) => `${[...new Set(same.map(({ host }) => host ?? 'inventory'))].join(', ')}: ${text}`,
+  );
