@@ -77,6 +77,11 @@ export class HttpClient implements Disposable {
     return { status: response.statusCode ?? 0, lines: linesOf(response, request.signal) };
   }
 
+  /** The response with its headers, before its body is read. After CONNECT, its socket is the tunnel. */
+  async open(request: HttpRequest): Promise<IncomingMessage> {
+    return unlessAborted(this.#ask(request), request.signal);
+  }
+
   /** A WebSocket on a stream of its own, paused; or the answer of a server that refuses it. */
   async upgrade({ path, headers, signal }: HttpRequest, protocol: string): Promise<WebSocket | HttpResponse> {
     const { host, port, headers: originHeaders } = this.#origin;
@@ -122,7 +127,7 @@ export class HttpClient implements Disposable {
     // Node sends no length with a DELETE, so the server would take its body for the next request.
     const allHeaders = { ...encodeHeaders({ ...originHeaders, ...headers }), ...(bytes && { 'content-length': bytes.length }) };
     const options = { host, port, path, method, headers: allHeaders, agent: this.#agent, ...(signal && { signal }) };
-    request(options, resolve).on('error', reject).end(bytes);
+    request(options, resolve).on('connect', resolve).on('error', reject).end(bytes);
     return promise;
   }
 

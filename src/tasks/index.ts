@@ -5,6 +5,10 @@ import { age } from './certificates/age.ts';
 import { alternatives } from './system/alternatives.ts';
 import { apt, packageModule } from './packages/apt.ts';
 import { archive } from './archives/archive.ts';
+import { artifactCheck } from './cluster/artifact_check.ts';
+import { artifactFile } from './cluster/artifact_file.ts';
+import { artifactImage } from './cluster/artifact_image.ts';
+import { artifactLock } from './cluster/artifact_lock.ts';
 import { assemble } from './edit/assemble.ts';
 import { aptKey } from './packages/apt_key.ts';
 import { aptRepository } from './packages/apt_repository.ts';
@@ -15,6 +19,8 @@ import { blockinfile } from './edit/blockinfile.ts';
 import { certificate } from './certificates/certificate.ts';
 import { certificateInfo } from './certificates/certificate_info.ts';
 import { command, shell } from './commands/command.ts';
+import { containerdConfig } from './cluster/containerd_config.ts';
+import { containerdHosts } from './cluster/containerd_hosts.ts';
 import { copy } from './files/copy.ts';
 import { cron } from './system/cron.ts';
 import { deb822Repository } from './packages/deb822_repository.ts';
@@ -88,6 +94,10 @@ const modules: readonly (AnyModule | AnyApiModule | Action)[] = [
   alternatives,
   apt,
   archive,
+  artifactCheck,
+  artifactFile,
+  artifactImage,
+  artifactLock,
   assemble,
   aptKey,
   aptRepository,
@@ -98,6 +108,8 @@ const modules: readonly (AnyModule | AnyApiModule | Action)[] = [
   certificate,
   certificateInfo,
   command,
+  containerdConfig,
+  containerdHosts,
   copy,
   cron,
   deb822Repository,

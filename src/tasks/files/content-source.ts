@@ -95,7 +95,7 @@ const streamedSource = async (path: string, { size, dev, ino, ctimeNs }: BigIntS
 };
 
 /** Reads a file in chunks that share one buffer: a stream allocates each chunk, and V8 then collects its whole heap for every 16 MB. */
-async function* readChunks(path: string, fromByte = 0): AsyncGenerator<Uint8Array> {
+export async function* readChunks(path: string, fromByte = 0): AsyncGenerator<Uint8Array> {
   await using file = await open(path);
   const buffer = Buffer.allocUnsafeSlow(CHUNK_BYTES);
   for (let at = fromByte, size; (size = (await file.read(buffer, 0, CHUNK_BYTES, at)).bytesRead) > 0; at += size)

@@ -39,7 +39,7 @@ export const plainGet = (url: string, validateCerts = true): HttpRequest => ({
 });
 
 /** A value in curl's configuration file. */
-const curlQuote = (value: string): string =>
+export const curlQuote = (value: string): string =>
   `"${value.replace(/[\\"\n\r\t\v]/g, character => ({ '\n': '\\n', '\r': '\\r', '\t': '\\t', '\v': '\\v' })[character] ?? `\\${character}`)}"`;
 
 const curlConfig = (request: HttpRequest): string => {

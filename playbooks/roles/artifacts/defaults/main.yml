@@ -1,0 +1,17 @@
+# One URL prefix for all of upstream's hosts, and prefixes for single source hosts, which win (docs/artifacts.md).
+artifact_mirror: ''
+artifact_mirrors: {}
+# A PEM file on the controller, trusted beside the system's CAs.
+artifact_ca: ''
+# {registry.example.com: {username: NAME, password: PASSWORD}}
+artifact_logins: {}
+artifact_proxy: ''
+artifact_no_proxy: []
+# A directory on the controller that `kplay bundle` wrote (docs/offline.md).
+artifact_bundle: ''
+# The leading dot keeps it from being read as an inventory when `-i` names its directory.
+artifact_lock: "{{ inventory_dir ~ '/.' ~ inventory_file | basename ~ '.lock.json' if inventory_file | default(none) else '' }}"
+
+# What is locked, checked and bundled.
+artifacts_images: "{{ kube_needed_images | default(kube_upstream_images.values() | list) }}"
+artifacts_files: [containerd, runc, crictl, cni-plugins, kubelet, kubectl]
