@@ -1,6 +1,6 @@
 import type { Plain } from '../../model/module.ts';
 import { dig } from '../../probes/docker.ts';
-import { type ComparisonBase, type Option, at, byKey, config, host, items, record, sorted, string, strings } from './option.ts';
+import { type ComparisonBase, type Option, at, byKey, config, host, items, last, record, sorted, string, strings } from './option.ts';
 import * as value from './values.ts';
 
 /** Options of docker run about networks, names and ports. */
@@ -22,7 +22,7 @@ const bindings = (entries: Iterable<readonly [port: string, binding: string]>): 
   for (const [port, binding] of entries) (found[port] ??= []).push(binding);
   return byKey(Object.fromEntries(Object.entries(found).map(([port, all]) => [port, sorted(all)])));
 };
-const anyAddress = (ip: string): string => (ip === '0.0.0.0' ? '' : ip);
+const anyAddress = (ip: string): string => (ip === '0.0.0.0' ? '' : value.address(ip));
 export const publish: Option = {
   name: '--publish',
   also: ['-p'],
@@ -35,16 +35,31 @@ export const publish: Option = {
       ),
     ),
 };
+/** An image may expose `80` or `80/TCP`. Docker 29 makes that `80/tcp` in the container. */
+const portsIn = (exposed: Plain): readonly string[] =>
+  Object.keys(record(exposed)).map(port => (port.includes('/') ? port.toLowerCase() : `${port}/tcp`));
 export const expose: Option = {
   name: '--expose',
   takes: 'many',
   wanted: (values, { image, options }) =>
     sorted([
-      ...Object.keys(record(image['ExposedPorts'] ?? null)),
+      ...portsIn(image['ExposedPorts'] ?? null),
       ...values.flatMap(value.exposed),
       ...(options.get('--publish') ?? []).flatMap(value.published).map(([port]) => port),
     ]),
-  observed: base => sorted(Object.keys(record(at(base, config('ExposedPorts'))))),
+  observed: base => sorted(portsIn(at(base, config('ExposedPorts')))),
+};
+
+const macOf = (base: ComparisonBase): string => string(at(base, config('MacAddress'))) || string(dig(network(base), 'MacAddress'));
+export const macAddress: Option = {
+  name: '--mac-address',
+  takes: 'one',
+  wanted(values, base) {
+    // Docker 29 has no Config.MacAddress, and a stopped container has no endpoint that would show the address.
+    const isUnknown = macOf(base) === '' && dig(base.container, 'State', 'Running') === false;
+    return values.length === 0 || isUnknown ? undefined : value.mac(last(values));
+  },
+  observed: base => value.mac(macOf(base)),
 };
 
 export const link: Option = {

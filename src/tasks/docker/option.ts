@@ -81,12 +81,11 @@ export const set = (name: string, path: Path, norm = unchanged, ...also: readonl
   wanted: values => sorted(values.map(norm)),
   observed: base => sorted(strings(at(base, path)).map(norm)),
 });
-export const ordered = (name: string, path: Path, ...also: readonly string[]): Option => ({
+export const ordered = (name: string, path: Path, norm = unchanged): Option => ({
   name,
-  also,
   takes: 'many',
-  wanted: values => values,
-  observed: base => strings(at(base, path)),
+  wanted: values => values.map(norm),
+  observed: base => strings(at(base, path)).map(norm),
 });
 export const map = (name: string, path: Path): Option => ({
   name,

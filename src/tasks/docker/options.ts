@@ -1,6 +1,6 @@
 import type { Plain } from '../../model/module.ts';
 import { dig, type Engine } from '../../probes/docker.ts';
-import { aliases, expose, hasOwnName, link, network, networks, publish, shares, shortId } from './networking.ts';
+import { aliases, expose, hasOwnName, link, macAddress, network, networks, publish, shares, shortId } from './networking.ts';
 import {
   type Option,
   at,
@@ -26,7 +26,7 @@ import { env, gpus, healthCommand, healthText, label, logOpt, securityOpt, ulimi
 import { device, mount, tmpfs, volume } from './storage.ts';
 import * as value from './values.ts';
 
-/** Every option of docker run, docker 20.10 to 28. */
+/** Every option of docker run, docker 20.10 to 29. */
 export const OPTIONS: readonly Option[] = [
   {
     ...set('--add-host', host('ExtraHosts'), value.extraHost),
@@ -57,7 +57,7 @@ export const OPTIONS: readonly Option[] = [
   throttle('--device-write-bps', 'BlkioDeviceWriteBps', 'Rate', value.bytes),
   throttle('--device-write-iops', 'BlkioDeviceWriteIOps', 'Rate', value.number),
   notCompared('--disable-content-trust', 'nothing'),
-  ordered('--dns', host('Dns')),
+  ordered('--dns', host('Dns'), value.address),
   set('--dns-option', host('DnsOptions'), unchanged, '--dns-opt'),
   ordered('--dns-search', host('DnsSearch')),
   text('--domainname', config('Domainname')),
@@ -86,7 +86,7 @@ export const OPTIONS: readonly Option[] = [
   flag('--init', host('Init')),
   flag('--interactive', config('OpenStdin'), '-i'),
   { ...text('--ip', []), observed: base => string(dig(network(base), 'IPAMConfig', 'IPv4Address')) },
-  { ...text('--ip6', []), observed: base => string(dig(network(base), 'IPAMConfig', 'IPv6Address')) },
+  { ...text('--ip6', [], value.address), observed: base => value.address(string(dig(network(base), 'IPAMConfig', 'IPv6Address'))) },
   {
     ...text('--ipc', host('IpcMode'), shares),
     // If it is not given, the daemon chooses private or shareable.
@@ -106,10 +106,7 @@ export const OPTIONS: readonly Option[] = [
     wanted: (values, { engine }) => (values.length > 0 ? last(values) : string(engine['LoggingDriver'] ?? null) || undefined),
   },
   logOpt,
-  {
-    ...ifGiven(text('--mac-address', config('MacAddress'), mac => mac.toLowerCase())),
-    observed: base => (string(at(base, config('MacAddress'))) || string(dig(network(base), 'MacAddress'))).toLowerCase(),
-  },
+  macAddress,
   count('--memory', 'Memory', value.bytes, '-m'),
   count('--memory-reservation', 'MemoryReservation', value.bytes),
   countIfGiven('--memory-swap', host('MemorySwap'), value.bytes),
@@ -172,7 +169,7 @@ export const OPTIONS: readonly Option[] = [
   volume,
   text('--volume-driver', host('VolumeDriver')),
   set('--volumes-from', host('VolumesFrom')),
-  fromImage('--workdir', 'WorkingDir', path => (path === '/' ? '' : path), '-w'),
+  fromImage('--workdir', 'WorkingDir', value.workdir, '-w'),
 ];
 
 /** Limits that docker ignores, with a warning, if the kernel does not support them; each with the field of `docker info` that says so. */

@@ -1,3 +1,4 @@
+import { posix } from 'node:path';
 import { KplayError } from '../../model/errors.ts';
 import type { Plain } from '../../model/module.ts';
 import { isId } from '../../probes/docker.ts';
@@ -50,6 +51,15 @@ export const exposed = (value: string): readonly string[] => {
   return range(ports).map(port => `${port}/${protocol.toLowerCase()}`);
 };
 
+/** An IP address in one spelling. Docker 29 stores addresses parsed, and so reports `2001:DB8:0::1` as `2001:db8::1`. */
+export const address = (value: string): string => URL.parse(`http://[${value}]`)?.hostname.slice(1, -1) ?? value;
+/** A MAC address in one spelling: Go reads `02-42-AC-…` and `0242.ac11.…` too. */
+export const mac = (value: string): string =>
+  value
+    .toLowerCase()
+    .replaceAll(/[-.:]/g, '')
+    .replaceAll(/..(?!$)/g, '$&:');
+
 /** `[ip:][host]:container[/protocol]`, ranges on both sides: container port → `ip:port` of the host. */
 export const published = (value: string): readonly (readonly [port: string, binding: string])[] => {
   const [, ip = '', host = '', inside = '', protocol = 'tcp'] =
@@ -58,11 +68,14 @@ export const published = (value: string): readonly (readonly [port: string, bind
   const hosts = host === '' ? [] : range(host);
   if (hosts.length > 0 && hosts.length !== ports.length && ports.length !== 1) refuse('ranges of ports differ in length', value);
   const bound = (i: number): string => (ports.length === 1 ? host : String(hosts[i] ?? ''));
-  return ports.map((port, i) => [`${port}/${protocol.toLowerCase()}`, `${ip.replace(/^\[|\]$/g, '')}:${bound(i)}`]);
+  return ports.map((port, i) => [`${port}/${protocol.toLowerCase()}`, `${address(ip.replace(/^\[|\]$/g, ''))}:${bound(i)}`]);
 };
 
 /** A path as Go's path.Clean leaves it at its end. */
 const clean = (path: string): string => (/^\/+$/.test(path) ? '/' : path.replace(/\/+$/, ''));
+
+/** Docker cleans a container's working directory, but not its image's: etcd's official image has `/var/lib/etcd/`. None is the same as `/`. */
+export const workdir = (path: string): string => posix.join('/', path).replace(/\/$/, '');
 
 /** `[source:]target[:options]`, options in order and without those that are the default. */
 export const volume = (value: string): string => {

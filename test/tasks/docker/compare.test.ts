@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import type { Container } from '../../../src/probes/docker.ts';
+import type { Plain } from '../../../src/model/module.ts';
+import type { Container, Inspected } from '../../../src/probes/docker.ts';
 import { differences } from '../../../src/tasks/docker/compare.ts';
 import { parseLine } from '../../../src/tasks/docker/line.ts';
 import { dockerRun } from '../../../src/tasks/docker/docker_run.ts';
@@ -71,6 +72,66 @@ describe('a container that docker run made', () => {
       ).map(({ key }) => key);
     expect(keys('--blkio-weight 100 --memory 1g', seen)).toEqual(['--memory']);
     expect(keys('--blkio-weight 100 --memory 1g', { ...seen, engine: { ...seen.engine, MemoryLimit: false } })).toEqual([]);
+  });
+});
+
+test.for([
+  ['max-size=50m', 'max-size=10m', '--log-opt'],
+  ['max-file=3', 'max-file=3 --log-opt compress=true', '--log-opt'],
+  ['json-file', 'local', '--log-driver'],
+  ['-p 10.89.0.11:2379', '-p 2379', '--publish'],
+  ['-p 127.0.0.1:2379:2379', '', '--publish'],
+  ['--user=0', '', '--user'],
+  ['--entrypoint=etcd', '', '--entrypoint'],
+] as const)('an image with its own user and entrypoint: %s changed to "%s" shows as %s', ([from, to, key]) => {
+  expect(compare('distroless', line => line.replace(from, to)).map(change => change.key)).toEqual([key]);
+});
+
+/** Not recorded: made from the recordings, after the changelog of Engine API 1.50 to 1.52 and the sources of Docker 29. */
+describe('Docker 29', () => {
+  const isEmpty = (plain: Plain): boolean => !plain || (typeof plain === 'object' && Object.keys(plain).length === 0);
+  /** It omits many empty fields. This omits all, but for the keys of sets and maps. */
+  const lean = (fields: Inspected = {}): Inspected =>
+    Object.fromEntries(
+      Object.entries(fields)
+        .filter(([, field]) => !isEmpty(field))
+        .map(([key, field]) => [key, ['Config', 'HostConfig', 'NetworkSettings'].includes(key) ? lean(field as Inspected) : field]),
+    );
+  test.for(Object.keys(recorded))('omits empty fields: %s still matches its line', name => {
+    const { line, seen } = of(name);
+    expect(differences(parseLine(line), `recorded-${name}`, { ...seen, container: lean(seen.container), image: lean(seen.image) })).toEqual(
+      [],
+    );
+  });
+
+  const changed = (options: string, container: Inspected, image: Inspected = {}): readonly string[] =>
+    differences(parseLine(`docker run --name a ${options} busybox`), 'a', { container, image, engine: {} }).map(({ key }) => key);
+
+  test('reports addresses in their canonical spelling', () => {
+    const options = '--dns 2001:DB8:0:0::53 --ip6 2001:db8::0:2 -p [2001:DB8::1]:80:80 --mac-address 02-42-AC-11-00-02';
+    const container = {
+      Config: { ExposedPorts: { '80/tcp': {} } },
+      HostConfig: { Dns: ['2001:db8::53'], PortBindings: { '80/tcp': [{ HostIp: '2001:db8::1', HostPort: '80' }] } },
+      NetworkSettings: { Networks: { bridge: { MacAddress: '02:42:ac:11:00:02', IPAMConfig: { IPv6Address: '2001:db8::2' } } } },
+    };
+    expect(changed(options, container)).toEqual([]);
+    expect(changed(options.replaceAll('2001', '2002').replace('AC', 'AD'), container)).toEqual([
+      '--dns',
+      '--ip6',
+      '--mac-address',
+      '--publish',
+    ]);
+  });
+
+  test("adds the protocol to an image's ports", () => {
+    const container = { Config: { ExposedPorts: { '80/tcp': {}, '53/udp': {} } } };
+    expect(changed('', container, { Config: { ExposedPorts: { '80': {}, '53/UDP': {} } } })).toEqual([]);
+  });
+
+  test('does not show the MAC address of a stopped container', () => {
+    const options = '--mac-address 02:42:ac:11:00:02';
+    expect(changed(options, { State: { Running: false } })).toEqual([]);
+    expect(changed(options, { State: { Running: true } })).toEqual(['--mac-address']);
   });
 });
 
