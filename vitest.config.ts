@@ -3,10 +3,12 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { defineConfig } from 'vitest/config';
 import { inventoryOf, labHere } from './src/lab/lab.ts';
-import { testFiles } from './test/setup/starts-programs.ts';
+import { summary } from './test/setup/summary.ts';
+import { caseCountsOf, filesOf, tierOf } from './test/setup/tiers.ts';
 
 const lab = labHere();
-const { unit, programs } = testFiles();
+const tier = tierOf(process.env);
+const files = filesOf(tier);
 
 /** bin folder of an Ansible that kplay is compared with; test/setup/prepare.sh puts it there. */
 const oracle = (variable: string, requirements: string): Record<string, string> => {
@@ -25,26 +27,27 @@ export default defineConfig({
     testTimeout: 180_000,
     hookTimeout: 600_000,
     globalSetup: ['test/setup/build.ts'],
-    setupFiles: ['test/setup/seed.ts', 'test/setup/scratch.ts'],
-    env: { KPLAY_LAB: inventoryOf(lab), ...oracles },
+    setupFiles: ['test/setup/seed.ts', 'test/setup/scratch.ts', 'test/setup/no-retry.ts'],
+    ...(process.env['KPLAY_TIER'] && { reporters: ['default', summary(`.cache/tests-${tier}.json`)] }),
+    env: { KPLAY_LAB: inventoryOf(lab), ...oracles, ...caseCountsOf(tier, process.env) },
     // Told apart by numbers from 1: files of group 0 that have one worker come last.
     projects: [
       {
         extends: true,
-        test: { name: 'unit', include: [...unit], maxWorkers: '100%', sequence: { groupOrder: 1 } },
+        test: { name: 'unit', include: files.unit, maxWorkers: '100%', sequence: { groupOrder: 1 } },
       },
       {
         extends: true,
-        test: { name: 'programs', include: [...programs], maxWorkers: '100%', sequence: { groupOrder: 1 } },
+        test: { name: 'programs', include: files.programs, maxWorkers: '100%', sequence: { groupOrder: 1 } },
       },
       {
         extends: true,
         // Its files share the hosts of one lab, so one at a time, and after everything quick.
         test: {
           name: 'lab',
-          include: ['test/**/*.lab.test.ts'],
+          include: files.lab,
           globalSetup: ['test/setup/lab.ts'],
-          // Ten machines on one: what failed once for want of time is asked again, what fails twice is broken.
+          // Ten machines on one: what failed once for want of time is asked again, what fails twice is broken. But see no-retry.ts.
           retry: 1,
           maxWorkers: 1,
           sequence: { groupOrder: 2 },
@@ -52,8 +55,8 @@ export default defineConfig({
       },
       {
         extends: true,
-        // Faults on a whole cluster, half an hour of them: asked for by name.
-        test: { name: 'drills', include: ['test/**/*.drill.test.ts'], maxWorkers: 1, sequence: { groupOrder: 3 } },
+        // Faults on a whole cluster, hours of them: asked for by name.
+        test: { name: 'drills', include: files.drills, maxWorkers: 1, sequence: { groupOrder: 3 } },
       },
     ],
   },

@@ -20,6 +20,7 @@ import {
   unschedulable,
   writer,
 } from './_cluster.ts';
+import { isE2e } from '../setup/e2e.ts';
 import { COMPONENTS, lastBad } from './_health.ts';
 
 const MINUTES = 60_000;
@@ -163,20 +164,21 @@ docker run -d --restart=always --name kube-scheduler --net=host -v /etc/kubernet
   });
 
   // All nodes are upgraded by upgrade.drill.test.ts.
-  test('masters and a node go to the next minor version, and nobody notices', { timeout: 15 * MINUTES, retry: 0 }, async () => {
-    const [seen, written] = [probe(), writer()];
-    const version = ['-e', `kube_version=${NEW}`];
-    const runs = [
-      await kplay('upgrade-apiservers.yaml', ...version),
-      await kplay('upgrade-controllers.yaml', ...version),
-      await kplay('upgrade-nodes.yaml', '--limit', 'h4', ...version),
-    ];
-    const [asked, load] = [await seen(), await written()];
-    for (const run of runs) console.log(`${run.seconds.toFixed(1)} s at load ${crowd().toFixed(1)} a core: ${phases(run)}`);
-    expect(runs.map(told)).toEqual(['', '', '']);
-    expect(load).toMatchObject({ lost: [], mostDown: 0 });
-    expect(asked.failed).toEqual([]);
-    const versions = await kubectl(`get nodes -o jsonpath='{.items[*].status.nodeInfo.kubeletVersion}'`);
-    expect(versions.split(' ')).toEqual(HOSTS.map(host => `v${host === 'h4' ? NEW : OLD}`));
-  });
+  if (isE2e)
+    test('masters and a node go to the next minor version, and nobody notices', { timeout: 15 * MINUTES, retry: 0 }, async () => {
+      const [seen, written] = [probe(), writer()];
+      const version = ['-e', `kube_version=${NEW}`];
+      const runs = [
+        await kplay('upgrade-apiservers.yaml', ...version),
+        await kplay('upgrade-controllers.yaml', ...version),
+        await kplay('upgrade-nodes.yaml', '--limit', 'h4', ...version),
+      ];
+      const [asked, load] = [await seen(), await written()];
+      for (const run of runs) console.log(`${run.seconds.toFixed(1)} s at load ${crowd().toFixed(1)} a core: ${phases(run)}`);
+      expect(runs.map(told)).toEqual(['', '', '']);
+      expect(load).toMatchObject({ lost: [], mostDown: 0 });
+      expect(asked.failed).toEqual([]);
+      const versions = await kubectl(`get nodes -o jsonpath='{.items[*].status.nodeInfo.kubeletVersion}'`);
+      expect(versions.split(' ')).toEqual(HOSTS.map(host => `v${host === 'h4' ? NEW : OLD}`));
+    });
 });
