@@ -241,6 +241,12 @@ export const COMMANDS: readonly CommandDefinition[] = [
     run: async (system, flags: Options) => (await import('./status.ts')).printStatus(flags, system),
   },
   {
+    usage: 'kubeconfig',
+    summary: "print the cluster administrator's kubeconfig",
+    options: [command.kubeconfigOutput, vaultPasswords, hosts, connection, becoming],
+    run: async (system, flags: Options) => (await import('./kubeconfig.ts')).printKubeconfig(flags, system),
+  },
+  {
     usage: 'logs <name>',
     summary: 'print the log of an application, a pod, a host or a component',
     options: [command.logLines, vaultPasswords, hosts, connection, becoming],

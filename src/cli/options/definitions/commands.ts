@@ -12,6 +12,12 @@ export const statusView = group({
   apps: { type: type.yesNo, flag: '--apps', help: 'its applications instead: versions, copies, nodes, who deployed them' },
 });
 
+/** `kplay kubeconfig`. */
+export const kubeconfigOutput = group({
+  merge: { type: type.yesNo, flag: '--merge', help: 'add it to ~/.kube/config, or to the file in KUBECONFIG, instead of printing it' },
+  clusterName: { type: type.text, flag: '--name <name>', help: "the cluster's name in the kubeconfig" },
+});
+
 /** `kplay inventory`. */
 export const inventoryView = group(
   {
