@@ -84,13 +84,19 @@ describe.runIf(process.env['KPLAY_LAB'])('a cluster', () => {
     [['-e', 'kube_version=1.32.1'], 'upgrades go one minor version at a time'],
     [['-e', 'kube_vip=192.0.2.7'], 'is not in the network of host0'],
     [['-e', `kube_version=${NEW}`, '--tags', 'nodes'], 'a kubelet is never newer than an API server'],
-    [['-e', 'kube_pattern=podman'], 'kube_pattern is docker, systemd, systemd-docker, static-pods or self-hosted'],
     [['-e', '{"kube_vip": "{{ hostvars.h2.ansible_host }}"}'], "a master's own address"],
   ] as const)('%j is refused before anything is touched', { timeout: 5 * MINUTES }, async ([args, why]) => {
     const run = await kplay('site.yaml', ...args);
     expect(run.rc).toBe(2);
     expect(told(run)).toContain(why);
     expect(changedBy(run)).toEqual([]);
+  });
+
+  test('an unknown kube_pattern is refused before a host is contacted', async () => {
+    const run = await kplay('site.yaml', '-e', 'kube_pattern=podman');
+    expect(run.rc).toBe(4);
+    expect(told(run)).toContain('kube_pattern is docker, systemd, systemd-docker, static-pods or self-hosted');
+    expect(run.outcomes).toEqual([]);
   });
 
   test('with a member of etcd down an upgrade refuses, and changes nothing', { timeout: 5 * MINUTES }, async () => {

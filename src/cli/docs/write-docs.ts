@@ -5,6 +5,7 @@ import { catalog } from '../../tasks/index.ts';
 import { moduleDocs } from './module-docs.ts';
 import { withDrawing } from './rooms.ts';
 import { settingsDocs } from './settings-docs.ts';
+import { variablesDocs } from './variables-docs.ts';
 
 const { get, names } = catalog();
 const modules = names().flatMap(name => get(name) ?? []);
@@ -12,4 +13,5 @@ const pathOf = (page: string): string => join(import.meta.dirname, '../../../doc
 const write = (page: string, text: string): void => writeFileSync(pathOf(page), text);
 write('modules.md', moduleDocs(modules));
 write('settings.md', settingsDocs());
+write('variables.md', variablesDocs());
 write('architecture.md', withDrawing(readFileSync(pathOf('architecture.md'), 'utf8')));

@@ -1,7 +1,7 @@
 import { group } from '../options/option.ts';
 import { yesNo } from '../options/value-types.ts';
 
-export const SCHEMAS = ['playbook', 'tasks', 'inventory', 'config'] as const;
+export const SCHEMAS = ['playbook', 'tasks', 'inventory', 'variables', 'config'] as const;
 export type SchemaName = (typeof SCHEMAS)[number];
 
 export const SHELLS = ['bash', 'zsh', 'fish'] as const;

@@ -1,6 +1,5 @@
 import { type AdminAccess, adminAccessOf, parseKubeconfig } from '../../cluster/kubeconfig.ts';
 import { KplayError } from '../../model/errors.ts';
-import { toBoolean } from '../../playbook/fields.ts';
 import { sh } from '../../shell/sh.ts';
 import { str } from '../../value/repr.ts';
 import type { Scope } from '../../value/scope.ts';
@@ -60,8 +59,7 @@ const readAsRoot = async (host: string, scope: Scope, path: string, settings: Se
     return await links.to(host, scope).run(readScript(path), READ_MS);
   };
   const first = await read(settings);
-  const mayBecome = toBoolean(scope.lookup('kube_become'), true);
-  const { rc, stdout, stderr } = first.rc === DENIED && mayBecome ? await read({ ...settings, become: true }) : first;
+  const { rc, stdout, stderr } = first.rc === DENIED ? await read({ ...settings, become: true }) : first;
   if (rc === 0) return stdout.toString();
   if (rc === MISSING) throw new KplayError('E_STATE', `${path} does not exist`, { fields: { missing: true } });
   throw new KplayError('E_PROBE', `${path} cannot be read: ${rc === DENIED ? 'permission denied' : stderr.toString().trim()}`, {

@@ -20,6 +20,7 @@ import type { Io } from '../io.ts';
 import { requireExtraVars } from '../journal/settings.ts';
 import { runJournalled } from '../journal/write.ts';
 import { tuneV8 } from '../startup/v8-tuning.ts';
+import { usesShippedRoles } from '../variables/shipped.ts';
 import { openFactCache } from './kept-facts.ts';
 import { connectionDefaults, connectorOf } from './connections.ts';
 import { tellOfInventory } from './inventory-remarks.ts';
@@ -67,6 +68,16 @@ const checkAndRun = async (settings: RunSettings, project: Project, io: Io, onCo
   tellOfInventory(project.inventory, 'all', settings, io);
   const diagnostics = compiled.flatMap(one => one.diagnostics);
   if (diagnostics.length > 0) io.diagnose(diagnostics);
+  const isRunbook = compiled.some(({ playbook, options }) => usesShippedRoles(playbook.plays, options));
+  if (isRunbook && (!settings.isListing || settings.syntaxCheck)) {
+    const { validateVariables } = await import('../variables/validate.ts');
+    validateVariables(
+      project,
+      compiled.flatMap(({ playbook }) => playbook.plays),
+      settings,
+      io.emit,
+    );
+  }
   const errors = diagnostics.filter(({ severity }) => severity === 'error');
   // A wrong password is no mistake in a file.
   if (errors.length > 0) return errors.every(({ code }) => code === 'E_VAULT') ? EXIT.error : EXIT.doesNotParse;
@@ -104,7 +115,8 @@ const checkAndRun = async (settings: RunSettings, project: Project, io: Io, onCo
     },
   );
   using stepper = settings.step ? new Stepper(io) : undefined;
-  const options = runOptions(settings, project, playbooks, compiled[0]!.options, io);
+  const asGiven = runOptions(settings, project, playbooks, compiled[0]!.options, io);
+  const options = isRunbook ? (await import('../variables/typed-run.ts')).withTypedVariables(asGiven, project.vault) : asGiven;
   if (settings.flushCache) for (const { name } of project.inventory.match('all', project.limit).hosts) options.factCache?.remove(name);
   return await start({ ...(settings.oversee?.(options) ?? options), answers, ...(stepper && { confirm: stepper.confirm }) });
 };

@@ -1,4 +1,5 @@
-import { described, MAPPING, only, ref, type Schema, tolerating, VALUES } from './values.ts';
+import { described, MAPPING, only, ref, type Schema, type Schemas, tolerating, VALUES } from './values.ts';
+import { clusterProperties } from './variables.ts';
 
 /** Those that say how a host is reached (src/engine/remote/address.ts). */
 const CONNECTION_VARIABLES = {
@@ -14,6 +15,9 @@ const CONNECTION_VARIABLES = {
   ansible_become_method: { description: 'How to become another user: `sudo` or `su`.' },
   ansible_become_password: { description: 'The password that becoming needs; keep it in a vault.' },
 };
+
+/** The variables that an editor offers for a host or a group. */
+export const knownVariables = (): Schemas => ({ ...CONNECTION_VARIABLES, ...clusterProperties() });
 
 /** One name may stand in place of a mapping. */
 const NAMES = ['object', 'string', 'null'];
@@ -33,8 +37,8 @@ export const inventorySchema = (): Schema => ({
         additionalProperties: ref('host'),
       },
       children: { description: 'Groups whose hosts belong to this one too.', type: NAMES, additionalProperties: ref('group') },
-      vars: { description: 'Variables of all its hosts.', type: NAMES, properties: CONNECTION_VARIABLES },
+      vars: { description: 'Variables of all its hosts.', type: NAMES, properties: knownVariables() },
     }),
-    host: tolerating({ enum: ['', false, 0, []] }, { ...MAPPING, properties: CONNECTION_VARIABLES }),
+    host: tolerating({ enum: ['', false, 0, []] }, { ...MAPPING, properties: knownVariables() }),
   },
 });

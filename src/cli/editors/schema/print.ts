@@ -5,9 +5,10 @@ import type { ValuesOf } from '../../options/option.ts';
 import type { System } from '../../system.ts';
 import { SCHEMAS, type SchemaName, type schemaView } from '../choices.ts';
 import { configSchema } from './config.ts';
-import { inventorySchema } from './inventory.ts';
+import { inventorySchema, knownVariables } from './inventory.ts';
 import { playbookSchema, tasksSchema } from './playbook.ts';
 import type { Schema } from './values.ts';
+import { variablesSchema } from './variables.ts';
 
 const yaml = (...names: readonly string[]): readonly string[] => names.map(name => `${name}.{yml,yaml}`);
 const NO_VARIABLES = ['!group_vars/**', '!host_vars/**', '!vars/*', '!defaults/*'];
@@ -29,6 +30,11 @@ const KINDS: Readonly<Record<SchemaName, { readonly title: string; readonly make
     title: 'kplay inventory',
     make: inventorySchema,
     files: [...yaml('inventory', 'hosts', 'inventory/*', 'inventories/*', 'inventories/*/*'), ...NO_VARIABLES, ...NO_TASKS, '!playbooks/*'],
+  },
+  variables: {
+    title: 'kplay group_vars and host_vars',
+    make: () => variablesSchema(knownVariables()),
+    files: yaml('{group_vars,host_vars}/**/*'),
   },
   config: { title: 'kplay.config.yaml', make: configSchema, files: ['kplay.config.yaml'] },
 };

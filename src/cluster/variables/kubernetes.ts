@@ -1,0 +1,128 @@
+import * as z from 'zod';
+import { variable, type Variables, type VariableTypes } from './types.ts';
+
+const PATTERNS = ['docker', 'systemd', 'systemd-docker', 'static-pods', 'self-hosted'];
+const flags = () => z.record(z.string(), z.union([z.string(), z.number(), z.boolean(), z.null(), z.array(z.unknown())]));
+
+export const clusterVariables = (type: VariableTypes): Variables => ({
+  kube_defaults: variable(
+    { ...type.between(1, 2), expected: '1 or 2' },
+    'The set of defaults. `kplay init` writes 2: upstream images and release files. With 1, images come from `registry`.',
+    { isAlwaysStrict: true, default: '`1`' },
+  ),
+  kube_version: variable(type.matching('a version such as 1.37.3', /^\d+\.\d+\.\d+(?:[-+]\S+)?$/), 'The Kubernetes version.', {
+    default: 'required',
+  }),
+  kube_cluster: variable(type.text, 'The name of the cluster. A cluster keeps the name it was bootstrapped with.', {
+    default: 'the file name of the inventory',
+  }),
+  kube_pattern: variable(
+    { ...type.choice(...PATTERNS, 'adopted'), expected: type.choice(...PATTERNS).expected },
+    'The deployment mode: how the components run. `adopt.yaml` writes `adopted`.',
+    { isAlwaysStrict: true },
+  ),
+  kube_layers: variable(
+    type.list('loadbalancer, proxy, network and dns', type.choice('loadbalancer', 'proxy', 'network', 'dns')),
+    'The layers that kplay installs. Leave one out to bring your own.',
+  ),
+  kube_flags: variable(
+    type.dict('a dict of components, each with a dict of flags', z.record(z.string(), flags())),
+    'Extra flags by component, `etcd` included: `{kube-apiserver: {audit-log-maxage: 30}}`. `null` removes a flag.',
+  ),
+  kube_control_plane_taint: variable(type.boolean, 'Taint the control plane nodes that are not also in the group `nodes`.'),
+  kube_dir: variable(type.absolutePath, 'The directory on the hosts for kubeconfigs and configuration.'),
+  kube_pki: variable(type.absolutePath, 'The directory on the hosts from which components read their certificates.'),
+  kube_client_env: variable(type.dict(), 'Environment variables of the components that are API clients.'),
+  kube_custom_variables: variable(type.list('variable names', type.text), 'Your own variables that are not to be reported as misspelt.'),
+  machine_roles: variable(type.list('role names', type.text), 'Your own roles, which `machine-roles.yaml` applies to the host.'),
+  adopted_dir: variable(type.path, 'The directory on the controller with the manifests of an adopted cluster.', {
+    default: 'written by `adopt.yaml`',
+  }),
+});
+
+export const networkVariables = (type: VariableTypes): Variables => ({
+  kube_vip: variable(type.orEmpty(type.host), "The API's virtual IP (VIP): an unused address in the network of the control plane nodes.", {
+    default: 'the address of the first control plane node',
+  }),
+  kube_vip_port: variable(type.port, 'The port on which HAProxy serves the API.'),
+  kube_api_port: variable(type.port, 'The port of each API server.'),
+  kube_server: variable(type.url, 'The URL of the API in kubeconfigs. Set it to use your own load balancer.', {
+    default: '`https://KUBE_VIP:KUBE_VIP_PORT`',
+  }),
+  kube_domain: variable(type.host, 'The DNS domain of the cluster.'),
+  kube_pod_cidr: variable(type.cidr, 'The pod network.'),
+  kube_service_cidr: variable(type.cidr, 'The Service network. Its first address is the Service `kubernetes`.'),
+  kube_dns_address: variable(type.host, 'The address of the DNS Service.', { default: 'the tenth address of `kube_service_cidr`' }),
+  flannel_port: variable(type.port, "The UDP port of flannel's VXLAN."),
+  coredns_replicas: variable(type.count, 'The number of CoreDNS pods.'),
+  coredns_forward: variable(type.list('resolvers', type.text), "Upstream resolvers for external names, instead of the hosts' own."),
+  loadbalancer_router_id: variable(type.between(1, 255), 'The VRRP router ID. Clusters in one network need different IDs.'),
+  loadbalancer_unicast: variable(type.boolean, 'Send VRRP advertisements by unicast instead of multicast.'),
+  loadbalancer_advert_seconds: variable(type.seconds, 'The interval of VRRP advertisements.'),
+  loadbalancer_check_seconds: variable(type.seconds, "The timeout of keepalived's health check."),
+  loadbalancer_alive_port: variable(type.port, "The port of HAProxy's health check."),
+  loadbalancer_admin_port: variable(type.port, "The port of HAProxy's admin endpoint, through which guards drain an API server."),
+  loadbalancer_dir: variable(type.absolutePath, 'The directory on the hosts for the configuration of HAProxy and keepalived.'),
+});
+
+export const nodeVariables = (type: VariableTypes): Variables => ({
+  node_name: variable(type.text, "The host's Node name.", { default: 'its name in the inventory' }),
+  node_address: variable(type.host, 'The address at which the other hosts reach this one. With defaults 2, an IPv4 address of the host.', {
+    default: '`ansible_host`, else its name',
+  }),
+  node_interface: variable(type.orEmpty(type.text), 'The network interface for the VIP and the pod network.', {
+    default: 'the interface that has `node_address`',
+  }),
+  node_kubelet_config: variable(type.dict(), 'Fields merged over the KubeletConfiguration.'),
+  node_proxy_config: variable(type.dict(), 'Fields merged over the KubeProxyConfiguration.'),
+  node_resolv_conf: variable(type.orEmpty(type.absolutePath), 'The resolv.conf that the kubelet gives to pods.', {
+    default: "the host's, without a local stub resolver",
+  }),
+  node_kubelet_url: variable(type.url, 'Where an adopted host without a kubelet package downloads the kubelet.', { default: 'dl.k8s.io' }),
+  node_kubelet_checksum: variable(type.text, 'The checksum of that download, as `get_url` takes it.', { default: 'the published SHA-256' }),
+  masters_stop_seconds: variable(type.count, 'Seconds that a stopping API server has to finish its requests.'),
+});
+
+export const etcdVariables = (type: VariableTypes): Variables => ({
+  etcd_version: variable(type.matching('a version such as 3.7.4', /^\S+$/), 'The etcd version.', { default: 'required' }),
+  etcd_tls: variable(type.boolean, 'Use TLS between members and for clients. Set it in the inventory, where guards read it.'),
+  etcd_data_dir: variable(type.absolutePath, 'The data directory of each member.'),
+  etcd_variant: variable(
+    type.choice('docker', 'systemd', 'binary', 'adopted', 'foreign'),
+    'How a member runs: in Docker, in Docker under a unit, as a binary under a unit, or as an adopted pod or unit.',
+    { default: 'follows `kube_pattern`' },
+  ),
+  etcd_interface: variable(type.orEmpty(type.text), 'The network interface whose address the member advertises, if not `node_address`.'),
+  etcd_address: variable(type.host, 'The address that the member advertises.', {
+    default: 'that of `etcd_interface`, else `node_address`',
+  }),
+  etcd_cluster_token: variable(type.text, 'The initial cluster token.'),
+  etcd_pki: variable(type.absolutePath, "The directory on the hosts with etcd's certificates."),
+  etcd_client_port: variable(type.port, 'The port on which guards probe a member whose flags they cannot read.', { default: '`2379`' }),
+  etcd_programs: variable(type.text, "The prefix of `etcdctl`'s command line, such as its directory for an adopted unit.", {
+    default: 'follows `etcd_variant`',
+  }),
+  etcd_pulls_at_once: variable(type.count, 'How many members pull the image at a time; 0 is all.'),
+  etcd_health_tries: variable(type.positive, 'How many health checks, a second apart, a member gets to become healthy.'),
+  etcd_max_clock_skew: variable(type.seconds, "How far a member's clock may be from the controller's at bootstrap."),
+  etcd_anew: variable(type.boolean, 'Confirm bootstrapping an empty cluster after all members have lost their data.'),
+  etcd_backup_dir: variable(type.absolutePath, 'The directory on the members for snapshots.'),
+  etcd_backup_to: variable(type.path, 'The directory on the controller for snapshots.', { default: '`backups` beside the inventory' }),
+  etcd_shown: variable(type.count, 'How many snapshots of each member `etcd-restore.yaml` lists.'),
+});
+
+export const pkiVariables = (type: VariableTypes): Variables => ({
+  pki_dir: variable(type.path, 'The directory on the controller with the CAs and their keys. Back it up and keep it out of git.', {
+    default: '`pki/CLUSTER` beside the inventory',
+  }),
+  pki_config_dir: variable(type.absolutePath, 'The directory on the hosts to which kubeconfigs are written.'),
+  pki_hosts_dir: variable(type.absolutePath, 'The directory on the hosts to which certificates are written.'),
+  pki_ca_days: variable(type.positive, 'Days for which a CA is valid.'),
+  pki_ca_renew_days: variable(type.count, 'A CA is renewed when it has fewer days left.'),
+  pki_days: variable(type.positive, 'Days for which a certificate is valid.'),
+  pki_renew_days: variable(type.count, 'A certificate is renewed when it has fewer days left.'),
+  pki_all: variable(type.boolean, 'Renew every certificate that was not issued today.'),
+  pki_key_type: variable(type.choice('ECDSA-P256', 'RSA-2048'), 'The type of new keys.'),
+  pki_foreign: variable(type.choice('refuse', 'replace'), 'What to do when a host has certificates of another CA.'),
+  pki_apiserver_names: variable(type.list('names and addresses', type.text), "Extra SANs of the API server's certificate."),
+});
