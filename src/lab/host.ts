@@ -5,7 +5,7 @@ import { sh } from '../shell/sh.ts';
 import { BOOT, HOST_KEYS, USERS } from './base.ts';
 import { writeFiles } from './files.ts';
 import { makeKey } from './keys.ts';
-import { kindNamed, kindOf, recordKind, repositoryUrl } from './kinds/index.ts';
+import { kindNamed, recordKind, repositoryUrl } from './kinds/index.ts';
 import type { KindName } from './kinds/names.ts';
 import type { Host, Lab } from './lab.ts';
 import { hostnameOf, keyOf, registryOf } from './lab.ts';
@@ -13,6 +13,7 @@ import { exists, maySysResource } from './machine.ts';
 import { mountsUnder } from './mounts.ts';
 import { run } from './run.ts';
 import { RUNC_WRAPPER } from './runc.ts';
+import { secondInterfaceScript } from './second-network.ts';
 
 /** Folders of a host that lie on the machine's own file system: container engines cannot work on an overlay. */
 export const DATA = ['docker', 'containerd', 'kubelet'] as const;
@@ -23,18 +24,21 @@ export const isMade = (host: Host): Promise<boolean> => exists(baseRecordOf(host
 /** What a new host is made of. */
 export interface Template {
   readonly base: string;
-  readonly kind?: KindName;
+  readonly kind?: KindName | undefined;
+  /** Of a second interface, with the prefix length. */
+  readonly secondAddress?: string | undefined;
 }
 
 /** Makes a host's file system, a writable layer over the base; one that was made before is only mounted again, over the base it knows. */
-export const prepareHost = async (lab: Lab, host: Host, { base, kind }: Template): Promise<void> => {
+export const prepareHost = async (lab: Lab, host: Host, template: Template): Promise<void> => {
+  const { base, kind } = template;
   const madeOf = baseRecordOf(host);
   const isNew = !(await isMade(host));
   for (const name of ['upper', 'work', 'root', ...DATA]) await mkdir(join(host.dir, name), { recursive: true });
   if ((await mountsUnder(host.root)).length === 0) await mountRoot(host, isNew ? base : await readFile(madeOf, 'utf8'));
   if (!isNew) return;
   if (kind) await recordKind(host, kind);
-  await individualize(lab, host);
+  await individualize(lab, host, template);
   await writeFile(madeOf, base);
 };
 
@@ -49,17 +53,22 @@ const mountRoot = async ({ dir, root }: Host, base: string): Promise<void> => {
 };
 
 /** What no two hosts may share. */
-const individualize = async (lab: Lab, host: Host): Promise<void> => {
+const individualize = async (lab: Lab, host: Host, { kind: name, secondAddress }: Template): Promise<void> => {
   const docker = { '/etc/docker/daemon.json': `${JSON.stringify({ 'insecure-registries': [registryOf(lab)] })}\n` };
-  const name = await kindOf(host);
   const kind = name && kindNamed(name);
+  const boot = [
+    sh`set -eu`,
+    !kind?.managesNetwork && addressScript(lab, host),
+    MOUNTS,
+    secondAddress && secondInterfaceScript(secondAddress),
+  ];
   await writeFiles(host.root, {
     '/etc/hostname': `${hostnameOf(host)}\n`,
     '/etc/machine-id': `${randomUUID().replaceAll('-', '')}\n`,
     '/etc/hosts': `127.0.0.1 localhost\n::1 localhost\n`,
-    [BOOT]: [sh`set -eu`, ...(kind?.managesNetwork ? [] : [addressScript(lab, host)]), MOUNTS].join('\n'),
+    [BOOT]: boot.filter(Boolean).join('\n'),
     ...((await exists(join(host.root, 'usr/sbin/dockerd'))) ? docker : {}),
-    ...((await maySysResource()) ? {} : RUNC_WRAPPER),
+    ...(name === 'vm' || (await maySysResource()) ? {} : RUNC_WRAPPER),
     ...(name && kind?.files({ lab, host, repository: repositoryUrl(lab, name) })),
   });
   for (const path of HOST_KEYS) await makeKey(join(host.root, path), `root@${host.name}`);

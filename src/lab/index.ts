@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { KplayError } from '../model/errors.ts';
 import { baseSystem } from './base.ts';
 import { raiseBridge, removeBridge, requireBehind } from './bridge.ts';
+import { GUEST_PROGRAMS } from './guest.ts';
 import { type Template, introduce, isMade, prepareHost } from './host.ts';
 import type { ImageSet } from './images/sets.ts';
 import { images as buildImages } from './images/images.ts';
@@ -18,6 +19,7 @@ import { mirrorServices, serveMirror, stopServingMirror } from './mirror/mirror.
 import { unmountUnder } from './mounts.ts';
 import { packagesService, servePackages } from './images/packages.ts';
 import { registryService, startRegistry } from './images/registry.ts';
+import { secondAddressOf } from './second-network.ts';
 import { stopServing } from './service.ts';
 import { sshTo, untilReady } from './ssh.ts';
 import { isRunning, startHost, stopHost } from './supervisor.ts';
@@ -43,6 +45,8 @@ export interface UpOptions {
   readonly bare?: boolean;
   /** Hosts that are new are freshly installed servers of this kind, with a resolver and a package source. */
   readonly kind?: KindName;
+  /** Hosts that are new have a second interface in this network, which only they reach. */
+  readonly secondNetwork?: string;
 }
 
 /**
@@ -50,19 +54,27 @@ export interface UpOptions {
  * then stays up, `down` removes it.
  */
 export const up = async (options: UpOptions, progress: Progress, lab: Lab = labHere()): Promise<readonly Host[]> => {
-  const { count, from = 1, docker = false, registry = docker, bare = false, kind } = options;
+  const { count, from = 1, docker = false, registry = docker, bare = false, kind, secondNetwork } = options;
   if (!Number.isInteger(count) || count < 1) throw new KplayError('E_USAGE', `a lab has at least one host, not ${count}`);
+  if (kind === 'vm' && secondNetwork !== undefined)
+    throw new KplayError('E_USAGE', '--second-network does not work with --kind vm', { hint: 'choose another kind' });
   refuseAnother(lab);
   const hosts = Array.from({ length: count }, (_, i) => hostOf(lab, from + i));
-  await bootHosts({ hosts: hosts.map(host => ({ ...host, docker, bare, ...(kind && { kind }) })), registry }, progress, lab);
+  const wanted = hosts.map(host => ({
+    ...host,
+    docker,
+    bare,
+    kind,
+    secondAddress: secondNetwork && secondAddressOf(lab, host, secondNetwork),
+  }));
+  await bootHosts({ hosts: wanted, registry }, progress, lab);
   return hosts;
 };
 
 /** A host as it is to be. One that is new may have another name than its number gives it. */
-export interface Wanted extends Host {
+export interface Wanted extends Host, Omit<Template, 'base'> {
   readonly docker: boolean;
   readonly bare: boolean;
-  readonly kind?: KindName;
 }
 interface Booting {
   readonly hosts: readonly Wanted[];
@@ -75,19 +87,18 @@ export const bootHosts = async ({ hosts: wanted, registry, signal }: Booting, pr
   const kinds = new Set(wanted.flatMap(({ kind }) => kind ?? []));
   await requireMachine([
     ...NEEDED,
-    ...(kinds.size > 0 ? (['busybox', 'dpkg-deb'] as const) : []),
     ...(registry ? (['docker-registry'] as const) : []),
+    ...(kinds.size > 0 ? (['busybox', 'dpkg-deb'] as const) : []),
+    ...(kinds.has('vm') ? GUEST_PROGRAMS : []),
   ]);
   await withLock(lab.dir, async () => {
     for (const host of wanted) await refuseOtherKind(host);
     const built = new Map<KindName, Built>();
     for (const kind of kinds) built.set(kind, await buildKind({ lab, progress, signal }, kind));
     const bases = new Map<string, Template>();
-    for (const { dir, bare, kind } of wanted) {
-      bases.set(
-        dir,
-        kind ? { kind, base: built.get(kind)!.system } : { base: await baseSystem(lab, bare ? 'bare' : 'usual', progress, signal) },
-      );
+    for (const { dir, bare, kind, secondAddress } of wanted) {
+      const base = kind ? built.get(kind)!.system : await baseSystem(lab, bare ? 'bare' : 'usual', progress, signal);
+      bases.set(dir, { base, kind, secondAddress });
     }
     await mkdir(lab.dir, { recursive: true });
     await makeKey(keyOf(lab), 'kplay-lab');

@@ -17,6 +17,8 @@ const PACKAGES = {
   'dpkg-deb': 'dpkg',
   gcc: 'build-essential',
   python3: 'python3-venv',
+  'qemu-system-x86_64': 'qemu-system-x86',
+  mke2fs: 'e2fsprogs',
   mvn: 'maven',
   nginx: 'nginx-light',
   dnsmasq: 'dnsmasq-base',

@@ -1,13 +1,19 @@
 import { join } from 'node:path';
+import { KplayError } from '../model/errors.ts';
 import { sh } from '../shell/sh.ts';
 import { requireBehind } from './bridge.ts';
+import { isGuest, isGuestRunning } from './guest.ts';
 import type { Host, Lab } from './lab.ts';
 import { keyOf, knownHostsOf } from './lab.ts';
 import { run } from './run.ts';
 import { answers, until } from './wait.ts';
 
+/** Time limits are this many times longer for a guest, which may be emulated. */
+const GUEST_SLOWNESS = 20;
+
 /** The command line of an ssh client that trusts exactly this lab's keys and heeds no configuration of the user's. */
-export const sshTo = (lab: Lab, host: Host, command: readonly string[]): readonly string[] => {
+export const sshTo = async (lab: Lab, host: Host, command: readonly string[]): Promise<readonly string[]> => {
+  const seconds = String(5 * ((await isGuest(host)) ? GUEST_SLOWNESS : 1));
   const options = {
     IdentityFile: keyOf(lab),
     IdentitiesOnly: 'yes',
@@ -16,27 +22,30 @@ export const sshTo = (lab: Lab, host: Host, command: readonly string[]): readonl
     StrictHostKeyChecking: 'yes',
     LogLevel: 'ERROR',
     // A host that is down is told at once, and one that loses its power within 15 seconds.
-    ConnectTimeout: '5',
-    ServerAliveInterval: '5',
+    ConnectTimeout: seconds,
+    ServerAliveInterval: seconds,
   };
   const words = Object.entries(options).flatMap(([name, value]) => ['-o', `${name}=${value}`]);
   return ['ssh', '-F', 'none', ...words, `root@${host.address}`, ...command];
 };
 
-const BOOT_TIMEOUT_MS = 90_000;
-
 /** Returns when the host has booted to the end and, if wanted, its container engine answers. */
 export const untilReady = async (lab: Lab, host: Host, docker: boolean, signal?: AbortSignal): Promise<void> => {
   await requireBehind(lab, host.address);
   const log = `what it said is in ${join(host.dir, 'log')}`;
-  const isUp = (): Promise<boolean> => {
+  const guest = await isGuest(host);
+  const slowness = guest ? GUEST_SLOWNESS : 1;
+  const isUp = async (): Promise<boolean> => {
     signal?.throwIfAborted();
-    return answers(host.address, 22);
+    if (await answers(host.address, 22)) return true;
+    if (guest && !(await isGuestRunning(host))) throw new KplayError('E_LAB', `QEMU of ${host.name} has exited`, { hint: log });
+    return false;
   };
-  await until(`${host.name} answers on port 22`, BOOT_TIMEOUT_MS, isUp, log);
-  const [file = '', ...args] = sshTo(lab, host, [docker ? `${BOOTED}${sh`systemctl enable --quiet --now docker`}` : BOOTED]);
+  await until(`${host.name} answers on port 22`, 90_000 * slowness, isUp, log);
+  const script = `${booted(60 * slowness)}${docker ? sh`systemctl enable --quiet --now docker` : ''}`;
+  const [file = '', ...args] = await sshTo(lab, host, [script]);
   await run(file, args);
 };
 
 // Exits 1 when some unit failed: a degraded host has booted too.
-const BOOTED = sh`timeout 60 systemctl is-system-running --wait >/dev/null || [ $? = 1 ] || exit; `;
+const booted = (seconds: number): string => sh`timeout ${seconds} systemctl is-system-running --wait >/dev/null || [ $? = 1 ] || exit; `;

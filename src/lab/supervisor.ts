@@ -2,6 +2,7 @@ import { readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { sh } from '../shell/sh.ts';
 import { cgroupsFor, isSystemdMachine, makeCgroups, removeCgroups } from './cgroup.ts';
+import { isGuest, isGuestRunning, startGuest, stopGuest } from './guest.ts';
 import { DATA } from './host.ts';
 import type { Host, Lab } from './lab.ts';
 import { hostnameOf } from './lab.ts';
@@ -13,10 +14,12 @@ import { until } from './wait.ts';
 const supervisorWord = (host: Host): string => `kplay-lab:${host.dir}`;
 const nspawnWord = (host: Host): string => `--directory=${host.root}`;
 
-export const isRunning = async (host: Host): Promise<boolean> => (await processesWith(nspawnWord(host))).length > 0;
+export const isRunning = async (host: Host): Promise<boolean> =>
+  (await isGuest(host)) ? isGuestRunning(host) : (await processesWith(nspawnWord(host))).length > 0;
 
 /** Boots a host under a process of its own, which outlives this one and boots the host again whenever it asks for a reboot. */
 export const startHost = async (lab: Lab, host: Host): Promise<void> => {
+  if (await isGuest(host)) return await startGuest(lab, host);
   await leaveCgroups(host);
   const cgroups = await cgroupsFor(host.machine);
   await writeFile(recordOf(host), JSON.stringify(cgroups));
@@ -61,6 +64,7 @@ const nspawn = async (lab: Lab, host: Host): Promise<readonly string[]> => [
 
 /** Pulls the plug; a stopped host is left as it is. */
 export const stopHost = async (host: Host): Promise<void> => {
+  if (await isGuest(host)) return await stopGuest(host);
   await until(`stopping ${host.name}`, 20_000, async () => {
     const supervisors = await processesWith(supervisorWord(host));
     for (const pid of supervisors) kill(pid, 'SIGKILL');

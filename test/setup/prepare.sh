@@ -3,6 +3,7 @@
 # Needs root only for what is missing. Makes nothing that is there.
 #   prepare.sh        all of it
 #   prepare.sh lab    only what `kplay lab` needs
+#   prepare.sh vm     all of it, and QEMU for `kplay lab up --kind vm`
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 
@@ -20,6 +21,7 @@ packages=(
   # Ansible
   python3 python3-venv
 )
+[ "${1:-}" != vm ] || packages+=(qemu-system-x86 e2fsprogs)
 installed=$(dpkg-query --show --showformat='${Package}/${db:Status-Status}\n')
 missing=()
 for package in "${packages[@]}"; do grep -qx "$package/installed" <<<"$installed" || missing+=("$package"); done

@@ -1,8 +1,9 @@
-import { mkdir, readdir, rename, writeFile } from 'node:fs/promises';
+import { mkdir, readdir, rename, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { KplayError } from '../../model/errors.ts';
 import type { Lab } from '../lab.ts';
 import { lockInTurn } from '../lock.ts';
+import { exists } from '../machine.ts';
 import { run } from '../run.ts';
 
 /** A package of the archive, `name` or `name=version`; the version may be a glob. */
@@ -53,6 +54,9 @@ export const downloadPackages = async (
   for (const deb of await readdir(scratch)) if (deb.endsWith('.deb')) await rename(join(scratch, deb), join(into, deb));
 };
 
+/** An update takes seconds, and one build asks for packages many times. */
+const FRESH_MS = 300_000;
+
 /**
  * Words by which apt-get knows the packages of one suite as they are now, whatever suite this machine runs: it works on lists of its own in
  * the cache (apt.conf(5), DIRECTORIES).
@@ -63,7 +67,6 @@ const freshApt = async (lab: Lab, suite: string): Promise<readonly string[]> => 
   // apt fails where it would have to wait for another update of the same lists.
   using _lock = await lockInTurn(apt, () => undefined);
   const sources = join(apt, 'sources.list');
-  await writeFile(sources, `deb ${await mirror()} ${suite} main\n`);
   const options = optionWords({
     'Dir::Etc::SourceList': sources,
     'Dir::Etc::SourceParts': '/dev/null',
@@ -72,7 +75,12 @@ const freshApt = async (lab: Lab, suite: string): Promise<readonly string[]> => 
     'Acquire::Languages': 'none',
     'APT::Sandbox::User': 'root',
   });
-  await run('apt-get', ['--quiet', ...options, 'update']);
+  const stamp = join(apt, 'updated');
+  if (!(await exists(stamp)) || Date.now() - (await stat(stamp)).mtimeMs > FRESH_MS) {
+    await writeFile(sources, `deb ${await mirror()} ${suite} main\n`);
+    await run('apt-get', ['--quiet', ...options, 'update']);
+    await writeFile(stamp, new Date().toISOString());
+  }
   return ['--quiet', ...options];
 };
 const optionWords = (options: Readonly<Record<string, string>>): readonly string[] =>

@@ -8,8 +8,9 @@ import type { Build, Kind } from './kind.ts';
 import { KINDS, type KindName } from './names.ts';
 import { redhat } from './redhat.ts';
 import { ubuntu } from './ubuntu.ts';
+import { vm } from './vm.ts';
 
-export const kindNamed = (name: KindName): Kind => ({ debian12, debian13, ubuntu, redhat })[name];
+export const kindNamed = (name: KindName): Kind => ({ debian12, debian13, ubuntu, redhat, vm })[name];
 
 const recordOf = ({ dir }: Host): string => join(dir, 'kind');
 export const recordKind = (host: Host, name: KindName): Promise<void> => writeFile(recordOf(host), name);

@@ -146,5 +146,10 @@ export const labHosts = group({
     help: 'each a freshly installed server of this kind, with DNS and a package source',
     conflicts: ['docker', 'bare'],
   },
+  secondNetwork: {
+    type: type.text,
+    flag: '--second-network <cidr>',
+    help: 'each with a second interface in this network, which only hosts reach',
+  },
   from: { type: type.atLeast(1), flag: '--from <k>', help: 'number of the first host' },
 });
