@@ -5,6 +5,8 @@ import type { GoPrograms } from '../images/go.ts';
 
 // The image set `kubernetes` and the mirror share these, so that each is fetched or compiled once.
 export const ETCD = ['3.5.35', '3.6.16'] as const;
+// Later versions need a module that the Go module proxy does not serve.
+export const FLANNEL = '0.26.7';
 export const COREDNS = '1.14.7';
 
 /** A release of Kubernetes that conda-forge has built. */
@@ -45,3 +47,12 @@ export const corednsPrograms = async (): Promise<GoPrograms> => ({
   packages: { coredns: '.' },
   main: await sourceOf('coredns.go'),
 });
+
+export const FLANNEL_PROGRAMS: GoPrograms = {
+  module: 'github.com/flannel-io/flannel',
+  version: `v${FLANNEL}`,
+  packages: { flanneld: 'github.com/flannel-io/flannel' },
+  variables: { 'github.com/flannel-io/flannel/pkg/version.Version': `v${FLANNEL}` },
+  // Its backend for UDP.
+  cgo: true,
+};

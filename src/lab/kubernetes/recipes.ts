@@ -2,10 +2,9 @@ import type { CondaPackage } from '../images/conda.ts';
 import type { Recipe } from '../images/recipe.ts';
 import { BIN, BUSYBOX, goImage } from '../images/recipe.ts';
 import type { Release } from './programs.ts';
-import { COREDNS, ETCD, KUBERNETES, corednsPrograms, etcdPrograms } from './programs.ts';
+import { COREDNS, ETCD, FLANNEL, FLANNEL_PROGRAMS, KUBERNETES, corednsPrograms, etcdPrograms } from './programs.ts';
 
 // Versions: what conda-forge and the module proxy offer and Debian 12 has. Existing inventories name these tags.
-const FLANNEL = '0.26.7';
 const KWOK = '0.8.0';
 
 /** Images of all that a cluster needs, the machine's own packages apart. */
@@ -48,14 +47,7 @@ const IPTABLES = {
 };
 
 const FLANNELD: Recipe = {
-  ...goImage('flannel', FLANNEL, {
-    module: 'github.com/flannel-io/flannel',
-    version: `v${FLANNEL}`,
-    packages: { flanneld: 'github.com/flannel-io/flannel' },
-    variables: { 'github.com/flannel-io/flannel/pkg/version.Version': `v${FLANNEL}` },
-    // Its backend for UDP.
-    cgo: true,
-  }),
+  ...goImage('flannel', FLANNEL, FLANNEL_PROGRAMS),
   packages: [...BUSYBOX.packages, ...IPTABLES.packages],
   links: IPTABLES.links,
 };

@@ -1,7 +1,7 @@
 import type { ImageName, Versions } from '../../cluster/artifacts/table.ts';
-import { corednsPrograms, etcdPrograms } from '../kubernetes/programs.ts';
+import { FLANNEL_PROGRAMS, corednsPrograms, etcdPrograms } from '../kubernetes/programs.ts';
 import type { KubernetesProgram, Program } from './programs.ts';
-import { flannel, isPrebuilt, kubernetesProgram, programsIn, utilities } from './programs.ts';
+import { isPrebuilt, kubernetesProgram, programsIn, utilities } from './programs.ts';
 
 /** An image's bottom layer. Without packages it has no executable at all. */
 export interface Base {
@@ -101,9 +101,9 @@ const RECIPES: Readonly<Record<ImageName, (versions: Versions) => Promise<ImageR
     bindsLowPorts: '/coredns',
     config: { Entrypoint: ['/coredns'], User: 'nonroot:nonroot', WorkingDir: '/' },
   }),
-  flannel: async versions => ({
+  flannel: async () => ({
     base: { ...alpineWith(['iptables', 'nftables', 'iproute2'], ['xtables-nft-multi', 'nft', 'ip']), links: IPTABLES_LINKS },
-    programs: { '/opt/bin/flanneld': { name: 'flanneld', go: flannel(versions.flannel) } },
+    programs: { '/opt/bin/flanneld': { name: 'flanneld', go: FLANNEL_PROGRAMS } },
     config: { Entrypoint: ['/opt/bin/flanneld'] },
   }),
   haproxy: async () => ({

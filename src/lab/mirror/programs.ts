@@ -57,15 +57,6 @@ export const utilities = async (): Promise<GoPrograms> => ({
   main: await sourceOf('agnhost.go'),
 });
 
-export const flannel = (version: string): GoPrograms => ({
-  module: 'github.com/flannel-io/flannel',
-  version: `v${version}`,
-  packages: { flanneld: 'github.com/flannel-io/flannel' },
-  variables: { 'github.com/flannel-io/flannel/pkg/version.Version': `v${version}` },
-  // Its UDP backend does not compile without.
-  cgo: true,
-});
-
 export const containerd = (version: string): GoPrograms => ({
   module: 'github.com/containerd/containerd/v2',
   version: `v${version}`,

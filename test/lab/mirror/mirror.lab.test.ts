@@ -122,11 +122,15 @@ describe('images', () => {
     ['etcd', ['etcdutl', 'version'], 'etcdutl version: 3.6.16'],
     ['pause', ['-v'], 'pause.c'],
     ['coredns', ['-plugins'], 'prometheus'],
-    ['flannel', ['--version'], `v${versions.flannel}`],
+    ['flannel', ['--version'], 'v0.26.7'],
     ['haproxy', ['sh', '-c', 'docker-entrypoint.sh -v >/dev/null && id'], 'uid=99(haproxy)'],
     ['agnhost', ['netexec', '--help'], '--http-port'],
   ] as const)('%s runs under Docker', async ([name, command, expected]) => {
-    expect(await onHost(String(sh`docker run --quiet --rm --network=none ${mirrored(name)} ${command} 2>&1`))).toContain(expected);
+    expect(
+      await onHost(
+        String(sh`docker pull --quiet ${mirrored(name)} >/dev/null && docker run --rm --network=none ${mirrored(name)} ${command} 2>&1`),
+      ),
+    ).toContain(expected);
   });
   test.for(['kube-apiserver', 'etcd', 'pause', 'coredns'] as const)('%s has no shell', async name => {
     await expect(onHost(String(sh`docker run --rm --network=none --entrypoint=/bin/sh ${mirrored(name)}`))).rejects.toMatchObject({
