@@ -10,7 +10,7 @@ import { folder, kplay } from '../cli/_kplay.ts';
 export const quiet = (): void => {};
 
 interface Run {
-  /** The entry point: `ROLE` or `ROLE/TASKS`. */
+  /** Entry points, between spaces: `ROLE` or `ROLE/TASKS`. */
   readonly role?: string;
   readonly vars?: Readonly<Record<string, unknown>>;
   /** Groups, in the INI format. */
@@ -25,7 +25,7 @@ interface OneHost {
   readonly changed: (run?: Run) => Promise<number | string>;
 }
 
-/** A lab of the test file's own, which the file brings up with one host, h1. */
+/** A lab of the calling suite's own, removed after it. The suite brings up its one host, h1. */
 export const oneHost = (): OneHost => {
   const scratch = mkdtempSync(join(tmpdir(), 'kplay-host-'));
   const network = (process.env['KPLAY_LAB_NETWORK'] ?? '10.89.0.0/24').replace(/0\/24$/, '128/25');
@@ -42,8 +42,11 @@ export const oneHost = (): OneHost => {
       return `${stdout}${stderr}`.trim();
     },
     async changed({ role = 'host', vars = {}, groups = '[nodes]\nh1', flags = [] } = {}) {
-      const [name, tasks_from = 'main'] = role.split('/');
-      const play = [{ hosts: 'h1', gather_facts: false, tasks: [{ include_role: { name, tasks_from } }] }];
+      const tasks = role.split(' ').map(entry => {
+        const [name, tasks_from = 'main'] = entry.split('/');
+        return { include_role: { name, tasks_from } };
+      });
+      const play = [{ hosts: 'h1', gather_facts: false, tasks }];
       const { code, stdout, stderr } = await kplay(
         folder({ 'play.yaml': JSON.stringify(play), groups }),
         ['run', '-i', inventoryOf(lab), '-i', 'groups', 'play.yaml', '-e', JSON.stringify(vars), ...flags],

@@ -19,14 +19,12 @@
   shell: LC_ALL=C apt-cache depends docker.io 2>/dev/null | sed -n 's/.* \(docker-cli\)$/\1/p' | sort -u
   register: host_docker_client
   changed_when: false
-  check_mode: false
   when: "'docker' in host_missing and host_package_of.docker == 'docker.io'"
 
 # A package that would remove another, as Debian's Docker would remove Docker's own, is refused. A held one may be installed where no Docker runs.
 - name: Install packages with apt
   apt:
     name: "{{ host_packages + host_docker_client.stdout_lines | default([]) }}"
-    update_cache: "{{ ansible_check_mode }}"
     install_recommends: false
     fail_on_autoremove: true
     allow_change_held_packages: "{{ 'dockerd' in host_missing }}"

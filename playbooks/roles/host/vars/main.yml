@@ -6,6 +6,7 @@ host_package_names:
     dockerd: docker.io
     ip: iproute2
     modprobe: kmod
+    mountpoint: util-linux
     nft: nftables
     nsenter: util-linux
     pidof: sysvinit-utils
@@ -20,6 +21,7 @@ host_package_names:
     iptables: iptables-nft
     modprobe: kmod
     mount: util-linux
+    mountpoint: util-linux
     nft: nftables
     nsenter: util-linux
     pidof: procps-ng
