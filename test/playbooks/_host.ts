@@ -15,6 +15,8 @@ interface Run {
   readonly vars?: Readonly<Record<string, unknown>>;
   /** Groups, in the INI format. */
   readonly groups?: string;
+  /** A condition that must hold afterwards. */
+  readonly that?: string;
   readonly flags?: readonly string[];
 }
 interface OneHost {
@@ -41,12 +43,12 @@ export const oneHost = (): OneHost => {
       const { stdout, stderr } = spawnSync(file, args, { encoding: 'utf8' });
       return `${stdout}${stderr}`.trim();
     },
-    async changed({ role = 'host', vars = {}, groups = '[nodes]\nh1', flags = [] } = {}) {
+    async changed({ role = 'host', vars = {}, groups = '[nodes]\nh1', flags = [], that = 'true' } = {}) {
       const tasks = role.split(' ').map(entry => {
         const [name, tasks_from = 'main'] = entry.split('/');
         return { include_role: { name, tasks_from } };
       });
-      const play = [{ hosts: 'h1', gather_facts: false, tasks }];
+      const play = [{ hosts: 'h1', gather_facts: false, tasks: [...tasks, { assert: { that } }] }];
       const { code, stdout, stderr } = await kplay(
         folder({ 'play.yaml': JSON.stringify(play), groups }),
         ['run', '-i', inventoryOf(lab), '-i', 'groups', 'play.yaml', '-e', JSON.stringify(vars), ...flags],

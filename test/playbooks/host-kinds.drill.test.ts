@@ -1,5 +1,5 @@
 import { connect } from 'node:net';
-import { beforeAll, describe, expect, test, vi } from 'vitest';
+import { beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { up } from '../../src/lab/index.ts';
 import { oneHost, quiet } from './_host.ts';
 
@@ -7,6 +7,28 @@ vi.setConfig({ testTimeout: 900_000, hookTimeout: 1_800_000 });
 
 const DOCKER = { role: 'host/packages', vars: { host_programs: ['dockerd', 'docker', 'containerd', 'iptables', 'curl'] } };
 const KEEPALIVED = { role: 'host/packages', vars: { host_programs: ['keepalived', 'tar', 'conntrack', 'ip', 'mountpoint', 'pidof'] } };
+
+const PORTS = [2379, 2380, 6443, 10250, 30000];
+/** A command that returns once the ports accept connections, and prints the ID of the process that keeps them open. */
+const listen = (ports: readonly number[]): string => `python3 -c "import os, socket, time
+kept = [socket.create_server(('', port)) for port in [${ports.join()}]]
+if pid := os.fork(): print(pid)
+else: os.closerange(0, 3); time.sleep(3600)"`;
+
+/** A command that builds, in the current directory, an RPM with one empty file. */
+const rpm = (name: string, version: string, release: string, file: string): string => `cat >spec <<END
+Name: ${name}
+Version: ${version}
+Release: ${release}
+Summary: sample
+License: MIT
+%description
+%install
+install -D /dev/null %{buildroot}${file}
+%files
+${file}
+END
+rpmbuild -bb --quiet --define "_rpmdir $PWD" spec`;
 
 describe('debian13', () => {
   const { lab, h1, changed } = oneHost();
@@ -26,7 +48,7 @@ describe('debian13', () => {
   });
 
   test("the runtime's packages are held", async () => {
-    expect(await changed({ role: 'runtime/held runtime/outdated' })).toBe(1);
+    expect(await changed({ role: 'runtime/held runtime/outdated', that: 'not runtime_wants_boot' })).toBe(1);
     expect(await h1('apt-mark showhold')).toBe('containerd\ndocker.io\nrunc');
   });
 });
@@ -36,10 +58,14 @@ describe.for(['ubuntu', 'redhat'] as const)('%s', kind => {
   let address = '';
   beforeAll(async () => {
     address = (await up({ count: 1, kind }, quiet, lab))[0]?.address ?? '';
-    await h1('for port in 2379 2380 6443 10250 30000; do systemd-run -q python3 -m http.server $port; done');
-    await expect.poll(() => h1("ss -Htln 'sport > 2000' | grep -c 0.0.0.0:"), { timeout: 120_000 }).toBe('5');
   });
 
+  /** For one test only: the etcd guard takes whatever listens on 2379 for a member. */
+  const listening = async (): Promise<void> => {
+    const pid = await h1(listen(PORTS));
+    expect(pid).toMatch(/^\d+$/);
+    onTestFinished(() => h1(`kill ${pid}`).then(quiet));
+  };
   /** Whether this machine gets through. A firewall that drops the packets gives no answer at all. */
   const isOpen = (port: number): Promise<boolean> =>
     new Promise(resolve => {
@@ -51,9 +77,8 @@ describe.for(['ubuntu', 'redhat'] as const)('%s', kind => {
       socket.on('connect', end(true)).on('error', end(false)).on('timeout', end(false));
     });
   const openPorts = async (): Promise<readonly number[]> => {
-    const ports = [2379, 2380, 6443, 10250, 30000];
-    const open = await Promise.all(ports.map(isOpen));
-    return ports.filter((_, i) => open[i]);
+    const open = await Promise.all(PORTS.map(isOpen));
+    return PORTS.filter((_, i) => open[i]);
   };
   const reload = (): Promise<string> => h1(kind === 'ubuntu' ? 'ufw reload' : 'firewall-cmd --reload');
   const workers = Array.from({ length: 300 }, (_, i) => `w${i} node_address=10.7.${(i + 5) >> 8}.${(i + 5) & 255}`);
@@ -63,6 +88,7 @@ describe.for(['ubuntu', 'redhat'] as const)('%s', kind => {
   });
 
   test("the firewall admits this machine to the ports of the group that it is in, and the administrator's rules stay", async () => {
+    await listening();
     const self = `self node_address=${lab.gateway}`;
     expect(await changed({ ...cluster(), flags: ['--check'] })).toBeGreaterThan(0);
     expect(await changed({ role: 'host/firewall', groups: cluster().groups })).toBe(0);
@@ -89,19 +115,21 @@ describe.for(['ubuntu', 'redhat'] as const)('%s', kind => {
 ip address add ${network}.1/24 dev veth${name}; ip link set veth${name} up
 ip -n ${name} address add ${network}.2/24 dev eth0; ip -n ${name} link set eth0 up; ip -n ${name} route add default via ${network}.1`;
     const reaches = (from: string, to: string, port: number): Promise<string> =>
-      h1(`ip netns exec ${from} timeout 20 bash -c ': </dev/tcp/${to}/${port}' 2>/dev/null && echo yes || echo no`);
+      h1(`ip netns exec ${from} timeout 5 bash -c ': </dev/tcp/${to}/${port}' 2>/dev/null && echo yes || echo no`);
+    await listening();
     expect(await h1(`${wire('pod', '10.244.0')}\n${wire('far', '192.0.2')}`)).toBe('');
-    await h1('systemd-run -q ip netns exec far python3 -c "import socket, time; s = socket.create_server((\'\', 80)); time.sleep(900)"');
-    await expect.poll(() => reaches('pod', '192.0.2.2', 80), { timeout: 60_000 }).toBe('yes');
+    await h1(`ip netns exec far ${listen([80])}`);
+    expect(await reaches('pod', '192.0.2.2', 80)).toBe('yes');
     expect(await reaches('pod', address, 10250)).toBe('yes');
     expect(await reaches('far', address, 10250)).toBe('no');
   });
 
   test.runIf(kind === 'redhat')("NetworkManager leaves the pod network's interfaces alone", async () => {
-    await h1('for name in cni0 flannel.1 other0; do ip link add $name type bridge; ip link set $name up; done');
+    await h1(`for name in cni0 flannel.1 other0; do
+ip link add $name type bridge; ip address add 198.51.100.1/32 dev $name; ip link set $name up; done`);
     expect(await h1('NetworkManager --print-config')).toContain('interface-name:cni0');
-    const reasons = await h1('for name in cni0 flannel.1; do nmcli -g GENERAL.STATE device show $name; done');
-    expect(reasons).toBe('10 (unmanaged)\n10 (unmanaged)');
+    const managed = "nmcli -t -f DEVICE,STATE device | grep -E '^(cni0|flannel.1|other0):' | grep -v :unmanaged | cut -d : -f 1";
+    await expect.poll(() => h1(managed), { timeout: 60_000 }).toBe('other0');
     expect(await h1('nmcli -t -f STATE connection show --active')).toContain('activated');
   });
 
@@ -117,11 +145,9 @@ ip -n ${name} address add ${network}.2/24 dev eth0; ip -n ${name} link set eth0 
 
   test.runIf(kind === 'redhat')("dnf upgrades the runtime's packages for patch.yaml only", async () => {
     await h1(`mkdir /srv/newer; cd /srv/newer; echo exclude=sample >>/etc/dnf/dnf.conf
-printf 'Name: containerd.io\\nVersion: 99\\nRelease: 1\\nSummary: s\\nLicense: l\\n%%description\\n%%install
-install -D /dev/null %%{buildroot}/usr/bin/containerd\\n%%files\\n/usr/bin/containerd\\n' >c.spec
-printf 'Name: sample2\\nVersion: 1\\nRelease: 1\\nSummary: s\\nLicense: l\\n%%description\\n%%install
-install -D /dev/null %%{buildroot}/usr/bin/sample2\\n%%files\\n/usr/bin/sample2\\n' >s.spec
-rpmbuild -bb --quiet --define "_rpmdir $PWD" c.spec s.spec; createrepo_c --quiet .`);
+${rpm('containerd.io', '99', '1', '/usr/bin/containerd')}
+${rpm('sample2', '1', '1', '/usr/bin/sample2')}
+createrepo_c --quiet .`);
     const repository = { runtime_repository: 'file:///srv/newer', host_programs: ['sample2'] };
     expect(await changed({ role: 'host/packages', vars: repository })).toMatch(/GPG|not signed/);
     expect(await changed({ role: 'host/packages', vars: { ...repository, runtime_repository_trusted: true } })).toBe(2);
@@ -131,7 +157,17 @@ rpmbuild -bb --quiet --define "_rpmdir $PWD" c.spec s.spec; createrepo_c --quiet
     expect(await h1('grep exclude /etc/dnf/dnf.conf')).toMatch(/^exclude=containerd.io .*sample$/);
     const version = "rpm -q --queryformat '%{VERSION}' containerd.io";
     expect(await h1(`dnf -qy upgrade >/dev/null && ${version}`)).toMatch(/^1\./);
-    expect(await changed({ role: 'runtime/outdated runtime/patched' })).toBe(1);
+    expect(await changed({ role: 'runtime/outdated', that: "runtime_outdated == ['containerd.io']" })).toBe(0);
+    expect(await changed({ role: 'runtime/outdated runtime/patched', that: 'runtime_outdated == []' })).toBe(1);
     expect(await h1(version)).toBe('99');
+  });
+
+  test.runIf(kind === 'redhat')('a reboot is due once a newer kernel is installed', async () => {
+    const install = (release: string, directory: string): Promise<string> =>
+      h1(`cd $(mktemp -d); ${rpm('kernel-core', '5.14.0', release, `/lib/modules/${directory}/vmlinuz`)}; sleep 1; rpm -i */*.rpm`);
+    await install('427.el9', '$(uname -r)');
+    expect(await changed({ role: 'runtime/outdated', that: 'not runtime_wants_boot' })).toBe(0);
+    await install('427.13.1.el9_4', 'newer');
+    expect(await changed({ role: 'runtime/outdated', that: 'runtime_wants_boot' })).toBe(0);
   });
 });

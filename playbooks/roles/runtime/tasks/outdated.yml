@@ -7,12 +7,10 @@
 # The names of RPM kernels do not sort by age (427.el9 is older than 427.13.1.el9_4), and the one installed last is the one that boots.
 - name: Check whether a reboot is due
   shell: |
-    running=/boot/vmlinuz-$(uname -r)
-    if package=$(rpm -qf --queryformat '%{NAME}' "/lib/modules/$(uname -r)/vmlinuz" 2>/dev/null); then
-      newest=$(rpm -q --queryformat '%{INSTALLTIME} %{VERSION}-%{RELEASE}.%{ARCH}\n' "$package" | sort -n | tail -n 1)
-      newest=/boot/vmlinuz-${newest#* } running=${running%+*}
+    if running=$(rpm -qf "/lib/modules/$(uname -r)/vmlinuz" 2>/dev/null); then
+      newest=$(rpm -q --last "${running%-*-*}" | sed -n '1s/ .*//p')
     else
-      newest=$(ls -v /boot/vmlinuz-* 2>/dev/null | tail -n 1)
+      running=/boot/vmlinuz-$(uname -r) newest=$(ls -v /boot/vmlinuz-* 2>/dev/null | tail -n 1)
     fi
     if [ -e /run/reboot-required ] || { [ -n "$newest" ] && [ "$newest" != "$running" ]; }; then echo due; fi
   register: runtime_boot
