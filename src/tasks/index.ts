@@ -18,6 +18,9 @@ import { authorizedKey } from './ssh/authorized_key.ts';
 import { blockinfile } from './edit/blockinfile.ts';
 import { certificate } from './certificates/certificate.ts';
 import { certificateInfo } from './certificates/certificate_info.ts';
+import { clusterInspect } from './cluster/cluster_inspect.ts';
+import { clusterPreflight } from './cluster/cluster_preflight.ts';
+import { clusterProbe, clusterProbePlan } from './cluster/cluster_probe.ts';
 import { command, shell } from './commands/command.ts';
 import { containerdConfig } from './cluster/containerd_config.ts';
 import { containerdHosts } from './cluster/containerd_hosts.ts';
@@ -107,6 +110,10 @@ const modules: readonly (AnyModule | AnyApiModule | Action)[] = [
   blockinfile,
   certificate,
   certificateInfo,
+  clusterInspect,
+  clusterPreflight,
+  clusterProbe,
+  clusterProbePlan,
   command,
   containerdConfig,
   containerdHosts,

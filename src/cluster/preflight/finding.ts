@@ -2,6 +2,7 @@ import type { Cluster, InspectedHost, Problem } from './cluster.ts';
 
 /** The checks by the names that reports, `preflight_ignore` and docs/requirements.md use. */
 export const CHECKS = [
+  'inspection',
   'root',
   'os',
   'architecture',
@@ -54,6 +55,6 @@ export const errorUnlessSettled = (host: InspectedHost, cluster: Cluster): Sever
 
 /** One line for each problem, with all the hosts that have it. */
 export const findingLines = (findings: readonly Finding[]): readonly string[] =>
-  [...Map.groupBy(findings, ({ check, problem, remedy }) => `${problem} [${check}]. Fix: ${remedy}`)].map(
+  [...Map.groupBy(findings, ({ check, problem, remedy }) => `${problem.replace(/\.$/, '')} [${check}]. Fix: ${remedy}`)].map(
     ([text, same]) => `${[...new Set(same.map(({ host }) => host ?? 'inventory'))].join(', ')}: ${text}`,
   );

@@ -1,5 +1,5 @@
 #!/bin/sh
-# look.sh ADDRESS INTERFACE DATA: what a host is like, a line a fact.
+# look.sh ADDRESS INTERFACE DATA: a few facts of a host, one a line. Role traffic uses it.
 echo "clock=$(date +%s)"
 echo "swap=$(awk 'NR > 1' /proc/swaps | wc -l | tr -d ' ')"
 echo "free_mb=$(df -Pk /var | awk 'END { print int($4 / 1024) }')"

@@ -4,18 +4,15 @@
     name: cluster
     tasks_from: api
 
-- name: look at the host
-  script: look.sh {{ kube_vip }} {{ node_interface }} {{ etcd_data_dir | default('/var/etcd/data') }}
-  register: preflight_look
-  changed_when: false
-  check_mode: false
-
-- name: refuse a disk that is nearly full
-  assert:
-    that: preflight_seen.free_mb | int >= preflight_min_free_mb
-    fail_msg: "{{ inventory_hostname }} has {{ preflight_seen.free_mb }} MB free in /var, and {{ preflight_min_free_mb }} are needed (preflight_min_free_mb)"
+- name: Check the hosts against the new versions
   vars:
-    preflight_seen: "{{ dict(preflight_look.stdout_lines | map('split', '=')) }}"
+    preflight_upgrades: true
+  block:
+    - name: Inspect the hosts
+      import_tasks: inspect.yml
+
+    - name: Report the problems
+      import_tasks: report.yml
 
 - name: see how long certificates are good for
   find:
