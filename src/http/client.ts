@@ -10,7 +10,7 @@ export interface Origin {
   readonly host: string;
   readonly port: number;
   /** Set for https. */
-  readonly tls?: Pick<ConnectionOptions, 'ca' | 'cert' | 'key' | 'servername' | 'rejectUnauthorized'>;
+  readonly tls?: Pick<ConnectionOptions, 'ca' | 'cert' | 'key' | 'servername' | 'rejectUnauthorized' | 'secureContext'>;
   /** Sent with every request. */
   readonly headers?: Headers;
 }

@@ -5,6 +5,7 @@ import { age } from './certificates/age.ts';
 import { alternatives } from './system/alternatives.ts';
 import { apt, packageModule } from './packages/apt.ts';
 import { archive } from './archives/archive.ts';
+import { artifactBundle } from './cluster/artifact_bundle.ts';
 import { artifactCheck } from './cluster/artifact_check.ts';
 import { artifactFile } from './cluster/artifact_file.ts';
 import { artifactImage } from './cluster/artifact_image.ts';
@@ -97,6 +98,7 @@ const modules: readonly (AnyModule | AnyApiModule | Action)[] = [
   alternatives,
   apt,
   archive,
+  artifactBundle,
   artifactCheck,
   artifactFile,
   artifactImage,

@@ -247,6 +247,12 @@ export const COMMANDS: readonly CommandDefinition[] = [
     run: async (system, flags: Options) => (await import('./kubeconfig.ts')).printKubeconfig(flags, system),
   },
   {
+    usage: 'bundle <directory>',
+    summary: "download a cluster's images and release files for an offline installation",
+    options: [command.bundling, vaultPasswords, hosts, lines],
+    run: async (system, directory: string, flags: Options) => (await import('./bundle.ts')).writeBundle(directory, flags, system),
+  },
+  {
     usage: 'logs <name>',
     summary: 'print the log of an application, a pod, a host or a component',
     options: [command.logLines, vaultPasswords, hosts, connection, becoming],

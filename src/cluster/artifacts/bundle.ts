@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { KplayError } from '../../model/errors.ts';
-import { type Lock, lockedDigest, readLock } from './lock.ts';
+import { type Lock, lockedDigest, readLock, selectEntries } from './lock.ts';
 import type { ImageReference } from './reference.ts';
 import { type Artifacts, releaseOf } from './resolve.ts';
 import type { Architecture } from './table.ts';
@@ -61,7 +61,5 @@ export const entriesFromBundle = (bundle: Bundle, { images, files }: Artifacts, 
     });
   const names = [...images.map(({ name }) => name), ...urls];
   checkAgreement(bundle, lock, names);
-  const pick = (entries: Lock['files']): Lock['files'] =>
-    Object.fromEntries(Object.entries(entries).filter(([name]) => names.includes(name)));
-  return { images: pick(bundled.images), files: pick(bundled.files) };
+  return selectEntries(bundled, names);
 };

@@ -1,5 +1,6 @@
 import type { IncomingHttpHeaders } from 'node:http';
 import type { Duplex } from 'node:stream';
+import type { SecureContext } from 'node:tls';
 import { HttpClient, type Origin } from '../../http/client.ts';
 import { KplayError } from '../../model/errors.ts';
 import { hostnameOf, type Login, portOf, proxyFor, type Sources } from './sources.ts';
@@ -68,12 +69,20 @@ export const readDocument = async (response: Response): Promise<Buffer> => {
   return Buffer.concat(chunks);
 };
 
+/** The controller's CAs and these. Parsing them all takes as long as many handshakes, so connections share the result. */
+export const trusting = (ca: string): SecureContext => {
+  const { createSecureContext, getCACertificates } = process.getBuiltinModule('node:tls');
+  return createSecureContext(ca === '' ? {} : { ca: [...getCACertificates(), ca] });
+};
+
 /** HTTP requests to artifact sources, with their proxy and CA. Failures are E_STATE with a remedy, or the reason of the network's signal. */
 export class Downloader {
   readonly sources: Sources;
   readonly #network: Network;
+  readonly #secureContext: SecureContext;
 
-  constructor(sources: Sources, network: Network) {
+  constructor(sources: Sources, network: Network, secureContext = trusting(sources.ca)) {
+    this.#secureContext = secureContext;
     this.sources = sources;
     this.#network = network;
   }
@@ -134,9 +143,7 @@ export class Downloader {
 
   #origin(url: URL): Origin {
     const origin = { host: hostnameOf(url), port: portOf(url) };
-    if (url.protocol === 'http:') return origin;
-    const { ca } = this.sources;
-    return { ...origin, tls: ca === '' ? {} : { ca: [...process.getBuiltinModule('node:tls').getCACertificates(), ca] } };
+    return url.protocol === 'http:' ? origin : { ...origin, tls: { secureContext: this.#secureContext } };
   }
 
   #direct(url: URL): HttpClient {

@@ -48,6 +48,12 @@ export const entriesOf = ({ images, files }: Lock): readonly (readonly [name: st
   ...Object.entries(files),
 ];
 
+export const selectEntries = ({ images, files }: Lock, names: readonly string[]): Lock => {
+  const select = (entries: Lock['files']): Lock['files'] =>
+    Object.fromEntries(Object.entries(entries).filter(([name]) => names.includes(name)));
+  return { images: select(images), files: select(files) };
+};
+
 /** A reference with a digest needs no entry. */
 export const lockedDigest = (lock: Lock, { name, version }: ImageReference): string | undefined =>
   isDigest(version) ? version : lock.images[name];

@@ -2,6 +2,7 @@ import { statSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { resolve } from 'node:path';
 import * as z from 'zod';
+import { Downloader, type Network, trusting } from '../../cluster/artifacts/download.ts';
 import { EMPTY_LOCK, type Lock, readLock } from '../../cluster/artifacts/lock.ts';
 import { parseReference } from '../../cluster/artifacts/reference.ts';
 import type { Artifacts } from '../../cluster/artifacts/resolve.ts';
@@ -79,6 +80,9 @@ export const sourcesOf = async ({ mirror, mirrors, ca, logins, proxy, no_proxy }
   checkSources(sources);
   return sources;
 };
+
+export const downloaderOf = async (sources: Sources, network: Network, controller: Controller): Promise<Downloader> =>
+  new Downloader(sources, network, await controller.once(`trusting ${sources.ca}`, async () => trusting(sources.ca)));
 
 export const lockPathOf = ({ lock }: SourcesArg): string => {
   if (lock === '')

@@ -1,6 +1,5 @@
 import type * as z from 'zod';
 import { entriesFromBundle, openBundle } from '../../cluster/artifacts/bundle.ts';
-import { Downloader } from '../../cluster/artifacts/download.ts';
 import { lockedDigest } from '../../cluster/artifacts/lock.ts';
 import { type Installed, stillNeeded } from '../../cluster/artifacts/needs.ts';
 import { architectureOf, installed, machine } from '../../cluster/artifacts/probes.ts';
@@ -11,7 +10,7 @@ import { KplayError } from '../../model/errors.ts';
 import type { Controller, Fields } from '../../model/module.ts';
 import { argsOf } from '../arguments/args.ts';
 import { defineApi } from '../arguments/define.ts';
-import { artifactsArgs, artifactsOf, binDirectoryArg, bundleOf, directoryArg, lockOf, sourcesOf } from './artifact-args.ts';
+import { artifactsArgs, artifactsOf, binDirectoryArg, bundleOf, directoryArg, downloaderOf, lockOf, sourcesOf } from './artifact-args.ts';
 import { keepTunnel } from './artifact_lock.ts';
 
 const args = argsOf(() => ({ ...artifactsArgs(), directory: directoryArg(), bin_dir: binDirectoryArg() }));
@@ -27,7 +26,7 @@ const onePer = <T>(items: readonly T[], keyOf: (item: T) => string): readonly T[
 
 const findProblems = async (params: z.output<typeof args>, controller: Controller, tunnel: ApiTunnel): Promise<readonly Fields[]> => {
   const [wanted, lock, bundle] = [artifactsOf(params), lockOf(params.sources), bundleOf(params.sources)];
-  const downloader = new Downloader(await sourcesOf(params.sources, controller), tunnel);
+  const downloader = await downloaderOf(await sourcesOf(params.sources, controller), tunnel, controller);
   const seen = await tunnel.observe<{ machine: string; has: Installed }>({ machine, has: installed(params.bin_dir, params.directory) });
   const architecture = architectureOf(seen.machine);
   if (bundle !== undefined) {

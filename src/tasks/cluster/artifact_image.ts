@@ -88,7 +88,7 @@ export const artifactImage = definePrepared<{ local: LocalImage | undefined; mac
   analyze({ image, digest, isPinned }, { local }) {
     const changes: Change[] = [];
     if (local === undefined || (digest ?? local.digest) !== local.digest)
-      changes.push({ path: image.name, key: 'digest', before: local?.digest ?? null, after: digest ?? image.version });
+      changes.push({ path: image.name, key: 'digest', before: local?.digest ?? null, after: digest ?? 'that of the tag' });
     if (isPinned && local?.isPinned !== true) changes.push({ path: image.name, key: 'pinned', before: false, after: true });
     return changes;
   },

@@ -1,5 +1,4 @@
 import { entriesFromBundle, openBundle } from '../../cluster/artifacts/bundle.ts';
-import { Downloader } from '../../cluster/artifacts/download.ts';
 import { addToLock, EMPTY_LOCK, entriesOf, type Lock } from '../../cluster/artifacts/lock.ts';
 import { architectureOf, machine } from '../../cluster/artifacts/probes.ts';
 import { isEmpty, resolveEntries, unlocked } from '../../cluster/artifacts/resolve.ts';
@@ -8,7 +7,7 @@ import type { ApiTunnel } from '../../model/api-tunnel.ts';
 import type { Changes } from '../../model/module.ts';
 import { argsOf } from '../arguments/args.ts';
 import { defineApi } from '../arguments/define.ts';
-import { artifactsArgs, artifactsOf, bundleOf, lockOf, lockPathOf, sourcesOf } from './artifact-args.ts';
+import { artifactsArgs, artifactsOf, bundleOf, downloaderOf, lockOf, lockPathOf, sourcesOf } from './artifact-args.ts';
 
 /** These modules keep no client between requests. */
 export const keepTunnel = (_ready: unknown, tunnel: ApiTunnel): Promise<{ readonly tunnel: ApiTunnel } & Disposable> =>
@@ -40,9 +39,10 @@ export const artifactLock = defineApi({
     if (bundle === undefined && isEmpty(unlocked(wanted, lock, ARCHITECTURES))) return EMPTY_LOCK;
     const architecture = architectureOf(await tunnel.observe<string>(machine));
     if (bundle !== undefined) return entriesFromBundle(openBundle(bundle), wanted, lock, architecture);
+    const downloader = await downloaderOf(sources, tunnel, controller);
     // One host asks for all that have the same sources.
     const route = JSON.stringify([sources.mirror, sources.mirrors, sources.proxy]);
-    return resolveEntries(unlocked(wanted, lock, [architecture]), [architecture], new Downloader(sources, tunnel), (key, make) =>
+    return resolveEntries(unlocked(wanted, lock, [architecture]), [architecture], downloader, (key, make) =>
       controller.once(`artifact_lock ${route} ${key}`, make),
     );
   },

@@ -18,6 +18,11 @@ export const kubeconfigOutput = group({
   clusterName: { type: type.text, flag: '--name <name>', help: "the cluster's name in the kubeconfig" },
 });
 
+/** `kplay bundle`. */
+export const bundling = group({
+  arch: { type: type.list, flag: '--arch <list>', help: 'CPU architectures of the hosts: amd64 (the default), arm64, or amd64,arm64' },
+});
+
 /** `kplay inventory`. */
 export const inventoryView = group(
   {

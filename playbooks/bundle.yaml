@@ -1,0 +1,12 @@
+# Downloads the cluster's images and release files into a directory, for hosts without internet access (docs/offline.md). Connects to no host.
+#   kplay bundle -i inventories/prod [-e kube_version=…] [--arch amd64,arm64] OUTPUT
+- name: Write a bundle
+  hosts: masters
+  gather_facts: false
+  become: false
+  tasks:
+    - name: Download the artifacts
+      import_role:
+        name: artifacts
+        tasks_from: bundle
+      run_once: true
