@@ -13,8 +13,8 @@ export const artifactVariables = (type: VariableTypes): Variables => ({
   ),
   artifact_mirror: variable(type.orEmpty(type.url), 'One URL prefix that mirrors all images and release files.'),
   artifact_mirrors: variable(
-    type.dict('a dict of source hosts, each with a URL', z.record(z.string(), type.url.schema)),
-    'URL prefixes by source host. They take precedence over `artifact_mirror`.',
+    type.dict('a dict of source hosts, each with a URL', z.record(z.string(), type.orEmpty(type.url).schema)),
+    'URL prefixes by source host. They take precedence over `artifact_mirror`; an empty one exempts its host.',
   ),
   artifact_ca: variable(type.orEmpty(type.path), 'A PEM file on the controller with the CA of a mirror or a proxy.'),
   artifact_logins: variable(

@@ -1,4 +1,5 @@
 import { existsSync, mkdirSync, readdirSync } from 'node:fs';
+import type * as z from 'zod';
 import { bundleLockPath, checkAgreement } from '../../cluster/artifacts/bundle.ts';
 import { missingItems, writeItem } from '../../cluster/artifacts/bundle-writer.ts';
 import { Downloader } from '../../cluster/artifacts/download.ts';
@@ -6,6 +7,7 @@ import { addToLock, EMPTY_LOCK, extendLock, type Lock, readLock, selectEntries }
 import { releaseOf, resolveEntries, unlocked } from '../../cluster/artifacts/resolve.ts';
 import { ARCHITECTURES } from '../../cluster/artifacts/table.ts';
 import { KplayError } from '../../model/errors.ts';
+import type { Controller } from '../../model/module.ts';
 import { argsOf, choice, listOf, path } from '../arguments/args.ts';
 import { defineApi } from '../arguments/define.ts';
 import { artifactsArgs, artifactsOf, controllerPath, lockOf, lockPathOf, sourcesOf } from './artifact-args.ts';
@@ -38,23 +40,26 @@ const createDirectory = (directory: string): void => {
   }
 };
 
+const prepare = async (params: z.output<typeof args>, controller: Controller) => ({
+  directory: controllerPath(params.dest),
+  bundled: existingLock(controllerPath(params.dest)),
+  architectures: [...new Set(params.architectures)],
+  wanted: artifactsOf(params),
+  sources: await sourcesOf(params.sources, controller),
+  lockPath: lockPathOf(params.sources),
+  lock: lockOf(params.sources),
+});
+type Ready = Awaited<ReturnType<typeof prepare>>;
+
 export const artifactBundle = defineApi({
   name: 'artifact_bundle',
   summary: 'Download images and release files into a directory on the controller, from which hosts without internet access are installed.',
   args,
 
-  prepare: async (params, controller) => ({
-    directory: controllerPath(params.dest),
-    bundled: existingLock(controllerPath(params.dest)),
-    architectures: [...new Set(params.architectures)],
-    wanted: artifactsOf(params),
-    sources: await sourcesOf(params.sources, controller),
-    lockPath: lockPathOf(params.sources),
-    lock: lockOf(params.sources),
-  }),
+  prepare,
   connect: keepTunnel,
 
-  async observe({ directory, bundled, architectures, wanted, sources, lock }, { tunnel }) {
+  async observe({ directory, bundled, architectures, wanted, sources, lock }: Ready, { tunnel }) {
     const urls = wanted.files.flatMap(file => ARCHITECTURES.map(architecture => releaseOf(file, architecture).url));
     const names = [...wanted.images.map(({ name }) => name), ...urls];
     checkAgreement({ directory, lock: bundled }, lock, names);
@@ -79,7 +84,7 @@ export const artifactBundle = defineApi({
       await writeItem(item, downloader);
     }
   },
-  result: ({ directory, wanted, architectures }, { items }) => ({
+  result: ({ directory, wanted, architectures }: Ready, { items }) => ({
     dest: directory,
     architectures,
     images: wanted.images.map(({ name }) => name),

@@ -6,6 +6,7 @@ import { createServer, type IncomingMessage, request, type RequestListener, type
 import { createServer as createTlsServer } from 'node:https';
 import { type AddressInfo, connect } from 'node:net';
 import { basename, join } from 'node:path';
+import { Header } from 'tar';
 import { onTestFinished } from 'vitest';
 import { basicAuthorization } from '../../../src/cluster/artifacts/download.ts';
 import { digestOf } from '../../../src/cluster/artifacts/registry.ts';
@@ -36,35 +37,42 @@ export interface Listening {
   readonly url: string;
   readonly requests: IncomingMessage[];
 }
-/** A loopback server that ends with the test. */
-export const listen = async (handle: RequestListener, certificate?: Certificate): Promise<Listening> => {
+/** A server that ends with the test. */
+export const listen = async (handle: RequestListener, certificate?: Certificate, address = '127.0.0.1'): Promise<Listening> => {
   const requests: IncomingMessage[] = [];
   const server = certificate ? createTlsServer({ cert: certificate.cert, key: certificate.key }, handle) : createServer(handle);
   server.prependListener('request', message => requests.push(message));
-  await once(server.listen(0, '127.0.0.1'), 'listening');
+  await once(server.listen(0, address), 'listening');
   onTestFinished(() => {
     server.closeAllConnections();
     server.close();
   });
-  const host = `127.0.0.1:${(server.address() as AddressInfo).port}`;
+  const host = `${address}:${(server.address() as AddressInfo).port}`;
   return { server, host, url: `${certificate ? 'https' : 'http'}://${host}`, requests };
 };
 
 /** A proxy that demands LOGIN, and knows only `*.example.test`, which is the loopback address. */
-export const startProxy = async (certificate?: Certificate): Promise<{ readonly url: string; readonly targets: string[] }> => {
+export const startProxy = async (
+  certificate?: Certificate,
+  address?: string,
+): Promise<{ readonly url: string; readonly targets: string[] }> => {
   const targets: string[] = [];
   const refusal = ({ headers }: IncomingMessage, target: URL): number | undefined => {
     targets.push(target.host);
     if (headers['proxy-authorization'] !== basicAuthorization(LOGIN)) return 407;
     return target.hostname.endsWith('.example.test') ? undefined : 403;
   };
-  const { server, url } = await listen((message, response) => {
-    const target = new URL(message.url ?? '');
-    const status = refusal(message, target);
-    if (status) return void response.writeHead(status).end();
-    const forwarded = { host: '127.0.0.1', port: target.port, path: target.pathname + target.search, headers: message.headers };
-    request(forwarded, answer => answer.pipe(response.writeHead(answer.statusCode ?? 502, answer.headers))).end();
-  }, certificate);
+  const { server, url } = await listen(
+    (message, response) => {
+      const target = new URL(message.url ?? '');
+      const status = refusal(message, target);
+      if (status) return void response.writeHead(status).end();
+      const forwarded = { host: '127.0.0.1', port: target.port, path: target.pathname + target.search, headers: message.headers };
+      request(forwarded, answer => answer.pipe(response.writeHead(answer.statusCode ?? 502, answer.headers))).end();
+    },
+    certificate,
+    address,
+  );
   server.on('connect', (message, socket) => {
     const target = new URL(`https://${message.url}`);
     const status = refusal(message, target);
@@ -74,6 +82,13 @@ export const startProxy = async (certificate?: Certificate): Promise<{ readonly 
     upstream.on('error', () => socket.destroy()).pipe(socket);
   });
   return { url: url.replace('//', `//${encodeURIComponent(LOGIN.username)}:${encodeURIComponent(LOGIN.password)}@`), targets };
+};
+
+/** A tar archive of one empty file. It begins with the file's name. */
+const layerWith = (path: string): Buffer => {
+  const bytes = Buffer.alloc(3 * 512);
+  new Header({ path, size: 0, type: 'File', mode: 0o644, uid: 0, gid: 0, mtime: new Date(0) }).encode(bytes);
+  return bytes;
 };
 
 const json = (value: object): Buffer => Buffer.from(JSON.stringify(value));
@@ -124,8 +139,12 @@ export class Mirror {
     };
     const manifests = architectures.map(architecture => {
       const platform = { os: 'linux', architecture };
-      const layer = put('blobs', 'layer.v1.tar', Buffer.from(`layer ${architecture} ${randomUUID()}`));
-      const config = put('blobs', 'config.v1+json', json(platform));
+      const layer = put('blobs', 'layer.v1.tar', layerWith(`layer-${architecture}-${randomUUID()}`));
+      const config = put(
+        'blobs',
+        'config.v1+json',
+        json({ ...platform, rootfs: { type: 'layers', diff_ids: [layer.digest, layer.digest] } }),
+      );
       return { ...put('manifests', 'manifest.v1+json', json({ schemaVersion: 2, config, layers: [layer, layer] })), platform };
     });
     const index = json({ schemaVersion: 2, manifests });
@@ -149,7 +168,11 @@ export class Mirror {
         .writeHead(401, { 'www-authenticate': `Bearer realm="https://${host}/token",service="mirror",scope="${scope}"` })
         .end();
     if (!this.content.has(pathname)) return response.writeHead(404).end();
-    if (pathname.includes('/manifests/')) return response.end(this.content.get(pathname));
+    if (pathname.includes('/manifests/')) {
+      const bytes = this.content.get(pathname)!;
+      const type = `application/vnd.oci.image.${bytes.includes('"manifests"') ? 'index' : 'manifest'}.v1+json`;
+      return response.writeHead(200, { 'content-type': type, 'content-length': bytes.length }).end(bytes);
+    }
     const storage = host.replace(/\d+$/, new URL(this.storage.url).port);
     return response.writeHead(307, { location: `https://${storage}${pathname}?signature=s3cr3t` }).end();
   }

@@ -28,7 +28,7 @@ test('a bundle has the locked images, and installs without any request', async (
   expect(JSON.parse(readFileSync(join(unpacked, 'index.json'), 'utf8'))).toMatchObject({ manifests: [{ digest: lock.images[PAUSE] }] });
   const blobs = new Map(filesIn(join(unpacked, 'blobs/sha256')).map(hex => [hex, readFileSync(join(unpacked, 'blobs/sha256', hex))]));
   for (const [hex, bytes] of blobs) expect(digestOf(bytes)).toBe(`sha256:${hex}`);
-  expect([...blobs.values()].flatMap(bytes => /^layer \w+/.exec(bytes.toString()) ?? [])).toEqual([`layer ${OWN}`]);
+  expect([...blobs.values()].flatMap(bytes => /^layer-\w+/.exec(bytes.toString()) ?? [])).toEqual([`layer-${OWN}`]);
   expect(blobs.size).toBe(4);
 
   rmSync(project.lockPath);

@@ -86,7 +86,7 @@ test('an expired token is replaced, neither token nor login reaches the storage,
   const { layers } = await repository.manifest(index.manifests![0]!.digest);
   expect(mirror.tokens.size).toBe(1);
   mirror.tokens.clear();
-  expect((await Array.fromAsync(repository.blob(layers![0]!.digest))).join('')).toMatch(/^layer amd64/);
+  expect((await Array.fromAsync(repository.blob(layers![0]!.digest))).join('')).toMatch(/^layer-amd64/);
   expect(mirror.storage.requests.map(({ headers }) => headers.authorization)).toEqual([undefined]);
   mirror.content.set(`/v2/cache/docker.io/library/haproxy/manifests/${digest}`, Buffer.concat([index.bytes, Buffer.from(' ')]));
   await expect(repository.manifest(digest)).rejects.toThrow(`for the manifest ${digest}`);

@@ -31,7 +31,7 @@ describe('the lock file', () => {
     expect([again.stderr, mirror.front.requests, project.lock]).toEqual(['', [], lock]);
 
     const newer = mirror.addImage('registry.k8s.io/pause:9');
-    await project.run([role('lock')], { artifact_versions: { pause: 9 } });
+    await project.run([role('lock')], { artifact_versions: { pause: '9' } });
     expect(project.lock).toEqual({ ...lock, images: { ...lock.images, 'registry.k8s.io/pause:9': newer } });
   });
 
