@@ -24,7 +24,10 @@ const commented = (comment: string, variables: Variables): readonly string[] => 
   return lines.length === 0 ? [] : [`# ${comment}`, ...lines];
 };
 
-/** The INI inventory. `[all:vars]` comes last, so that variables can be appended. `connection` holds the `ansible_*` variables of all hosts. */
+/**
+ * The INI inventory. `[all:vars]` comes last, so that variables can be appended. `connection` holds the `ansible_*` variables of all
+ * hosts.
+ */
 export const inventoryText = (name: string, layout: Layout, connection: Variables): string => {
   const { hosts, podCidr, serviceCidr } = layout;
   const sharedUser = hosts.every(({ user }) => user === hosts[0]?.user) ? hosts[0]?.user : undefined;

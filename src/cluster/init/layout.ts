@@ -101,7 +101,10 @@ const nodeNames = (hosts: readonly (SurveyedHost & { readonly address: string })
   });
 };
 
-/** Gives each host its name, address and groups; the first ones are the control plane. Fails with E_INVENTORY if a host has no usable address. */
+/**
+ * Gives each host its name, address and groups; the first ones are the control plane. Fails with E_INVENTORY if a host has no usable
+ * address.
+ */
 export const planLayout = (request: InitRequest, surveyed: readonly SurveyedHost[]): Layout => {
   const { controlPlanes, vip, kubeVersion } = request;
   const addressed = surveyed.map(host => ({ ...host, address: clusterAddress(host, request) ?? '' }));

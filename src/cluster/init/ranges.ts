@@ -19,7 +19,10 @@ const blocksOf = (pool: Cidr, prefix: number): readonly Cidr[] =>
     prefix,
   })).toReversed();
 
-/** The block around the default if it is free, else another free one. If none is free it is the default's, and preflight reports the overlap. */
+/**
+ * The block around the default if it is free, else another free one. If none is free it is the default's, and preflight reports the
+ * overlap.
+ */
 const freeRange = (preferred: string, prefix: number, taken: readonly Cidr[]): Cidr => {
   const usual = parseCidr(preferred.replace(/\d+$/, String(prefix)))!;
   const candidates = [usual, ...cidrs(POOLS).flatMap(pool => blocksOf(pool, prefix))];

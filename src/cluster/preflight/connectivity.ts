@@ -23,8 +23,8 @@ const serverPorts = (from: InventoryHost, to: InventoryHost, cluster: Cluster): 
 ];
 
 /**
- * The probes of each host that has any. Every host probes the few control plane and etcd nodes, and each kubelet is probed by one control plane node, so the
- * number grows linearly. Two members do not probe each other, which keeps a converged run fast.
+ * The probes of each host that has any. Every host probes the few control plane and etcd nodes, and each kubelet is probed by one control
+ * plane node, so the number grows linearly. Two members do not probe each other, which keeps a converged run fast.
  */
 export const planProbes = (cluster: Cluster): ReadonlyMap<string, ProbePlan> => {
   if (cluster.operation === 'upgrade') return new Map();

@@ -77,8 +77,8 @@ export const hostClock = outputOf('clock', () => CLOCK_SCRIPT);
 export const connectivity = outputOf('connectivity', script => script);
 
 /**
- * Seconds by which a host's clock is certainly ahead (or behind, if negative). The host read it at some moment between the request and the response, and
- * dropped the fraction, so a slow host or link never counts as an offset.
+ * Seconds by which a host's clock is certainly ahead (or behind, if negative). The host read it at some moment between the request and the
+ * response, and dropped the fraction, so a slow host or link never counts as an offset.
  */
 export const clockOffset = (hostSeconds: number, requested: Date, answered: Date): number => {
   const [earliest = 0, latest = 0] = [requested, answered].map(date => Math.floor(date.getTime() / 1000));

@@ -77,11 +77,12 @@ const cgroups: HostCheck = (host, cluster) => {
   }
   const isAllowed = !host.settings.failCgroupV1 || (isAdopted(cluster) && kubeletAllowsCgroup1);
   if (isAllowed || isOlder(cluster.kubeVersion, '1.35')) return [];
+  const config = isAdopted(cluster) ? "the kubelet's configuration" : 'node_kubelet_config';
   return finding(
     'cgroups',
     'error',
     `the host uses cgroup v1, on which the kubelet of Kubernetes ${cluster.kubeVersion} does not start`,
-    `boot with systemd.unified_cgroup_hierarchy=1, or set failCgroupV1: false in ${isAdopted(cluster) ? "the kubelet's configuration" : 'node_kubelet_config'}`,
+    `boot with systemd.unified_cgroup_hierarchy=1, or set failCgroupV1: false in ${config}`,
   );
 };
 
@@ -90,8 +91,8 @@ const ownContainerd: HostCheck = (host, cluster) => {
   const { containerdVersion: version } = host.report;
   const { kubeVersion } = cluster;
   if (!host.isNode || installsUpstream(cluster) || version === undefined) return [];
-  const remedy = (least: string): string =>
-    `upgrade containerd to ${least} or later${isAdopted(cluster) ? '' : ', or move the cluster to kube_defaults=2 (kplay run migrate.yaml)'}`;
+  const migration = isAdopted(cluster) ? '' : ', or move the cluster to kube_defaults=2 (kplay run migrate.yaml)';
+  const remedy = (least: string): string => `upgrade containerd to ${least} or later${migration}`;
   const needed = isOlder(kubeVersion, '1.26') ? '1.0' : isOlder(kubeVersion, '1.38') ? '1.6' : '2.0';
   if (isOlder(version, needed)) {
     // An adopted node may use another runtime beside an idle containerd.
@@ -160,9 +161,17 @@ const defaults: HostCheck = ({ report }, cluster) => {
   return cluster.migrates ? [] : finding('defaults', 'error', problem, `kplay run migrate.yaml, or ${restore}`);
 };
 
+/** Without the host's name, all hosts that have the problem share one line of the report. */
+const withoutName = (text: string, name: string): string => text.replaceAll(/[^\s:]+/g, word => (word === name ? 'the host' : word));
+
 const artifacts: HostCheck = (host, cluster) =>
   (host.artifactProblems ?? []).flatMap(({ problem, remedy }) =>
-    finding('artifacts', cluster.operation === 'upgrade' ? 'error' : errorUnlessSettled(host, cluster), problem, remedy),
+    finding(
+      'artifacts',
+      cluster.operation === 'upgrade' ? 'error' : errorUnlessSettled(host, cluster),
+      withoutName(problem, host.name),
+      withoutName(remedy, host.name),
+    ),
   );
 
 /** What a new version may fail on. */

@@ -25,7 +25,7 @@ test('init warns, and site.yaml then reports the problems of all hosts in one fa
   for (const phrase of ['(ss -ltnp)', 'firewalls', 'ARP']) expect(init.stderr.replaceAll('\n', ' ')).toContain(phrase);
 
   const inventory = join(cwd, 'inventories/prod');
-  appendFileSync(inventory, 'artifact_mirror=https://127.0.0.1:1\n');
+  appendFileSync(inventory, 'artifact_mirror=https://127.0.0.1:1\nnode_interface=host0\n');
   const run = await kplay('-i', inventory, 'site.yaml');
   expect(run.rc).toBe(2);
   expect(changedBy(run)).toEqual([]);
@@ -33,5 +33,5 @@ test('init warns, and site.yaml then reports the problems of all hosts in one fa
   expect(told(run)).toContain('- h5: port 10250 is taken already');
   expect(told(run)).toContain(`- h6: cannot connect to h4 (${address(4)}) on TCP port 2379, 2380, 6443, 8443`);
   expect(told(run)).toContain(`kube_vip ${address(7)} is in use`);
-  expect(told(run)).toContain('[artifacts]');
+  expect(told(run)).toMatch(/- h4, h5, h6: .*\[artifacts\]/);
 });
