@@ -37,7 +37,7 @@ export const prepareHost = async (lab: Lab, host: Host, template: Template): Pro
   for (const name of ['upper', 'work', 'root', ...DATA]) await mkdir(join(host.dir, name), { recursive: true });
   if ((await mountsUnder(host.root)).length === 0) await mountRoot(host, isNew ? base : await readFile(madeOf, 'utf8'));
   if (!isNew) return;
-  if (kind) await recordKind(host, kind);
+  await recordKind(host, kind);
   await individualize(lab, host, template);
   await writeFile(madeOf, base);
 };

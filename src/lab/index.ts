@@ -65,7 +65,7 @@ export const up = async (options: UpOptions, progress: Progress, lab: Lab = labH
     docker,
     bare,
     kind,
-    secondAddress: secondNetwork && secondAddressOf(lab, host, secondNetwork),
+    secondAddress: secondNetwork === undefined ? undefined : secondAddressOf(lab, host, secondNetwork),
   }));
   await bootHosts({ hosts: wanted, registry }, progress, lab);
   return hosts;

@@ -13,7 +13,7 @@ import { vm } from './vm.ts';
 export const kindNamed = (name: KindName): Kind => ({ debian12, debian13, ubuntu, redhat, vm })[name];
 
 const recordOf = ({ dir }: Host): string => join(dir, 'kind');
-export const recordKind = (host: Host, name: KindName): Promise<void> => writeFile(recordOf(host), name);
+export const recordKind = (host: Host, name: KindName | undefined): Promise<void> => writeFile(recordOf(host), name ?? '');
 
 /** Undefined for a host that was made without `--kind`. */
 export const kindOf = async (host: Host): Promise<KindName | undefined> => {
