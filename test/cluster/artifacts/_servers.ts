@@ -173,7 +173,7 @@ export class Mirror {
       const type = `application/vnd.oci.image.${bytes.includes('"manifests"') ? 'index' : 'manifest'}.v1+json`;
       return response.writeHead(200, { 'content-type': type, 'content-length': bytes.length }).end(bytes);
     }
-    const storage = host.replace(/\d+$/, new URL(this.storage.url).port);
+    const storage = host.replace(/^\w+(?=\.example)/, 'storage').replace(/\d+$/, new URL(this.storage.url).port);
     return response.writeHead(307, { location: `https://${storage}${pathname}?signature=s3cr3t` }).end();
   }
 }

@@ -64,7 +64,7 @@ test('containerd pulls the locked digests through mirror, proxy and login, and k
   expect(await imageOn('h1', 'ghcr.io/team/app:1')).toMatchObject({ repoDigests: [`ghcr.io/team/app@${digest}`], pinned: false });
   expect(await imageOn('h1', byDigest)).toMatchObject({ repoDigests: [byDigest] });
   expect(await imageOn('h1', 'ghcr.io/team/other:1')).toMatchObject({ repoDigests: [`ghcr.io/team/other@${other}`] });
-  expect(registry.storage.requests.filter(({ headers }) => headers.authorization !== undefined)).toEqual([]);
+  expect(new Set(registry.storage.requests.map(({ headers }) => headers.authorization))).toEqual(new Set([undefined]));
   const effective = await ssh('h1', 'containerd config dump');
   for (const line of ["level = 'warn'", 'SystemdCgroup = true', `sandbox = '${PAUSE}'`]) expect(effective).toContain(line);
 
@@ -90,11 +90,13 @@ test('a host is installed from a bundle without the mirror, and a damaged archiv
   await stopMirror(lab);
   proxy.targets.length = 0;
 
-  const vars = { wanted, artifact_bundle: 'out' };
+  await ssh('h2', 'mkdir /etc/containerd; echo version = 2 >/etc/containerd/config.toml');
+  const runtime_containerd_config = { plugins: { 'io.containerd.cri.v1.runtime': { max_container_log_line_size: 65536 } } };
+  const vars = { wanted, artifact_bundle: 'out', runtime_containerd_config };
   const archive = bundledImagePath(join(directory, 'out'), parseReference(app), digest, OWN);
   const intact = readFileSync(archive, 'latin1');
   writeFileSync(archive, intact.replace('layer-', 'LAYER-'), 'latin1');
-  expect((await run(vars)).stdout).toContain(`cannot import ${archive}`);
+  expect((await run(vars)).stdout).toContain(`cannot import ${archive.replace(directory, '.')}`);
   expect(await ssh('h2', 'ctr -n k8s.io images list --quiet')).not.toContain('ghcr.io');
 
   writeFileSync(archive, intact, 'latin1');
@@ -102,6 +104,9 @@ test('a host is installed from a bundle without the mirror, and a damaged archiv
   expect(await imageOn('h2', app)).toMatchObject({ repoDigests: [`ghcr.io/team/app@${digest}`] });
   expect(await imageOn('h2', PAUSE)).toMatchObject({ pinned: true });
   expect(await ssh('h2', `ctr -n k8s.io run --rm ${apiserver} test kube-apiserver --version`)).toContain(KUBERNETES);
+  const converted = await ssh('h2', 'containerd config dump');
+  for (const line of ['max_container_log_line_size = 65536', 'SystemdCgroup = true', `sandbox = '${PAUSE}'`])
+    expect(converted).toContain(line);
   expect(await run(vars)).toMatchObject(CONVERGED);
   expect(proxy.targets).toEqual([]);
 });

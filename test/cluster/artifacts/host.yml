@@ -12,7 +12,7 @@
     - name: Lock the artifacts
       include_role: { name: artifacts, tasks_from: lock }
     - name: Install curl
-      apt: { name: curl, update_cache: true, cache_valid_time: 3600, install_recommends: false }
+      shell: { cmd: apt-get -qq update && apt-get -qq install --no-install-recommends curl, creates: /usr/bin/curl }
     - name: Download the runtime
       include_role: { name: artifacts, tasks_from: file }
       loop: "{{ artifacts_files }}"
