@@ -27,7 +27,7 @@ test('the quick tier starts no program and no host', () => {
 });
 
 test("the user's count of cases wins, and an unknown tier is refused", () => {
-  expect(caseCountsOf('quick', { KPLAY_MODEL_RUNS: '9' })).not.toHaveProperty('KPLAY_MODEL_RUNS');
+  expect(caseCountsOf('quick', { KPLAY_SHARD_RUNS: '9' })).not.toHaveProperty('KPLAY_SHARD_RUNS');
   expect(() => tierOf({ KPLAY_TIER: 'fast' })).toThrow('quick, ci, e2e');
 });
 

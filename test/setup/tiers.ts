@@ -33,9 +33,12 @@ export const E2E_ONLY: readonly string[] = [
   'test/tasks/system/reboot.lab.test.ts', // Faster: reboot.test.ts.
 ];
 
+/** Files that start no program, but are too slow for the quick tier. */
+const NOT_QUICK: readonly string[] = ['test/engine/task/lookahead.test.ts', 'test/guard/model.test.ts'];
+
 /** How many cases generated tests try in the faster tiers. The full count is each test's own default. */
 const CASE_COUNTS: Readonly<Record<Tier, Readonly<Record<string, string>>>> = {
-  quick: { KPLAY_MODEL_RUNS: '200', KPLAY_SHARD_RUNS: '30' },
+  quick: { KPLAY_SHARD_RUNS: '30' },
   ci: { KPLAY_CHAIN_RUNS: '20', KPLAY_RANDOM_PLANS: '4', KPLAY_RANDOM_PLAYBOOKS: '25', KPLAY_SHARD_RUNS: '60' },
   e2e: {},
 };
@@ -59,7 +62,7 @@ export const filesOf = (tier: Tier): Record<'unit' | 'programs' | 'lab' | 'drill
   const all = readdirSync('test', { recursive: true, encoding: 'utf8' }).map(file => join('test', file));
   const { unit, programs } = testFiles();
   const from = (first: Tier, files: readonly string[]): string[] =>
-    files.filter(file => TIERS.indexOf(tier) >= TIERS.indexOf(E2E_ONLY.includes(file) ? 'e2e' : first));
+    files.filter(file => TIERS.indexOf(tier) >= TIERS.indexOf(E2E_ONLY.includes(file) ? 'e2e' : NOT_QUICK.includes(file) ? 'ci' : first));
   const endingIn = (suffix: string): string[] => all.filter(file => file.endsWith(suffix));
   return {
     unit: from('quick', unit),

@@ -66,7 +66,7 @@ test('man and editors find their files', async () => {
   expect(readFileSync(found.stdout.trim(), 'utf8')).toMatch(/^\.TH KPLAY 1 /);
   const schemas = Object.keys((JSON.parse(await kplay('schema', '--settings')) as { 'yaml.schemas': object })['yaml.schemas']);
   expect(readFileSync(schemas[0]!, 'utf8')).toBe(await kplay('schema', 'playbook'));
-  expect(schemas.filter(file => file.startsWith(root) && existsSync(file))).toHaveLength(4);
+  expect(schemas.filter(file => file.startsWith(root) && existsSync(file))).toHaveLength(5);
   expect(await kplay('completion', 'zsh')).toMatch(/^#compdef kplay\n/);
 });
 
