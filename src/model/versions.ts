@@ -17,7 +17,7 @@ const partsOf = (version: string): readonly (number | string)[] => {
   const [, numbers = '', stage = '~', count = '0'] = /^([\d.]+)(?:-([a-z]+)\.(\d+))?$/.exec(version) ?? [];
   return [...numbers.split('.').map(Number), stage, Number(count)];
 };
-const isBefore = (left: string, right: string): boolean => {
+export const isBefore = (left: string, right: string): boolean => {
   const others = partsOf(right);
   const at = partsOf(left).findIndex((part, i) => part !== others[i]);
   return at >= 0 && partsOf(left)[at]! < others[at]!;

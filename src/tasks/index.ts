@@ -43,6 +43,7 @@ import { fetch } from './files/fetch.ts';
 import { file } from './files/file.ts';
 import { find } from './files/find.ts';
 import { getent } from './system/getent.ts';
+import { dnsQuery } from './network/dns_query.ts';
 import { getUrl } from './network/get_url.ts';
 import { git } from './git/git.ts';
 import { group } from './system/group.ts';
@@ -124,6 +125,7 @@ const modules: readonly (AnyModule | AnyApiModule | Action)[] = [
   deb822Repository,
   debconf,
   debug,
+  dnsQuery,
   dockerContainer,
   dockerImage,
   dockerNetwork,

@@ -1,0 +1,68 @@
+import { addAbortSignal } from 'node:stream';
+import type { ApiTunnel } from '../../model/api-tunnel.ts';
+import { unlessAborted } from '../../model/abort.ts';
+import { KplayError } from '../../model/errors.ts';
+import { argsOf, int, str } from '../arguments/args.ts';
+import { defineApi } from '../arguments/define.ts';
+
+const args = argsOf(() => ({
+  name: str.describe('The fully qualified name. No search domain is tried.'),
+  server: str.describe('The DNS server, as the host reaches it.'),
+  port: int.default(53).describe('Its TCP port.'),
+  timeout: int.default(5).describe('Seconds to wait for the answer.'),
+}));
+interface Query {
+  readonly name: string;
+  readonly server: string;
+  readonly port: number;
+  readonly timeout: number;
+}
+
+/** The answer's response code and A records. */
+const ask = async ({ name, server, port, timeout }: Query, tunnel: ApiTunnel) => {
+  const { streamDecode, streamEncode, RECURSION_DESIRED } = await import('dns-packet');
+  const signal = AbortSignal.any([tunnel.signal, AbortSignal.timeout(timeout * 1000)]);
+  const connecting = tunnel.connect(server, port).then(stream =>
+    addAbortSignal(
+      signal,
+      stream.on('error', () => stream.destroy()),
+    ),
+  );
+  const stream = await unlessAborted(connecting, signal);
+  stream.write(streamEncode({ type: 'query', flags: RECURSION_DESIRED, questions: [{ type: 'A', name }] }));
+  let received = Buffer.alloc(0);
+  for await (const chunk of stream) {
+    received = Buffer.concat([received, chunk as Buffer]);
+    // Over TCP a message follows its length (RFC 1035, 4.2.2).
+    if (received.length < 2 || received.length < 2 + received.readUInt16BE()) continue;
+    const { answers = [], flags = 0 } = streamDecode(received);
+    return { code: flags & 0xf, addresses: answers.flatMap(answer => (answer.type === 'A' ? [answer.data] : [])) };
+  }
+  throw new Error('the connection was closed');
+};
+
+const CODES: Readonly<Record<number, string>> = { 0: 'no A record', 2: 'SERVFAIL', 3: 'NXDOMAIN', 5: 'REFUSED' };
+
+export const dnsQuery = defineApi({
+  name: 'dns_query',
+  summary: 'Resolve a name to IPv4 addresses at a given DNS server, over TCP from the host. Fails if there are none.',
+  args,
+  prepare: (query: Query) => query,
+  connect: async (_query, tunnel) => ({ tunnel, [Symbol.dispose]: () => undefined }),
+  async observe(query, { tunnel }): Promise<readonly string[]> {
+    const failure = (why: string, cause?: unknown): KplayError =>
+      new KplayError('E_STATE', `${query.server} does not resolve ${query.name} for ${tunnel.host}: ${why}`, {
+        hint: 'check the logs of that DNS server, and that it reaches the servers that it forwards to',
+        cause,
+      });
+    const { code, addresses } = await ask(query, tunnel).catch((error: Error) => {
+      tunnel.signal.throwIfAborted();
+      throw failure(/^(Abort|Timeout)Error$/.test(error.name) ? `no answer within ${query.timeout} s` : error.message, error);
+    });
+    if (addresses.length === 0) throw failure(CODES[code] ?? `response code ${code}`);
+    return addresses;
+  },
+  analyze: () => [],
+  act: async () => undefined,
+  result: (_query, addresses) => ({ addresses }),
+});
