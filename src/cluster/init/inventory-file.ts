@@ -24,6 +24,17 @@ const commented = (comment: string, variables: Variables): readonly string[] => 
   return lines.length === 0 ? [] : [`# ${comment}`, ...lines];
 };
 
+// A Node's name has no underscore, so no host has the group's name.
+const BECOME = `# Tasks on these hosts run as root. In [all:vars] this would apply to the controller too.
+[kube_hosts:children]
+masters
+etcds
+nodes
+
+[kube_hosts:vars]
+ansible_become=true
+`;
+
 /**
  * The INI inventory. `[all:vars]` comes last, so that variables can be appended. `connection` holds the `ansible_*` variables of all
  * hosts.
@@ -57,6 +68,7 @@ export const inventoryText = (name: string, layout: Layout, connection: Variable
     '[nodes]',
     ...hosts.filter(host => host.isWorker).map(host => (host.isControlPlane ? host.name : definition(host))),
     '',
+    ...(hosts.every(({ user }) => user === 'root') ? [] : [BECOME]),
     '[all:vars]',
     ...commented("The set of defaults: upstream's images and release files, static pods on containerd.", {
       kube_defaults: layout.defaults,

@@ -18,7 +18,7 @@ const root: HostCheck = (host, cluster) =>
         'root',
         errorUnlessSettled(host, cluster),
         'tasks do not run as root',
-        'log in as root or as a user who may use sudo (-K asks for its password), and do not set ansible_become=false',
+        'log in as root, or run with -b as a user who may use sudo (-K asks for its password)',
       );
 
 const operatingSystem: HostCheck = (host, cluster) => {

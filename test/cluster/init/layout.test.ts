@@ -161,3 +161,11 @@ test('what a .gitignore lacks', () => {
   expect(missingIgnores(GITIGNORE)).toEqual([]);
   expect(missingIgnores('/pki\r\n# backups/\n*.conf\n')).toEqual(['backups/', '*.kubeconfig']);
 });
+
+test('a login other than root becomes root on the hosts, and not on the controller', () => {
+  const becomeGroups = (user: string): readonly string[] =>
+    parseIni(inventoryText('prod', layoutOf([server(1, { user })]), {}), 'prod').flatMap(entry =>
+      entry.kind === 'var' && entry.name === 'ansible_become' ? [entry.group] : [],
+    );
+  expect([becomeGroups('root'), becomeGroups('ubuntu')]).toEqual([[], ['kube_hosts']]);
+});
