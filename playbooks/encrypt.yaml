@@ -66,7 +66,11 @@
     - name: write each Secret as it is
       shell: |
         set -e
+        {% if kube_upstream %}
+        kubectl() { /opt/kplay/kubectl-{{ kube_version }}/kubectl --kubeconfig={{ kube_dir }}/admin.conf "$@"; }
+        {% else %}
         kubectl() { docker run --rm -i --log-driver=none --network=host -v {{ kube_dir }}/admin.conf:/admin.conf:ro {{ kube_image }} kubectl --kubeconfig=/admin.conf "$@"; }
+        {% endif %}
         versions() { kubectl get secrets -A -o jsonpath='{.items[*].metadata.resourceVersion}'; }
         before=$(versions)
         [ -n "$before" ] || exit 0

@@ -22,6 +22,14 @@
         fail_msg: "{{ etcd_unfinished }} is being restored, and that was cut off: end it first, with -e snapshot={{ etcd_unfinished }}"
       run_once: true
 
+    - name: Check that the snapshot exists
+      include_role:
+        name: etcd
+        tasks_from: restorable
+      vars:
+        etcd_chosen: "{{ snapshot }}"
+      when: etcd_unfinished == ''
+
 # Hosts that were installed anew have nothing yet.
 - name: have what a member needs
   hosts: etcds
@@ -99,8 +107,11 @@
   gather_facts: false
   tasks:
     - name: end them, and whoever runs them starts them again
-      shell: kill $(pidof kube-controller-manager kube-scheduler kubelet kube-proxy flanneld) || true
-      guard: none
+      include_role:
+        name: component
+        tasks_from: terminate
+      vars:
+        component_processes: [kube-controller-manager, kube-scheduler, kubelet, kube-proxy, flanneld]
 
 - import_playbook: k8s.yaml
   when: groups['masters'] | default([]) | length > 0

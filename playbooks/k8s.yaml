@@ -7,6 +7,22 @@
   roles:
     - role: preflight
       when: groups['masters'] | default([]) | length > 0
+  # Only a host that is new to the cluster is changed before these checks have their own turn.
+  tasks:
+    - name: Check the CAs and etcd before a new host is changed
+      when: ansible_play_hosts | map('extract', hostvars, 'preflight_seen') | select('defined') | selectattr('member', 'eq', 'no') | list | length > 0
+      any_errors_fatal: true
+      block:
+        - name: Check that this controller has the cluster's CAs
+          include_role:
+            name: pki
+            tasks_from: checks
+
+        - name: Check the members of etcd
+          include_role:
+            name: etcd
+            tasks_from: checks
+          when: "'etcds' in group_names"
 
 - name: container runtime
   hosts: etcds:masters:nodes

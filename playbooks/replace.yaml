@@ -17,10 +17,22 @@
           the lost one, in the same groups
       run_once: true
 
-    - name: find the API
+    # scale-out.yaml checks the same, but only after the old member is gone.
+    - name: Check that the cluster runs the inventory's version
       include_role:
         name: cluster
-        tasks_from: api
+        tasks_from: joinable
+
+    - name: Check that the host can join the cluster
+      include_role:
+        name: preflight
+      vars:
+        preflight_founds: false
+
+    - name: Check that this controller has the cluster's CAs
+      include_role:
+        name: pki
+        tasks_from: checks
 
     - name: refuse to replace a host that works by another one
       include_role:
@@ -61,7 +73,7 @@
               vars:
                 etcd_rank: absent
                 etcd_name: "{{ lost }}"
-                etcd_place: "{{ (hostvars[lost] | default({})).ansible_host | default(lost) }}"
+                etcd_place: "{{ hostvars[lost].node_address | default(hostvars[lost].ansible_host) | default(lost) }}"
                 etcd_source: "{{ inventory_hostname }}"
       vars:
         # One that is well, as after a run that was cut off, stays.

@@ -11,27 +11,38 @@
         fail_msg: "which hosts? -e new=… names those that the inventory has and the cluster does not"
       run_once: true
 
-    - name: find the API
+    - name: Check that the cluster runs the inventory's version
       include_role:
         name: cluster
-        tasks_from: api
-
-    - name: know what the API servers run
-      include_role:
-        name: cluster
-        tasks_from: running
-
-    - name: refuse to scale a cluster that is between versions
-      assert:
-        that: cluster_running.values() | unique | list == [kube_version]
-        fail_msg: "the API servers run {{ cluster_running.values() | unique | sort | join(', ') }}, and kube_version is {{ kube_version }}: finish the upgrade first"
-      run_once: true
+        tasks_from: joinable
   roles:
     - role: preflight
       preflight_founds: false
-    - pki
+  tasks:
+    - name: Check that this controller has the cluster's CAs
+      include_role:
+        name: pki
+        tasks_from: checks
+
+- name: Open the firewalls of the other hosts to the new ones
+  hosts: "etcds:masters:nodes,!{{ new | default('all') | replace(',', ',!') }}"
+  gather_facts: false
+  ignore_unreachable: true
+  tasks:
+    - name: Open the firewall to the new hosts
+      include_role:
+        name: host
+        tasks_from: firewall
+      when: kube_defaults | default(1) | int >= 2 or host_firewall | default('keep') == 'open'
+
+- name: Prepare the new hosts
+  hosts: "{{ new | default('all') }}"
+  gather_facts: false
+  any_errors_fatal: true
+  roles:
     - role: runtime
-      when: inventory_hostname in groups['masters'] + groups['nodes'] | default([])
+      when: kube_upstream or inventory_hostname in groups['masters'] + groups['nodes'] | default([])
+    - pki
 
 - name: etcd, one member after the other
   hosts: "{{ new | default('all') }},&etcds"
@@ -49,6 +60,17 @@
       include_role:
         name: etcd
         tasks_from: join
+
+- name: Introduce the new control plane nodes to keepalived
+  hosts: "masters,!{{ new | default('all') | replace(',', ',!') }}"
+  gather_facts: false
+  any_errors_fatal: true
+  tasks:
+    - name: Add the new VRRP peers
+      include_role:
+        name: loadbalancer
+        tasks_from: peers
+      when: groups['masters'] | intersect(new.split(',')) | length > 0
 
 - name: new masters
   hosts: "{{ new | default('all') }},&masters"

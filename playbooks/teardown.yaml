@@ -23,13 +23,13 @@
       include_role:
         name: etcd
         tasks_from: meant
-      when: "'path /var/etcd/data' in wipe_found.stdout_lines"
+      when: wipe_has_etcd
 
     - name: back it up
       include_role:
         name: etcd
         tasks_from: backup
-      when: backup | default('') != 'none' and 'path /var/etcd/data' in wipe_found.stdout_lines
+      when: backup | default('') != 'none' and wipe_has_etcd
 
 - name: take it down
   hosts: etcds:masters:nodes

@@ -24,7 +24,7 @@
           name: masters
           tasks_from: apiserver
         vars:
-          kube_image: "{{ masters_image_before }}"
+          kube_release: "{{ masters_version_before }}"
   tasks:
     - name: upgrade the API server
       include_role:

@@ -39,7 +39,7 @@
           name: masters
           tasks_from: controllers
         vars:
-          kube_image: "{{ masters_image_before }}"
+          kube_release: "{{ masters_version_before }}"
   tasks:
     - name: upgrade the controller manager and the scheduler
       include_role:

@@ -9,6 +9,12 @@
         name: etcd
         tasks_from: upgradable
 
+    - name: Lock the artifacts of the new version
+      include_role:
+        name: artifacts
+        tasks_from: lock
+      when: kube_defaults | default(1) | int >= 2
+
     - name: pull the image everywhere, so that the gap is a restart and not a pull
       include_role:
         name: etcd

@@ -32,7 +32,7 @@
           name: node
           tasks_from: components
         vars:
-          kube_image: "{{ node_image_before }}"
+          kube_release: "{{ node_version_before }}"
       - name: see whether it is healthy
         include_role:
           name: node

@@ -12,6 +12,13 @@
         tasks_from: upgrade
       when: ansible_limit | default('') != 'etcds'
 
+    # The API servers' own turn comes only after etcd was upgraded.
+    - name: Check that the API servers can be upgraded
+      include_role:
+        name: masters
+        tasks_from: planned
+      when: "'masters' in group_names and ansible_limit | default('') not in ['etcds', 'nodes']"
+
 - import_playbook: upgrade-etcd.yaml
   when: groups['etcds'] | default([]) | length > 0 and ansible_limit | default('') not in ['masters', 'nodes']
 

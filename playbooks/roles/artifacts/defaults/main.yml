@@ -9,8 +9,6 @@ artifact_proxy: ''
 artifact_no_proxy: []
 # A directory on the controller that `kplay bundle` wrote (docs/offline.md).
 artifact_bundle: ''
-# The leading dot keeps it from being read as an inventory when `-i` names its directory.
-artifact_lock: "{{ inventory_dir ~ '/.' ~ inventory_file | basename ~ '.lock.json' if inventory_file | default(none) else '' }}"
 
 # What is locked, checked and bundled.
 artifacts_images: "{{ kube_needed_images | default(kube_upstream_images.values() | list) }}"

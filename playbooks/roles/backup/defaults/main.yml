@@ -5,8 +5,6 @@ backup_passphrase: ''
 backup_to: "{{ inventory_dir }}/backups"
 backup_on: "{{ groups['backups'] | default([]) }}"
 backup_dir: /var/backups/kplay
-# Where the role etcd keeps snapshots on the controller, as it says itself.
-etcd_backup_to: "{{ playbook_dir }}/backups"
 # How many are kept: the newest, and beside them the last one of each month.
 backup_keep: 14
 backup_keep_months: 12

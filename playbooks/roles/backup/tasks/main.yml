@@ -34,7 +34,7 @@
         mkdir all all/inventory all/files
         ln -s {{ (etcd_backup_to ~ '/' ~ etcd_snapshot_file) | quote }} all/{{ etcd_snapshot_file | quote }}
         ln -s {{ pki_dir | quote }} all/pki
-        for path in {{ ([inventory_file, inventory_dir ~ '/group_vars', inventory_dir ~ '/host_vars'] | map('quote')) | join(' ') }}; do
+        for path in {{ ([inventory_file, artifact_lock, inventory_dir ~ '/group_vars', inventory_dir ~ '/host_vars'] | map('quote')) | join(' ') }}; do
           [ ! -e "$path" ] || ln -s "$path" all/inventory/
         done
         for path in {{ backup_files | map('quote') | join(' ') }}; do ln -s "$path" all/files/; done

@@ -2,6 +2,9 @@
 - name: ask the masters which one takes requests
   uri:
     url: https://127.0.0.1:{{ kube_api_port }}/readyz
+    use_proxy: false
+    client_cert: "{{ kube_api_cert }}"
+    client_key: "{{ kube_api_key }}"
     validate_certs: false
     timeout: 5
   delegate_to: "{{ item }}"
@@ -21,5 +24,5 @@
     that: cluster_master != ''
     fail_msg: >-
       no API server of {{ groups['masters'] | join(', ') }} takes requests, so nobody can tell what runs where. Nothing was changed. Bring one back
-      first (docker logs kube-apiserver there)
+      first: kplay status shows how
   run_once: true

@@ -3,6 +3,9 @@
 - name: ask the API servers what they run
   uri:
     url: https://127.0.0.1:{{ kube_api_port }}/version
+    use_proxy: false
+    client_cert: "{{ kube_api_cert }}"
+    client_key: "{{ kube_api_key }}"
     validate_certs: false
     return_content: true
   delegate_to: "{{ item }}"

@@ -1,10 +1,52 @@
 kube_upstream: "{{ kube_defaults | int >= 2 }}"
-# The version that components are started with. A rollback sets it; it cannot set kube_version, which may come from -e.
-kube_release: "{{ kube_version }}"
-kube_chosen_versions: "{{ artifact_versions | combine({'kubernetes': kube_release}, {'etcd': etcd_version} if etcd_version is defined else {}) }}"
+kube_chosen_versions: >-
+  {{ artifact_versions | combine({'kubernetes': kube_release} if kube_version is defined else {},
+  {'etcd': hostvars[kube_etcd_host].etcd_version | regex_replace('-[0-9]+$')} if hostvars[kube_etcd_host].etcd_version is defined else {}) }}
+# The variables of etcd may be set for [etcds] alone.
+kube_etcd_host: "{{ inventory_hostname if 'etcds' in group_names else groups['etcds'] | default([]) | first | default(inventory_hostname) }}"
 # The version of each project, and upstream's image of each component (src/cluster/artifacts/table.ts).
 kube_versions: "{{ kube_chosen_versions | kplay.cluster.versions }}"
 kube_upstream_images: "{{ kube_chosen_versions | kplay.cluster.images }}"
+kube_images: >-
+  {{ kube_upstream_images if kube_upstream
+  else dict(['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'kube-proxy', 'kubelet']
+  | product([kube_image | replace(kube_version, kube_release)])) }}
+# The images that the lock file pins and a bundle contains.
+kube_needed_images: >-
+  {{ [hostvars[kube_etcd_host].etcd_image | default(kube_upstream_images.etcd), runtime_pause_image, kube_web_image]
+  + ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'] | map('extract', kube_images) | list
+  + kube_layers | select('in', kube_layer_images) | map('extract', kube_layer_images) | list }}
+kube_layer_images:
+  loadbalancer: "{{ loadbalancer_haproxy_image }}"
+  proxy: "{{ kube_images['kube-proxy'] }}"
+  network: "{{ flannel_image }}"
+  dns: "{{ coredns_image }}"
+# How each program is started in its image: by its name in the user's own images, by its path in upstream's, where some are outside PATH.
+kube_programs: "{{ kube_upstream_programs if kube_upstream else dict(kube_upstream_programs | zip(kube_upstream_programs)) }}"
+kube_upstream_programs:
+  kube-apiserver: /usr/local/bin/kube-apiserver
+  kube-controller-manager: /usr/local/bin/kube-controller-manager
+  kube-scheduler: /usr/local/bin/kube-scheduler
+  kube-proxy: /usr/local/bin/kube-proxy
+  coredns: /coredns
+  flanneld: /opt/bin/flanneld
+  haproxy: /usr/local/sbin/haproxy
+# An absolute path, because sudo's PATH lacks /usr/local/bin on RHEL.
+kube_ctr: "{{ '/usr/local/bin/ctr' if kube_upstream else 'ctr' }} --namespace k8s.io"
+# The platform's parts still need Docker in every pattern.
+runtime_has_docker: "{{ not kube_upstream or kube_pattern in ['docker', 'systemd-docker'] or platform_parts | default([]) | length > 0 }}"
+# Behind a stub resolver on the loopback, systemd-resolved and NetworkManager keep the real DNS servers in a file of their own.
+kube_resolver_probe: grep -s nameserver /etc/resolv.conf /run/systemd/resolve/resolv.conf /run/NetworkManager/no-stub-resolv.conf || true
+# Marks a host that has kube_defaults 2.
+kube_defaults_file: /etc/kubernetes/kplay-defaults
+
+# A single control plane node serves the API on its own address, which keepalived must not manage: it removes its addresses when it starts.
+kube_has_vip: "{{ kube_vip not in kube_master_names.split(',') }}"
+# The client certificate for health checks of API servers that refuse anonymous requests.
+kube_api_is_anonymous: "{{ (kube_flags['kube-apiserver'] | default({}))['anonymous-auth'] | default(true) | string | lower != 'false' }}"
+kube_api_cert: "{{ omit if kube_api_is_anonymous else kube_pki ~ '/apiserver-kubelet-client.crt' }}"
+kube_api_key: "{{ omit if kube_api_is_anonymous else kube_pki ~ '/apiserver-kubelet-client.key' }}"
+kube_api_login: "{{ '' if kube_api_is_anonymous else ' --cert ' ~ kube_api_cert ~ ' --key ' ~ kube_api_key }}"
 
 # Names and addresses of all masters, name before address.
 kube_master_names: >-
@@ -23,8 +65,10 @@ kube_proofs_of_master:
   haproxy: >-
     answers https://127.0.0.1:{{ loadbalancer_admin_port | default(8405) }}/
     --cert {{ kube_pki }}/apiserver-kubelet-client.crt --key {{ kube_pki }}/apiserver-kubelet-client.key
-  keepalived: ip -4 -o address show to {{ kube_vip }}/32 >&2; runs keepalived && { ! answers https://127.0.0.1:{{ kube_api_port }}/readyz || answers {{ kube_server }}/readyz; }
-  kube-apiserver: answers https://127.0.0.1:{{ kube_api_port }}/readyz
+  keepalived: >-
+    ip -4 -o address show to {{ kube_vip }}/32 >&2; runs keepalived &&
+    { ! answers https://127.0.0.1:{{ kube_api_port }}/readyz{{ kube_api_login }} || answers {{ kube_server }}/readyz{{ kube_api_login }}; }
+  kube-apiserver: answers https://127.0.0.1:{{ kube_api_port }}/readyz{{ kube_api_login }}
   kube-controller-manager: answers https://127.0.0.1:10257/healthz
   kube-scheduler: answers https://127.0.0.1:10259/healthz
 kube_proofs_of_node:
@@ -33,16 +77,18 @@ kube_proofs_of_node:
   flannel: runs flanneld
 # Patterns in which the kubelet runs components, and what it does not run even then.
 kube_runs_pods: "{{ kube_pattern in ['static-pods', 'self-hosted'] }}"
-kube_units: "{{ ['kubelet', 'haproxy', 'keepalived'] if kube_pattern == 'self-hosted' else ['kubelet'] }}"
+kube_units: >-
+  {{ (['kubelet'] if kube_runs_pods or kube_upstream else []) + (['haproxy'] if kube_pattern == 'self-hosted' else [])
+  + (['keepalived'] if kube_pattern == 'self-hosted' or kube_upstream else []) }}
 # Components of layers that are not kplay's.
 kube_elsewhere: >-
   {{ {'loadbalancer': ['haproxy', 'keepalived'], 'proxy': ['kube-proxy'], 'network': ['flannel']} | dict2items | rejectattr('key', 'in', kube_layers)
-  | map(attribute='value') | flatten }}
+  | map(attribute='value') | flatten + ([] if kube_has_vip else ['keepalived']) }}
 # What each component reads at its start and never again, of the certificates on its host; all others it reads as they are renewed.
 kube_read_at_start:
   etcd: [etcd/ca.crt]
   kube-apiserver: [ca.crt, etcd/ca.crt, front-proxy-ca.crt, sa.pub, sa.key]
-  haproxy: [ca.crt, apiserver.crt]
+  haproxy: [ca.crt, apiserver.crt, apiserver-kubelet-client.crt]
   kube-controller-manager: [ca.crt, sa.key, ../controller-manager.conf]
   kube-scheduler: [ca.crt, ../scheduler.conf]
   kubelet: [ca.crt, kubelet.crt]

@@ -1,5 +1,6 @@
 # One component in whichever pattern. A caller gives component_name, component_image and component_command (a list), and says what else it
 # needs; how that is given, each pattern knows.
+# An empty component_image means that the program is installed on the host, where it runs under a unit in every pattern.
 # Paths that it reads, that it writes, and that it mounts file systems below, for others to see. They are the host's own, by the same names.
 component_reads: []
 component_writes: []
@@ -10,8 +11,8 @@ component_env: {}
 # Of root's powers these beside the usual ones, or all.
 component_capabilities: []
 component_privileged: false
-# Docker runs its command as a unit would: as root and by itself, whatever user and entrypoint its image has.
-component_as_root: false
+# Its command runs as under a unit: as root and by itself, whatever user and entrypoint its image has.
+component_as_root: "{{ component_is_locked }}"
 # It acts on the host itself: on processes, mounts and control groups that are not its own. Its command is an absolute path.
 component_host: false
 # The API is reached through it, so it cannot be one of the API's objects.
@@ -34,7 +35,7 @@ component_again: "{{ component_name in component_ill }}"
 
 # What runs the pods cannot be one of them.
 component_pattern: >-
-  {{ 'systemd' if component_host and kube_runs_pods or component_before_api and kube_pattern == 'self-hosted' else kube_pattern }}
+  {{ 'systemd' if component_image | default(none) == '' or component_host and kube_runs_pods or component_before_api and kube_pattern == 'self-hosted' else kube_pattern }}
 # Its host's address, as its command may have it: the pods of an object have one command for all hosts.
 component_address: "{{ '$(HOST_ADDRESS)' if component_pattern == 'self-hosted' else node_address }}"
 component_node: "{{ '$(HOST_NAME)' if component_pattern == 'self-hosted' else node_name }}"

@@ -6,4 +6,6 @@
   loop: [kube-checkpoints, kubelet]
 
 - name: end it
-  shell: while kill $(pidof {{ component_name }}) 2>/dev/null; do sleep 1; done
+  shell: |
+    {{ lookup('template', 'own.j2') }}
+    while kill $(own {{ component_name }}) 2>/dev/null; do sleep 1; done

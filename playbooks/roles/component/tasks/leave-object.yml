@@ -36,7 +36,7 @@
 
 # Without asking the API, which may have gone with it.
 - name: wait until it has ended
-  shell: while grep -qs "{{ item.metadata.uid }}" /proc/[0-9]*/cgroup; do sleep 1; done
+  shell: while grep -qs "{{ item.metadata.uid | replace('-', '[-_]') }}" /proc/[0-9]*/cgroup; do sleep 1; done
   loop: "{{ component_pods.resources }}"
   loop_control: { label: "{{ item.metadata.name }}" }
   changed_when: false

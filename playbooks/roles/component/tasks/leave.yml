@@ -14,6 +14,12 @@
     path: "{{ component_checkpoint_file }}"
   register: component_as_object
 
+- name: Check whether Docker runs on the host
+  stat:
+    path: /run/docker.sock
+  register: component_docker
+  when: not runtime_has_docker
+
 - name: give up its unit
   when: component_as_unit.stat.exists and component_pattern not in ['systemd', 'systemd-docker']
   block:
@@ -34,7 +40,9 @@
     name: "{{ component_name }}"
     state: absent
   register: component_as_container
-  when: not component_as_unit.stat.exists and component_pattern not in ['docker', 'systemd-docker'] and kube_pattern != 'adopted'
+  when:
+    - not component_as_unit.stat.exists and component_pattern not in ['docker', 'systemd-docker'] and kube_pattern != 'adopted'
+    - runtime_has_docker or component_docker.stat.exists
 
 - name: give up its pod
   include_tasks: leave-pod.yml

@@ -2,12 +2,13 @@
 - name: pull it
   guard: none
   throttle: "{{ component_pulls_at_once }}"
+  when: component_image != ''
   block:
     - name: pull the image of {{ component_name }}
       docker_image:
         name: "{{ component_image }}"
         source: pull
-      when: component_pattern in ['docker', 'systemd-docker']
+      when: component_pattern in ['docker', 'systemd-docker'] and not component_is_locked
 
     - name: give up an unpacked {{ component_name }} that a power cut has left empty
       shell: "[ -z \"$(find -L '{{ component_root }}' -name {{ component_command[0] | basename }} -size 0)\" ] || rm -r '{{ component_root }}'"
@@ -29,7 +30,7 @@
         mv '{{ component_root }}.new' '{{ component_root }}'
       args:
         creates: "{{ component_root }}"
-      when: component_pattern == 'systemd'
+      when: component_pattern == 'systemd' and not component_is_locked
 
     - name: pull the image of {{ component_name }} to where the kubelet looks
       shell: |
@@ -37,4 +38,8 @@
         ctr --namespace k8s.io images pull --hosts-dir /etc/containerd/certs.d {{ component_image }}
       register: component_pulled
       changed_when: component_pulled.stdout != ''
-      when: component_pattern in ['static-pods', 'self-hosted', 'temporary']
+      when: component_pattern in ['static-pods', 'self-hosted', 'temporary'] and not component_is_locked
+
+    - name: Install the locked image of {{ component_name }}
+      include_tasks: pull-locked.yml
+      when: component_is_locked

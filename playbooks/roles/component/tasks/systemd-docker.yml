@@ -1,6 +1,10 @@
 - name: have its image
   import_tasks: pull.yml
 
+- name: Choose the log rotation for Docker
+  include_tasks: log-rotation.yml
+  when: component_log_options is not defined
+
 - name: give up another pattern
   include_tasks: leave.yml
 

@@ -1,7 +1,8 @@
 # Where one that does not work says why.
 component_log: >-
-  {%- if kube_pattern == 'docker' -%} docker logs {{ component_ill[0] }}
-  {%- elif kube_runs_pods and component_ill[0] not in kube_units -%} tail /var/log/pods/kube-system_{{ component_ill[0] }}-*/*/*.log
+  {%- if component_ill[0] in kube_units -%} journalctl -u {{ component_ill[0] }}
+  {%- elif kube_pattern == 'docker' -%} docker logs {{ component_ill[0] }}
+  {%- elif kube_runs_pods -%} tail /var/log/pods/kube-system_{{ component_ill[0] }}-*/*/*.log
   {%- else -%} journalctl -u {{ component_ill[0] }}
   {%- endif -%}
 
@@ -14,7 +15,9 @@ component_flags_new: "{{ component_flags_kept.keys() | zip(component_flags_kept.
 component_flags_gone: "{{ component_flags | selectattr('value', 'none') | map(attribute='key') | map('regex_replace', '^', '--') | list }}"
 
 # Pattern `systemd`: the image's files on the host.
-component_root: "{{ component_unpacked }}/{{ component_image | basename }}"
+component_root: "{{ component_unpacked ~ '/' ~ component_image | basename if component_image else '' }}"
+# Images that the lock file pins reach a host through containerd, in every pattern (role artifacts).
+component_is_locked: "{{ kube_upstream and component_image != '' and (component_image in kube_needed_images or not runtime_has_docker) }}"
 
 # Patterns `systemd` and `systemd-docker`: component_service is what they differ in.
 component_mark: "{{ (component_service ~ component_config) | hash('sha1') }}"

@@ -1,2 +1,3 @@
-coredns_image: "{{ registry }}/root/coredns:1.14.7"
 coredns_replicas: 2
+# DNS servers for names outside the cluster. Empty: those that the control plane nodes use.
+coredns_forward: []

@@ -1,5 +1,6 @@
 # Which version; the inventory says so (`[etcds:vars] etcd_version=…`).
-etcd_image: "{{ registry }}/root/etcd:{{ etcd_version }}"
+etcd_image: "{{ kube_upstream_images.etcd if etcd_is_upstream else registry ~ '/root/etcd:' ~ etcd_version }}"
+etcd_is_upstream: "{{ kube_defaults | default(1) | int >= 2 }}"
 # Tags of images are written with a v or without, and some end with what their build was (3.5.16-0).
 etcd_wanted: "{{ etcd_version | regex_replace('^v|(?<=[0-9])[-+](?!alpha|beta|rc).*$', '') }}"
 # What the members said that they run, those that are up; is it something else than what is asked for?
@@ -12,11 +13,22 @@ etcd_pulls_at_once: 1
 etcd_variant: "{{ {'systemd-docker': 'systemd', 'systemd': 'binary', 'static-pods': 'binary', 'self-hosted': 'binary', 'adopted': 'adopted'}[kube_pattern | default('docker')] | default('docker') }}"
 # Started anew though nothing differs.
 etcd_again: false
-# The interface whose address clients and peers are told.
-etcd_interface: eth0
-etcd_address: "{{ hostvars[inventory_hostname]['ansible_' ~ etcd_interface]['ipv4']['address'] }}"
-# A member is called by its inventory name, everywhere. Where that is no address, ansible_host is the peer's address.
+# The address that clients and peers are given: that of etcd_interface where it is set, else the host's cluster address. Where that is a DNS name, the
+# address of node_interface, of eth0 or of the default route.
+etcd_interface: ''
+etcd_address: >-
+  {%- set own = hostvars[inventory_hostname] -%}
+  {%- set address = node_address | default(inventory_hostname) -%}
+  {%- if etcd_interface -%} {{ own['ansible_' ~ etcd_interface | replace('-', '_')].ipv4.address }}
+  {%- elif address is ansible.utils.ipv4_address -%} {{ address }}
+  {%- else -%} {{ own['ansible_' ~ (node_interface or 'eth0') | replace('-', '_')].ipv4.address | default(own.ansible_default_ipv4.address) }}
+  {%- endif -%}
+# A member is called by its inventory name, everywhere. Its peers reach it at its cluster address.
 etcd_members: "{{ groups['etcds'] }}"
+etcd_peer_addresses: >-
+  {% for host in etcd_members %}{{ hostvars[host].node_address | default(hostvars[host].ansible_host) | default(host) }} {% endfor %}
+etcd_initial_cluster: >-
+  {% for address in etcd_peer_addresses.split() %}{{ etcd_members[loop.index0] }}={{ etcd_scheme }}://{{ address }}:2380{{ '' if loop.last else ',' }}{% endfor %}
 # Whom tasks_from: ask is about, and where the others reach it.
 etcd_name: "{{ inventory_hostname }}"
 etcd_place: "{{ etcd_address }}"
@@ -31,16 +43,21 @@ etcd_cluster_token: etcd-cluster
 etcd_record: "{{ pki_dir | default((inventory_dir | default(playbook_dir)) ~ '/pki/' ~ etcd_cluster_name) }}/etcd.cluster_id"
 etcd_cluster_name: "{{ cluster_folder | default(kube_cluster) | default(inventory_file | default('etcd') | basename) }}"
 # TLS among members and for clients, with certificates that the role pki made; off, it is the case study's plain HTTP.
-etcd_tls: false
+etcd_tls: "{{ etcd_is_upstream }}"
 etcd_scheme: "{{ 'https' if etcd_tls | bool else 'http' }}"
 etcd_pki: /etc/kubernetes/pki/etcd
 etcd_credentials: --cacert {{ etcd_pki }}/ca.crt --cert {{ etcd_pki }}/healthcheck-client.crt --key {{ etcd_pki }}/healthcheck-client.key
 # Where programs of the member's own version are.
 etcd_programs: "{{ {'binary': '/opt/kplay/etcd/usr/local/bin/', 'adopted': etcd_own_programs}[etcd_variant] | default('docker exec etcd ') }}"
-etcd_own_programs: "sh -c 'exec /proc/$(pidof -s etcd)/root/usr/local/bin/$0 \"$@\"' "
+# An etcd in a user's pod is in another network namespace.
+etcd_own_programs: >-
+  sh -c 'for pid in $(pidof etcd); do [ ! /proc/$pid/ns/net -ef /proc/self/ns/net ] || exec /proc/$pid/root/usr/local/bin/$0 "$@"; done; exit 1'{{ ' ' }}
 etcdctl: "{{ etcd_programs }}etcdctl --endpoints {{ etcd_scheme }}://127.0.0.1:2379{{ ' ' ~ etcd_credentials if etcd_tls | bool else '' }}"
 # Programs that read and write files, also where no member runs. etcd 3.6 moved them from etcdctl to etcdutl.
-etcd_tool: "{{ {'adopted': etcd_tool_pod, 'foreign': etcd_programs}[etcd_variant] | default(etcd_tool_docker) }}{{ 'etcdutl' if etcd_wanted is version('3.6', '>=') else 'etcdctl' }}"
+etcd_tool: "{{ etcd_tools }}{{ 'etcdutl' if etcd_wanted is version('3.6', '>=') else 'etcdctl' }}"
+etcd_tools: >-
+  {{ '/opt/kplay/' ~ etcd_image | basename ~ '/usr/local/bin/' if etcd_is_upstream and etcd_variant == 'binary'
+  else {'adopted': etcd_tool_pod, 'foreign': etcd_programs}[etcd_variant] | default(etcd_tool_docker) }}
 etcd_tool_docker: >-
   docker run --rm --net=none -v {{ etcd_data_dir | dirname }}:{{ etcd_data_dir | dirname }} -v {{ etcd_backup_dir }}:{{ etcd_backup_dir }} {{ etcd_image }} /usr/local/bin/
 etcd_tool_pod: >-
@@ -54,9 +71,10 @@ etcd_max_clock_skew: 5
 etcd_must_tell: true
 # Consent to an empty cluster where one lost the data of all members.
 etcd_anew: false
-# Snapshots: on the member, and on the controller.
+# Snapshots on the member. On the controller they are in etcd_backup_to (role cluster).
 etcd_backup_dir: /var/etcd/backup
-etcd_backup_to: "{{ playbook_dir }}/backups"
+# Where snapshots used to go: inside kplay's installation, for its own runbooks. A restore still finds them there.
+etcd_backup_legacy: "{{ playbook_dir }}/backups"
 # Of how many snapshots a restore tells on each member.
 etcd_shown: 5
 # What a member that is restored begins with, until it does; and what is being restored, on each member until all of it is done.

@@ -15,7 +15,7 @@
   docker_container:
     name: etcd
     state: absent
-  when: not etcd_unit.stat.exists and etcd_variant != 'adopted'
+  when: not etcd_unit.stat.exists and etcd_variant != 'adopted' and runtime_has_docker
 
 - name: give up its pod
   include_role:
@@ -25,7 +25,14 @@
     component_name: etcd
   when: etcd_variant == 'adopted'
 
+# The data directory itself stays: it may be a mount point or a link to one. On a disk of its own, the old data stays on that disk.
 - name: move its data out of the way
-  command: mv {{ etcd_data_dir }} {{ etcd_data_dir }}.{{ ansible_date_time.iso8601_basic_short }}
+  shell: |
+    set -e
+    data={{ etcd_data_dir | quote }} stamp={{ ansible_date_time.iso8601_basic_short }}
+    aside=$data.$stamp
+    [ "$(stat -c %d "$data/.")" = "$(stat -c %d "${data%/*}/.")" ] || aside=$data/replaced.$stamp
+    mkdir -m 700 "$aside"
+    mv "$data/member" "$aside/"
   args:
     removes: "{{ etcd_data_dir }}/member"

@@ -10,8 +10,20 @@
     - name: move what it had out of the way
       import_tasks: aside.yml
 
+    # A copy, since the data directory may be on another disk. An interrupted run starts over until the prepared data is gone.
     - name: move what was prepared into its place
-      shell: "[ ! -e {{ etcd_data_dir }} ] || rmdir {{ etcd_data_dir }}; mv {{ etcd_fresh }} {{ etcd_data_dir }}"
+      shell: |
+        set -e
+        data={{ etcd_data_dir | quote }} fresh={{ etcd_fresh | quote }}
+        rm -rf "$data/.member" "$fresh.done"
+        mkdir -p "$data"
+        chmod 700 "$data"
+        cp -a "$fresh/member" "$data/.member"
+        sync -f "$data/.member"
+        mv "$data/.member" "$data/member"
+        sync -f "$data/member"
+        mv "$fresh" "$fresh.done"
+        rm -rf "$fresh.done"
 
 - name: start it
   include_tasks: "{{ etcd_variant }}.yml"

@@ -20,7 +20,7 @@
 
 - name: see which ones the controller keeps
   find:
-    paths: "{{ etcd_backup_to }}"
+    paths: "{{ [etcd_backup_to, etcd_backup_legacy] | unique | select('directory') | list or [etcd_backup_to] }}"
     patterns: '*.db'
   delegate_to: localhost
   become: false

@@ -14,6 +14,16 @@
     etcd_chosen_file: "{{ (ansible_play_hosts | map('extract', hostvars, 'etcd_chosen_file') | select('defined') | list + [etcd_chosen]) | first }}"
   run_once: true
 
+- name: Copy the snapshot from where earlier versions of kplay kept it
+  shell: umask 077 && mkdir -p {{ etcd_backup_to | quote }} && cp {{ etcd_from | quote }} {{ etcd_to | quote }}.part && mv {{ etcd_to | quote }}.part {{ etcd_to | quote }}
+  delegate_to: localhost
+  become: false
+  run_once: true
+  when: etcd_from is file and etcd_to is not file
+  vars:
+    etcd_from: "{{ etcd_backup_legacy }}/{{ etcd_chosen_file }}"
+    etcd_to: "{{ etcd_backup_to }}/{{ etcd_chosen_file }}"
+
 - name: see who has it
   stat:
     path: "{{ etcd_backup_dir }}/{{ etcd_chosen_file }}"
@@ -28,13 +38,6 @@
   vars:
     etcd_owner: >-
       {% for host in ansible_play_hosts if hostvars[host].etcd_has_it.stat.exists %}{% if loop.first %}{{ host }}{% endif %}{% endfor %}
-
-- name: refuse what is nowhere
-  assert:
-    that: (etcd_backup_to ~ '/' ~ etcd_chosen_file) is file
-    fail_msg: "{{ etcd_chosen_file }} is neither on a member ({{ etcd_backup_dir }}) nor in {{ etcd_backup_to }}. There are: {{ etcd_choices | join('; ') }}"
-  run_once: true
-  any_errors_fatal: true
 
 - name: make a folder for snapshots
   file:

@@ -1,3 +1,9 @@
+- name: Choose the log rotation for Docker
+  include_role:
+    name: component
+    tasks_from: log-rotation
+  when: component_log_options is not defined
+
 - name: see whether a unit runs the member
   stat:
     path: /etc/systemd/system/etcd.service

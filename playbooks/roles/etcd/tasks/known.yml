@@ -21,7 +21,7 @@
       same. Put it back into the inventory, and take hosts out of the cluster with scale-in.yaml. Nothing was changed.
   any_errors_fatal: true
   vars:
-    etcd_places: "{{ etcd_members | map('extract', hostvars, 'ansible_host') | select('defined') | list + etcd_members }}"
+    etcd_places: "{{ etcd_members | map('extract', hostvars, 'ansible_host') | select('defined') | list + etcd_members + etcd_peer_addresses.split() }}"
     etcd_strangers: >-
       {%- set strangers = [] -%}
       {%- for one in etcd_told.members | default([]) if one.name not in [''] + etcd_members -%}

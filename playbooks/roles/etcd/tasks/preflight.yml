@@ -9,11 +9,9 @@
 
 - name: refuse two members at one address
   assert:
-    that: etcd_addresses.split() | unique | length == etcd_members | length
-    fail_msg: "each member needs an address of its own, but those of [etcds] are {{ etcd_addresses }}"
+    that: etcd_peer_addresses.split() | unique | length == etcd_members | length
+    fail_msg: "each member needs an address of its own, but those of [etcds] are {{ etcd_peer_addresses }}"
   run_once: true
-  vars:
-    etcd_addresses: "{% for item in etcd_members %}{{ hostvars[item].ansible_host | default(item) }} {% endfor %}"
 
 - name: refuse to found a cluster with some of its members
   assert:
@@ -23,20 +21,27 @@
       {{ etcd_members | difference(ansible_play_hosts) | join(', ') }} (--limit, or a host that failed)
   run_once: true
 
+- name: Note the controller's time
+  set_fact:
+    etcd_clock_asked: "{{ now().timestamp() | int }}"
+
 - name: compare the clock with the controller's
-  shell: echo $(($(date +%s) - {{ lookup('pipe', 'date +%s') }}))
+  command: date +%s
   register: etcd_clock
   changed_when: false
   check_mode: false
 
-# Leases expire by the leader's clock, and certificates by everyone's.
+# Leases expire by the leader's clock, and certificates by everyone's. The host read its clock at some time since it was asked: a slow host is no wrong clock.
 - name: refuse a clock that is off
   assert:
-    that: etcd_clock.stdout | int | abs <= etcd_max_clock_skew
+    that: "[etcd_ahead | int, etcd_behind | int] | max <= etcd_max_clock_skew | int"
     fail_msg: >-
-      the clock of {{ inventory_hostname }} is {{ etcd_clock.stdout | int | abs }} s {{ 'ahead of' if etcd_clock.stdout | int > 0 else 'behind' }} the
+      the clock of {{ inventory_hostname }} is {{ etcd_ahead ~ ' s ahead of' if etcd_ahead | int > 0 else etcd_behind ~ ' s behind' }} the
       controller's: set it right, and keep it so (chrony, systemd-timesyncd)
   any_errors_fatal: true
+  vars:
+    etcd_ahead: "{{ etcd_clock.stdout | int - now().timestamp() | int }}"
+    etcd_behind: "{{ etcd_clock_asked | int - etcd_clock.stdout | int }}"
 
 - name: see whether there is a data folder
   stat:
@@ -61,7 +66,7 @@
   when: etcd_folder.stat.exists and inventory_hostname not in etcd_with_data
   any_errors_fatal: true
   vars:
-    etcd_others: "{{ etcd_found.files | map(attribute='path') | difference([etcd_data_dir ~ '/member']) }}"
+    etcd_others: "{{ etcd_found.files | map(attribute='path') | reject('search', '/(member|lost[+]found|replaced[.][0-9T]+)$') | list }}"
 
 - name: see whether a member was here
   shell: cat /etc/systemd/system/etcd.service 2>/dev/null; docker inspect etcd 2>/dev/null || true

@@ -20,7 +20,7 @@
         trap 'rm -rf {{ etcd_fresh }}.part' EXIT
         rm -rf {{ etcd_fresh }} {{ etcd_fresh }}.part
         {{ etcd_tool }} snapshot restore {{ etcd_backup_dir }}/{{ etcd_chosen_file | quote }} --data-dir {{ etcd_fresh }}.part \
-          --name {{ inventory_hostname }} --initial-cluster {{ etcd_initial }} --initial-cluster-token {{ etcd_new_token }} \
+          --name {{ inventory_hostname }} --initial-cluster {{ etcd_initial_cluster }} --initial-cluster-token {{ etcd_new_token }} \
           --initial-advertise-peer-urls {{ etcd_scheme }}://{{ etcd_address }}:2380 {{ '--bump-revision 1000000000 --mark-compacted' if etcd_raises else '' }}
         chmod 700 {{ etcd_fresh }}.part
         sync -f {{ etcd_fresh }}.part
@@ -28,7 +28,6 @@
       register: etcd_prepared
       vars:
         etcd_raises: "{{ 'bump-revision' in etcd_help.stdout ~ etcd_help.stderr }}"
-        etcd_initial: "{% for item in etcd_members %}{{ item }}={{ etcd_scheme }}://{{ hostvars[item].ansible_host | default(item) }}:2380{% if not loop.last %},{% endif %}{% endfor %}"
   rescue:
     - name: say what is wrong with it
       fail:

@@ -5,5 +5,18 @@
   docker_image:
     name: "{{ etcd_image }}"
     source: pull
-  when: etcd_variant not in ['adopted', 'foreign']
+  when: etcd_variant not in ['adopted', 'foreign'] and not etcd_is_upstream
   any_errors_fatal: true
+
+- name: Install the locked image of etcd
+  include_role:
+    name: component
+    tasks_from: pull
+    apply: { any_errors_fatal: true }
+  vars:
+    component_name: etcd
+    component_image: "{{ etcd_image }}"
+    component_pattern: "{{ 'systemd' if etcd_variant == 'binary' else 'docker' }}"
+    component_again: false
+    component_pulls_at_once: "{{ etcd_pulls_at_once }}"
+  when: etcd_variant not in ['adopted', 'foreign'] and etcd_is_upstream

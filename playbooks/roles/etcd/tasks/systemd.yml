@@ -14,6 +14,12 @@
   guard: none
   when: etcd_unit.stat.exists
 
+- name: Choose the log rotation for Docker
+  include_role:
+    name: component
+    tasks_from: log-rotation
+  when: component_log_options is not defined
+
 - name: write the unit
   template:
     src: etcd.service.j2

@@ -4,10 +4,11 @@
   shell: |
     folder=$(mktemp -d {{ etcd_backup_dir }}/try.XXXXXX) || exit
     trap 'end >/dev/null 2>&1; rm -rf "$folder"' EXIT
-    {% if etcd_variant in ['adopted', 'foreign'] %}
+    {% if etcd_variant in ['adopted', 'foreign'] or not runtime_has_docker %}
     # Not every host has Docker. By another name nobody takes it for the member.
     begin() {
-      cp "/proc/$(pidof -s etcd)/exe" "$folder/etcd-try"
+      {{ lookup('template', role_path ~ '/../component/templates/own.j2') }}
+      cp "/proc/$(own etcd | head -n 1)/exe" "$folder/etcd-try"
       unshare --net sh -c 'ip link set lo up && exec "$@"' sh "$folder/etcd-try" --data-dir "$folder/data" 2>"$folder/log" & pid=$!
     }
     ask() { nsenter --target "$pid" --net {{ etcd_programs }}etcdctl "$@"; }

@@ -2,7 +2,7 @@
 # clients reach it, and they do not forget that. Each says it to its peers, even without a quorum. Asks, and changes nothing.
 - name: ask those that have data who ever took part
   # Over TLS that port offers HTTP/2, and answers HTTP/1.1 only.
-  command: curl -sf -m 3 {{ '--http1.1 ' ~ etcd_credentials if etcd_tls | bool else '' }} {{ etcd_scheme }}://127.0.0.1:2380/members
+  command: curl -sf -m 3 --noproxy '*' {{ '--http1.1 ' ~ etcd_credentials if etcd_tls | bool else '' }} {{ etcd_scheme }}://127.0.0.1:2380/members
   delegate_to: "{{ item }}"
   loop: "{{ etcd_with_data }}"
   run_once: true

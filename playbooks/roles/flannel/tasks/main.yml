@@ -21,6 +21,12 @@
       delegate_to: "{{ cluster_master }}"
       run_once: true
 
+    - name: Find the interface for the pod network
+      include_role:
+        name: cluster
+        tasks_from: interface
+      when: node_interface == '' and not kube_upstream
+
     - name: routes outlive it
       guard: none
       block:
@@ -34,7 +40,12 @@
             component_env: "{{ kube_client_env | combine({'NODE_NAME': component_node}) }}"
             component_reads: [/etc/kube-flannel, "{{ kube_dir }}"]
             component_writes: [/run/flannel]
-            component_command: [flanneld, --kube-subnet-mgr, "--kubeconfig-file={{ kube_dir }}/flannel.conf", --ip-masq, "--iface={{ component_address if component_pattern == 'self-hosted' else node_interface }}"]
+            component_command:
+              - "{{ kube_programs.flanneld }}"
+              - --kube-subnet-mgr
+              - --kubeconfig-file={{ kube_dir }}/flannel.conf
+              - --ip-masq
+              - --iface={{ component_address if component_pattern == 'self-hosted' or kube_upstream else node_interface }}
             component_config: "{{ kube_pod_cidr }} {{ flannel_port }}"
 
         # The controller manager gives a node its part of the network some seconds after the node registered.
@@ -42,6 +53,7 @@
           wait_for:
             path: /run/flannel/subnet.env
             timeout: 120
+            msg: flannel on {{ inventory_hostname }} got no pod subnet. kplay status shows where its log is
 
         - name: know it
           slurp:

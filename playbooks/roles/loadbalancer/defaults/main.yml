@@ -8,11 +8,18 @@ loadbalancer_router_id: 51
 loadbalancer_alive_port: 8404
 # Where haproxy takes orders; another one must be said in the inventory, where guards see it.
 loadbalancer_admin_port: 8405
-# A program of keepalived's image.
-loadbalancer_check: /bin/busybox wget -q -O /dev/null http://127.0.0.1:{{ loadbalancer_alive_port }}/alive
+# Whether VRRP goes to each peer's address. Multicast is not carried by every network, and clashes with other users of the same router ID.
+loadbalancer_unicast: "{{ kube_upstream }}"
+# A program of keepalived's image, or of the host where keepalived has no image.
+loadbalancer_check: >-
+  {{ '/bin/busybox wget -q -O' if loadbalancer_keepalived_image else '/usr/bin/curl --silent --fail --noproxy 127.0.0.1 --output' }}
+  /dev/null http://127.0.0.1:{{ loadbalancer_alive_port }}/alive
 # How long it may take, and how often the holder tells the others that it is there.
 loadbalancer_check_seconds: 1
 loadbalancer_advert_seconds: 0.5
 # A container that is started again has the process number of before, which keepalived takes for another keepalived. So its PID files are where nothing
 # outlives a start, and not where its image would have them.
-loadbalancer_pid_files: "{{ ['--pid=/run/keepalived.pid', '--vrrp_pid=/run/vrrp.pid'] if kube_pattern == 'docker' else [] }}"
+# Without an image, all keepaliveds of a host share /run.
+loadbalancer_pid_files: >-
+  {{ ['--pid=/run/' ~ loadbalancer_holder ~ '.pid', '--vrrp_pid=/run/' ~ loadbalancer_holder ~ '-vrrp.pid'] if not loadbalancer_keepalived_image
+  else ['--pid=/run/keepalived.pid', '--vrrp_pid=/run/vrrp.pid'] if kube_pattern == 'docker' else [] }}

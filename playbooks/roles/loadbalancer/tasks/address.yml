@@ -1,10 +1,14 @@
 # keepalived holds loadbalancer_address on one of loadbalancer_hosts. Balancers of other things (role traffic) have one of their own.
-- name: write what {{ loadbalancer_holder }} reads
-  guard: none
-  template:
-    src: keepalived.conf.j2
-    dest: "{{ loadbalancer_dir }}/keepalived.conf"
-    mode: '0644'
+- name: Configure {{ loadbalancer_holder }}
+  import_tasks: keepalived-conf.yml
+
+- name: Install keepalived
+  include_role:
+    name: host
+    tasks_from: packages
+  vars:
+    host_programs: [keepalived, curl]
+  when: not loadbalancer_keepalived_image
 
 - name: run {{ loadbalancer_holder }}
   include_role:
@@ -18,5 +22,7 @@
     component_capabilities: [NET_ADMIN, NET_RAW, NET_BROADCAST]
     component_reads: ["{{ loadbalancer_dir }}"]
     component_scratch: [/run]
-    component_command: "{{ ['keepalived', '--dont-fork', '--log-console', '--vrrp', '-f', loadbalancer_dir ~ '/keepalived.conf'] + loadbalancer_pid_files }}"
+    component_command: >-
+      {{ ['keepalived' if component_image else '/usr/sbin/keepalived', '--dont-fork', '--log-console', '--vrrp', '-f', loadbalancer_dir ~ '/keepalived.conf']
+      + loadbalancer_pid_files }}
     component_config: "{{ lookup('template', 'keepalived.conf.j2') }}"

@@ -1,13 +1,27 @@
+# HAProxy reads it only at its start, and API servers refuse health checks with an expired one.
+- name: Check the client certificate of HAProxy's health checks
+  stat:
+    path: "{{ kube_pki }}/apiserver-kubelet-client.crt"
+  register: loadbalancer_client_cert
+  when: not kube_api_is_anonymous
+
 - name: balance
   include_role:
     name: component
   vars:
     component_name: haproxy
     component_before_api: true
+    # It reads the API server's key, and the official image runs as another user.
+    component_as_root: true
     component_image: "{{ loadbalancer_haproxy_image }}"
     component_reads: ["{{ loadbalancer_dir }}", "{{ kube_pki }}"]
-    component_command: [haproxy, -W, -db, -f, "{{ loadbalancer_dir }}/haproxy.cfg"]
-    component_config: "{{ lookup('template', 'haproxy.cfg.j2') }}"
+    component_command: ["{{ kube_programs.haproxy }}", -W, -db, -f, "{{ loadbalancer_dir }}/haproxy.cfg"]
+    component_config: "{{ lookup('template', 'haproxy.cfg.j2') ~ loadbalancer_client_cert.stat.checksum | default('') }}"
 
 - name: hold the address
   include_tasks: address.yml
+  when: kube_has_vip
+
+- name: Remove keepalived from a control plane without a VIP
+  include_tasks: no-vip.yml
+  when: not kube_has_vip

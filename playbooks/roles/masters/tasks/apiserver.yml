@@ -13,7 +13,7 @@
         name: component
       vars:
         component_name: kube-apiserver
-        component_image: "{{ kube_image }}"
+        component_image: "{{ kube_images['kube-apiserver'] }}"
         component_stop_seconds: "{{ masters_stop_seconds }}"
         component_reads: ["{{ kube_dir }}"]
         component_command: "{{ lookup('template', 'apiserver.j2').split() + masters_shares }}"

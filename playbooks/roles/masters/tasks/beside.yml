@@ -21,11 +21,12 @@
 
 # In a check etcd, whose turn came before, is still what it was.
 - name: look at etcd
-  when: not ansible_check_mode
+  when: not ansible_check_mode and not masters_etcd_is_upgraded_first | default(false)
   block:
     - name: ask etcd what it runs
       uri:
         url: "{{ item }}/version"
+        use_proxy: false
         ca_path: "{{ kube_pki ~ '/etcd/ca.crt' if kube_etcd_scheme == 'https' else omit }}"
         client_cert: "{{ kube_pki ~ '/apiserver-etcd-client.crt' if kube_etcd_scheme == 'https' else omit }}"
         client_key: "{{ kube_pki ~ '/apiserver-etcd-client.key' if kube_etcd_scheme == 'https' else omit }}"

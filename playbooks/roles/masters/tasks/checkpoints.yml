@@ -29,6 +29,9 @@
 - name: wait until it answers
   uri:
     url: "{{ kube_server }}/readyz"
+    use_proxy: false
+    client_cert: "{{ kube_api_cert }}"
+    client_key: "{{ kube_api_key }}"
     ca_path: "{{ kube_pki }}/ca.crt"
     timeout: 5
   register: masters_served

@@ -7,12 +7,16 @@
         tasks_from: modprobe
       when: kube_storage
 
+    - name: Install kubectl
+      include_tasks: kubectl.yml
+      when: kube_upstream
+
     - name: run the controller manager
       include_role:
         name: component
       vars:
         component_name: kube-controller-manager
-        component_image: "{{ kube_image }}"
+        component_image: "{{ kube_images['kube-controller-manager'] }}"
         component_reads: "{{ [kube_dir] + kube_storage_reads }}"
         component_command: "{{ lookup('template', 'controller-manager.j2').split() + masters_shares }}"
 
@@ -21,6 +25,6 @@
         name: component
       vars:
         component_name: kube-scheduler
-        component_image: "{{ kube_image }}"
+        component_image: "{{ kube_images['kube-scheduler'] }}"
         component_reads: ["{{ kube_dir }}"]
-        component_command: "{{ ['kube-scheduler', '--kubeconfig=' ~ kube_dir ~ '/scheduler.conf', '--leader-elect'] + masters_shares }}"
+        component_command: "{{ [kube_programs['kube-scheduler'], '--kubeconfig=' ~ kube_dir ~ '/scheduler.conf', '--leader-elect'] + masters_shares }}"

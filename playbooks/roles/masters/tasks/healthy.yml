@@ -1,6 +1,9 @@
 - name: the API server takes requests
   uri:
     url: "{{ item }}/readyz?verbose"
+    use_proxy: false
+    client_cert: "{{ kube_api_cert }}"
+    client_key: "{{ kube_api_key }}"
     ca_path: "{{ kube_pki }}/ca.crt"
   register: masters_ready
   until: masters_ready is succeeded
@@ -11,6 +14,7 @@
 - name: the controller manager and the scheduler are well
   uri:
     url: https://127.0.0.1:{{ item }}/healthz
+    use_proxy: false
     validate_certs: false
   register: masters_well
   until: masters_well is succeeded

@@ -2,6 +2,9 @@
 - name: wait until it is ready
   uri:
     url: https://{{ node_address }}:{{ kube_api_port }}/readyz
+    use_proxy: false
+    client_cert: "{{ kube_api_cert }}"
+    client_key: "{{ kube_api_key }}"
     ca_path: "{{ kube_pki }}/ca.crt"
   register: masters_ready
   until: masters_ready is succeeded
@@ -13,6 +16,9 @@
 - name: wait until the address answers
   uri:
     url: "{{ kube_server }}/readyz"
+    use_proxy: false
+    client_cert: "{{ kube_api_cert }}"
+    client_key: "{{ kube_api_key }}"
     ca_path: "{{ kube_pki }}/ca.crt"
     timeout: 5
   register: masters_served

@@ -1,4 +1,4 @@
-# The kubelet and kube-proxy with kube_image, as the templates say. A kubelet that runs comes last: one that was just started would look for the
+# The kubelet and kube-proxy of kube_release, as the templates say. A kubelet that runs comes last: one that was just started would look for the
 # volumes of a pod that is given up meanwhile, for two minutes.
 - name: run the kubelet
   include_tasks: kubelet.yml
@@ -19,11 +19,11 @@
         name: component
       vars:
         component_name: kube-proxy
-        component_image: "{{ kube_image }}"
+        component_image: "{{ kube_images['kube-proxy'] }}"
         component_privileged: true
         component_env: "{{ kube_client_env }}"
         component_reads: ["{{ kube_dir }}", /lib/modules]
-        component_command: [kube-proxy, "--config={{ kube_dir }}/kube-proxy.yaml"]
+        component_command: ["{{ kube_programs['kube-proxy'] }}", "--config={{ kube_dir }}/kube-proxy.yaml"]
         component_config: "{{ lookup('template', 'kube-proxy.yaml.j2', template_vars={'node_name': component_node}) }}"
 
 - name: run the kubelet as it is wanted now

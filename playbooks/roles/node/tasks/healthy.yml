@@ -44,6 +44,7 @@
     - name: another node reaches it
       uri:
         url: http://{{ node_canary.result.status.podIP }}:8080/
+        use_proxy: false
         timeout: 2
       register: node_reached
       until: node_reached is succeeded

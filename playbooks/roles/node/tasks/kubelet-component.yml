@@ -9,7 +9,7 @@
     name: component
   vars:
     component_name: kubelet
-    component_image: "{{ kube_image }}"
+    component_image: "{{ '' if kube_upstream else kube_images.kubelet }}"
     component_host: true
     component_privileged: true
     component_env: "{{ kube_client_env }}"
@@ -18,7 +18,7 @@
     # A subPath is bound by the kubelet itself. It has the folder above CephFS, to see each new mount.
     component_shares: "{{ ['/var/lib/kubelet'] + ([kube_cephfs | dirname] if kube_storage else []) }}"
     component_command:
-      - /usr/local/bin/kubelet
+      - "{{ '/opt/kplay/kubelet-' ~ kube_release if kube_upstream else '/usr/local/bin' }}/kubelet"
       - --config={{ kube_dir }}/kubelet.yaml
       - --kubeconfig={{ kube_dir }}/kubelet.conf
       - --hostname-override={{ node_name }}

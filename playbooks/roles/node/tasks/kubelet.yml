@@ -8,6 +8,16 @@
         mode: '0755'
       loop: [/var/lib/kubelet, "{{ kube_dir }}/manifests", /etc/cni/net.d, /var/log/pods, /var/log/containers]
 
+    - name: Find the host's DNS servers
+      shell: "{{ kube_resolver_probe }}"
+      register: node_resolvers
+      changed_when: false
+      check_mode: false
+
+    - name: Download the kubelet
+      include_tasks: download.yml
+      when: kube_upstream
+
     - name: write what the kubelet reads
       template:
         src: kubelet.yaml.j2

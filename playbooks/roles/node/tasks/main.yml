@@ -11,6 +11,10 @@
 - name: run what a node needs
   import_tasks: components.yml
 
+- name: Label and taint the control plane node
+  include_tasks: control-plane.yml
+  when: kube_control_plane_taint | bool and inventory_hostname in groups['masters'] and (node_runs != '' or not ansible_check_mode)
+
 - name: have what kubeadm left in the cluster follow
   import_tasks: kubeadm.yml
   when: kube_pattern == 'adopted'

@@ -9,7 +9,7 @@
 
 - name: know what to go back to, and who is down already
   set_fact:
-    node_image_before: "{{ kube_image | replace(kube_version, node_runs or kube_version) }}"
+    node_version_before: "{{ node_runs or kube_version }}"
     nodes_down: >-
       {%- set down = [] -%}
       {%- for host in (groups['masters'] + groups['nodes'] | default([])) | unique -%}
@@ -21,10 +21,21 @@
       {%- endfor -%}
       {{ down }}
 
+- name: Lock the artifacts of the new version
+  include_role:
+    name: artifacts
+    tasks_from: lock
+  when: kube_upstream
+
+- name: Download the kubelet before the node is drained
+  include_tasks: download.yml
+  when: kube_upstream
+
 - name: pull the image everywhere, so that the gap is a restart and not a pull
   include_role:
     name: component
     tasks_from: pull
   vars:
     component_name: Kubernetes
-    component_image: "{{ kube_image }}"
+    component_image: "{{ kube_images['kube-proxy'] }}"
+  when: not kube_upstream or 'proxy' in kube_layers

@@ -1,16 +1,6 @@
 # Either can be had alone: include_role with tasks_from.
-- name: know what the cluster is called
-  import_tasks: name.yml
-
-# New ones would be made else, which no host of the cluster trusts.
-- name: refuse to go on without the authorities that the cluster was founded with
-  assert:
-    that: cluster_founded_as is not defined or pki_foreign == 'replace' or (pki_dir ~ '/ca.crt') is file
-    fail_msg: >-
-      the hosts are of the cluster {{ kube_cluster }}, and its authorities are not in {{ pki_dir }}: get that folder from the controller that has it, or from the
-      backup, or say where it is with pki_dir. To give everything up for new authorities: -e pki_foreign=replace. Nothing was changed.
-  run_once: true
-  any_errors_fatal: true
+- name: Check that this controller has the cluster's CAs
+  import_tasks: checks.yml
 
 - name: keep the authorities
   import_tasks: authority.yml

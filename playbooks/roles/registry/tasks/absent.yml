@@ -26,7 +26,7 @@
         quiet: true
       vars:
         registry_names: "{{ ([registry_name, registry_address] + registry_addresses.values() | list) | map('regex_escape') | join('|') }}"
-        registry_only: "{{ (registry_running + ([kube_image] if registry_has_cluster else [])) | select('match', '(' ~ registry_names ~ '):' ~ registry_port ~ '/') | unique | list }}"
+        registry_only: "{{ (registry_running + ([kube_images['kube-apiserver']] if registry_has_cluster else [])) | select('match', '(' ~ registry_names ~ '):' ~ registry_port ~ '/') | unique | list }}"
       run_once: true
 
 # Before the hosts forget that it is theirs.

@@ -72,7 +72,7 @@
     loadbalancer_check_seconds: 10
     loadbalancer_advert_seconds: 1
     loadbalancer_shares: "{{ registry_shares_address }}"
-    component_pattern: "{{ registry_pattern }}"
+    component_pattern: "{{ registry_pattern if loadbalancer_keepalived_image else 'systemd' }}"
     component_unpacked: "{{ registry_unpacked }}"
 
 - name: wait until the address answers

@@ -2,12 +2,10 @@
 - name: know the registry
   import_tasks: registry.yml
 
-- name: configure containerd
-  template:
-    src: containerd.toml.j2
-    dest: /etc/containerd/config.toml
-    mode: '0644'
-  register: runtime_written
+- name: Configure containerd
+  include_role:
+    name: artifacts
+    tasks_from: containerd
 
 - name: have containerd read it
   include_tasks: read.yml
@@ -15,7 +13,7 @@
     runtime_unit: containerd
     runtime_file: /etc/containerd/config.toml
     runtime_how: restarted
-    runtime_is_new: "{{ runtime_written is changed }}"
+    runtime_is_new: "{{ artifacts_containerd is changed }}"
 
 # Docker may take seconds to find a containerd that was restarted. The mark comes when the plugins are on the disk: a power cut leaves empty files.
 - name: unpack the network plugins

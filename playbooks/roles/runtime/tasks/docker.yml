@@ -6,7 +6,7 @@
   failed_when: false
 
 - name: let Docker pull from the registry
-  when: runtime_registry_scheme == 'http' and registry not in runtime_insecure
+  when: runtime_registry_scheme == 'http' and runtime_registry_host not in runtime_insecure
   vars:
     runtime_before: "{{ runtime_told.content | default('e30=', true) | b64decode | from_json }}"
     runtime_insecure: "{{ runtime_before['insecure-registries'] | default([]) }}"
@@ -20,39 +20,16 @@
     - name: tell Docker
       copy:
         dest: /etc/docker/daemon.json
-        content: "{{ runtime_before | combine({'insecure-registries': runtime_insecure + [registry]}) | to_nice_json }}\n"
+        content: "{{ runtime_before | combine({'insecure-registries': runtime_insecure + [runtime_registry_host]}) | to_nice_json }}\n"
         mode: '0644'
       register: runtime_written
 
-- name: see which programs are missing
-  shell: |
-    PATH=$PATH:/usr/sbin:/sbin
-    for program in {{ runtime_packages | join(' ') }}; do command -v "$program" >/dev/null || echo "$program"; done
-  register: runtime_missing
-  changed_when: false
-  check_mode: false
-
-- name: install what is missing
-  when: runtime_missing.stdout_lines | length > 0
-  block:
-    - name: know the repository
-      deb822_repository:
-        name: kplay
-        uris: "{{ runtime_repository }}"
-        suites: "{{ runtime_repository_suites }}"
-        components: "{{ runtime_repository_components | default(omit) }}"
-        signed_by: "{{ runtime_repository_key | default(omit) }}"
-        trusted: "{{ runtime_repository_trusted | default(omit) }}"
-      when: runtime_repository is defined
-
-    # A package that would drive out another, as Debian's Docker would Docker's own, is refused. One that is held may come where no Docker runs.
-    - name: install packages
-      apt:
-        name: "{{ runtime_missing.stdout_lines | map('extract', runtime_packages) | unique | list }}"
-        update_cache: true
-        install_recommends: false
-        fail_on_autoremove: true
-        allow_change_held_packages: "{{ 'dockerd' in runtime_missing.stdout_lines }}"
+- name: Install Docker
+  include_role:
+    name: host
+    tasks_from: packages
+  vars:
+    host_programs: [dockerd, docker, containerd, iptables, curl]
 
 - name: make a folder for how Docker is started
   file:

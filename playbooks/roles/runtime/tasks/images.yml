@@ -11,6 +11,6 @@
   vars:
     runtime_pull: "{{ 'ctr --namespace k8s.io images pull --hosts-dir /etc/containerd/certs.d' if kube_runs_pods else 'docker pull --quiet' }}"
     runtime_balancers: "{{ [loadbalancer_haproxy_image, loadbalancer_keepalived_image] if inventory_hostname in groups['masters'] | default([]) else [] }}"
-    runtime_images: "{{ runtime_balancers + [kube_image, flannel_image] }}"
+    runtime_images: "{{ runtime_balancers + [kube_images['kube-proxy'], flannel_image] }}"
     # Once a boot, and for other images once more.
     runtime_mark: /run/kplay.pulls.{{ runtime_images | join(' ') | hash('sha1') }}

@@ -2,7 +2,9 @@
 - name: see whether {{ runtime_unit }} has read its configuration
   shell: |
     changed=$(TZ=UTC systemctl show --property=StateChangeTimestamp {{ runtime_unit }} | cut -d = -f 2)
-    [ ! -e {{ runtime_file }} ] || [ "$(stat -c %Y {{ runtime_file }})" -le "$(date -d "$changed" +%s)" ] || echo {{ runtime_file }}
+    for file in {{ runtime_file }}; do
+      [ ! -e "$file" ] || [ "$(stat -c %Y "$file")" -le "$(date -d "$changed" +%s)" ] || echo "$file"
+    done
     ! systemctl show --property=NeedDaemonReload {{ runtime_unit }} | grep -q yes || echo its unit
     # That does not tell of the first drop-in, whose folder is new (systemd 252).
     known=$(systemctl show --property=DropInPaths {{ runtime_unit }})

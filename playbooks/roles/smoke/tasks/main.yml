@@ -8,14 +8,10 @@
   run_once: true
   delegate_to: "{{ cluster_master }}"
 
-- name: wait for the DNS of the cluster
-  include_role:
-    name: coredns
-    tasks_from: ready
-
 - name: ask for it from every node
   uri:
     url: http://{{ smoke_address }}/
+    use_proxy: false
     # A packet that comes before kube-proxy knows the Service goes nowhere, and so do those of the same connection that follow.
     timeout: 2
   register: smoke_answer
@@ -23,3 +19,7 @@
   retries: 60
   delay: 1
   check_mode: false
+
+- name: Test the cluster's DNS
+  include_tasks: dns.yml
+  when: "'dns' in kube_layers"

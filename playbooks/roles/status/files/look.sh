@@ -3,6 +3,7 @@
 # DATA is etcd's folder. Changes nothing, and waits for nobody who hangs.
 etcd=$1 api=$2 vip=$3 pki=$4 data=$5
 shift 5
+PATH=$PATH:/usr/local/bin
 within() { timeout 4 "$@" 2>/dev/null; }
 
 [ "$(id -u)" = 0 ] || echo "user $(id -un)"
@@ -22,7 +23,7 @@ curl $http --version >/dev/null 2>&1 || http=
 ask() {
   name=$1
   shift
-  answer=$(curl -sk $http -m 3 -w '\n%{http_code}' "$@" 2>/dev/null | tr '\n' ' ')
+  answer=$(curl -sk --noproxy '*' $http -m 3 -w '\n%{http_code}' "$@" 2>/dev/null | tr '\n' ' ')
   echo "$name ${answer##* } ${answer% *}"
 }
 login() { [ ! -r "$pki/$1.key" ] || echo "--cert $pki/$1.crt --key $pki/$1.key"; }

@@ -61,6 +61,17 @@ status_days: "{{ status_seen | map(attribute='days_left') | min if status_seen e
 
 status_wanted_etcd: "{{ etcd_version | default(status_etcd_version) | regex_replace(versions_pattern, '\\1\\2') }}"
 status_wanted_kube: "{{ kube_version | default('') | regex_replace('^v', '') }}"
+status_kube_newest: "{{ status_api_version or status_kubelet_version }}"
+# What a Kubernetes cluster that kplay has set up lacks of the current defaults. None of it is a fault.
+status_lacks: >-
+  {{ [] if status_is_adopted or not groups['masters'] | default([]) else
+  ([] if kube_upstream else status_defaults_2) + ([] if kube_etcd_scheme == 'https' else ['TLS for etcd']) }}
+status_defaults_2:
+  - upstream's images and release files, pinned by a lock file
+  - containerd 2 and the systemd cgroup driver
+  - etcd on the cluster address only
+  - unicast VRRP
+  - control plane nodes with their taint and role label
 status_row:
   - "{{ inventory_hostname }}"
   - "{{ status_etcd_version ~ (' leader' if status_leads else '') if status_etcd_version else '-' if not status_is_member else 'down' if status_is_heard else '?' }}"

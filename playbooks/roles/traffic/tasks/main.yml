@@ -29,7 +29,8 @@
     component_unpacked: "{{ traffic_unpacked }}"
     component_image: "{{ loadbalancer_haproxy_image }}"
     component_reads: ["{{ traffic_dir }}"]
-    component_command: [haproxy, -W, -db, -f, "{{ traffic_dir }}/haproxy.cfg"]
+    component_as_root: true
+    component_command: ["{{ kube_programs.haproxy }}", -W, -db, -f, "{{ traffic_dir }}/haproxy.cfg"]
 
 - name: have haproxy read it
   include_tasks: read.yml
@@ -47,7 +48,7 @@
     loadbalancer_router_id: "{{ traffic_router_id }}"
     loadbalancer_alive_port: "{{ traffic_status_port }}"
     loadbalancer_shares: false
-    component_pattern: "{{ traffic_pattern }}"
+    component_pattern: "{{ traffic_pattern if loadbalancer_keepalived_image else 'systemd' }}"
     component_unpacked: "{{ traffic_unpacked }}"
   when: traffic_address != ''
 

@@ -43,8 +43,14 @@
   failed_when: false
   check_mode: false
 
+- name: Find the interface for the VIP
+  include_role:
+    name: cluster
+    tasks_from: interface
+  when: node_interface == '' and traffic_address != ''
+
 - name: look at the host
-  script: ../../preflight/files/look.sh {{ traffic_address | default('127.0.0.1', true) }} {{ node_interface }} /
+  script: ../../preflight/files/look.sh {{ traffic_address | default('127.0.0.1', true) }} {{ node_interface | quote }} /
   register: traffic_look
   changed_when: false
   check_mode: false

@@ -1,8 +1,9 @@
 #!/bin/sh
-# wipe.sh look|wipe COMPONENT...: what a cluster left on this host, a line a thing; `wipe` removes it as well. The kubelet is named early: it
+# wipe.sh look|wipe ETCD_DATA COMPONENT...: what a cluster left on this host, a line a thing; `wipe` removes it as well. The kubelet is named early: it
 # would start its pods again. Docker, containerd and the network plugins stay, and so do snapshots of etcd and data that was moved aside.
-act=$1
-shift
+act=$1 data=$2
+shift 2
+PATH=/usr/local/bin:$PATH
 wiping() { [ "$act" = wipe ]; }
 
 # Units first, since they start their containers again; keepalived must end by itself, to give its address back.
@@ -17,7 +18,7 @@ for name; do
 done
 
 # Registries and what balances over several clusters (role traffic) are no part of this one, and Ceph keeps its data.
-containers=$(docker ps -a --format '{{.Names}} {{.Label "kplay.config"}}' | awk '/-traffic|-registry|^ceph-/ { next } NF > 1 || /^etcd( |$)|^etcd[.]kplay-old/ { print $1 }')
+containers=$(! command -v docker >/dev/null || docker ps -a --format '{{.Names}} {{.Label "kplay.config"}}' | awk '/-traffic|-registry|^ceph-/ { next } NF > 1 || /^etcd( |$)|^etcd[.]kplay-old/ { print $1 }')
 for name in $containers; do echo "container $name"; done
 if wiping && [ -n "$containers" ]; then
   docker stop -t 5 $containers >/dev/null
@@ -53,12 +54,32 @@ for place in $volumes; do
   fi
 done
 
-for place in /etc/kubernetes /etc/kube-flannel /etc/cni/net.d/10-flannel.conflist /opt/kplay /run/flannel /var/etcd/data /var/lib/cni /var/lib/kubelet \
+for place in /etc/kubernetes /etc/kube-flannel /etc/cni/net.d/10-flannel.conflist /run/flannel /var/lib/cni /var/lib/kubelet \
   /var/log/containers /var/log/pods /etc/kplay-cephfs /etc/kplay-metrics /opt/kplay-metrics /var/lib/kplay-metrics /usr/local/sbin/kplay-check; do
   [ -e "$place" ] || continue
   echo "path $place"
   if wiping; then rm -rf "$place"; fi
 done
+
+# The container runtime's programs stay.
+programs=$(ls -d /opt/kplay/* 2>/dev/null | grep -vE '/(containerd|runc|crictl|cni-plugins)-[0-9][^/]*$')
+if [ -n "$programs" ]; then
+  echo 'path /opt/kplay'
+  if wiping; then
+    case $(readlink /usr/local/bin/kubectl) in /opt/kplay/*) rm /usr/local/bin/kubectl ;; esac
+    rm -rf $programs
+    [ -n "$(ls -A /opt/kplay)" ] || rmdir /opt/kplay
+  fi
+fi
+
+# The data directory may be a mount point, and have other things in it.
+if [ -d "$data/member" ]; then
+  echo "path $data"
+  if wiping; then
+    rm -rf "$data/member"
+    [ -L "$data" ] || mountpoint -q "$data" || [ -n "$(ls -A "$data")" ] || rmdir "$data"
+  fi
+fi
 
 for name in cni0 flannel.1; do
   [ -e "/sys/class/net/$name" ] || continue

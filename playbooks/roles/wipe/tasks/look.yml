@@ -1,5 +1,9 @@
 - name: see what the cluster has on the host
-  script: wipe.sh look {{ wipe_components | join(' ') }}
+  script: wipe.sh look {{ wipe_etcd_data | quote }} {{ wipe_components | join(' ') }}
   register: wipe_found
   changed_when: false
   check_mode: false
+
+- name: Record whether the host has data of etcd
+  set_fact:
+    wipe_has_etcd: "{{ 'path ' ~ wipe_etcd_data in wipe_found.stdout_lines }}"

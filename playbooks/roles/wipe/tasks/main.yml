@@ -9,5 +9,5 @@
   when: wipe_found.stdout != ''
 
 - name: wipe the host
-  script: wipe.sh wipe {{ wipe_components | join(' ') }}
+  script: wipe.sh wipe {{ wipe_etcd_data | quote }} {{ wipe_components | join(' ') }}
   when: wipe_allowed and wipe_found.stdout != ''

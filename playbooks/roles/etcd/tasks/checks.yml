@@ -1,0 +1,36 @@
+# Whether the members can be bootstrapped or kept as the inventory describes them. Changes nothing.
+- name: see which members have data
+  stat:
+    path: "{{ etcd_data_dir }}/member"
+  delegate_to: "{{ item }}"
+  loop: "{{ etcd_members }}"
+  run_once: true
+  register: etcd_data
+
+- name: know whether there is a cluster
+  set_fact:
+    etcd_with_data: "{{ etcd_data.results | selectattr('stat.exists') | map(attribute='item') | list }}"
+
+- name: refuse to lose what is elsewhere
+  import_tasks: elsewhere.yml
+
+# Some have data and some have none: either the cluster was never founded to its end, or somebody lost a disk.
+- name: tell a founding that was cut off from a disk that was lost
+  include_tasks: unfinished.yml
+  when: etcd_with_data | length not in [0, etcd_members | length]
+
+- name: know whether it is to be founded
+  set_fact:
+    etcd_is_founding: "{{ etcd_with_data | length < etcd_members | length }}"
+
+- name: refuse an inventory that lost a member
+  include_tasks: known.yml
+  when: not etcd_is_founding and etcd_is_known is not defined
+
+- name: refuse to found what cannot work
+  include_tasks: preflight.yml
+  when: etcd_is_founding
+
+- name: refuse a version that the cluster cannot go to, or should not begin with
+  include_tasks: step.yml
+  when: etcd_is_moving or etcd_running | length < etcd_members | length

@@ -1,0 +1,16 @@
+# With unicast VRRP a new control plane node hears only the peers that know it, and would take the VIP as well. A reload leaves the VIP where it is.
+- name: Add the new VRRP peers to keepalived
+  when: "'keepalived' not in kube_elsewhere and loadbalancer_unicast | bool"
+  guard: none
+  block:
+    - name: Configure keepalived
+      import_tasks: keepalived-conf.yml
+
+    - name: Reload keepalived
+      shell: |
+        {{ lookup('template', role_path ~ '/../component/templates/own.j2') }}
+        all=$(own keepalived | xargs)
+        for pid in $all; do
+          case " $all " in *" $(awk '/^PPid:/ { print $2 }' "/proc/$pid/status") "*) ;; *) kill -HUP "$pid" ;; esac
+        done
+      changed_when: loadbalancer_configured is changed

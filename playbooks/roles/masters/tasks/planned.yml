@@ -1,0 +1,23 @@
+# Whether the API servers can go to kube_version once etcd runs etcd_version. Changes nothing.
+- name: Check the version skew of the API servers and kubelets
+  import_tasks: skew.yml
+  vars:
+    masters_etcd_is_upgraded_first: true
+
+- name: Check that the new API servers work with the new etcd
+  include_role:
+    name: versions
+    tasks_from: beside
+  vars:
+    versions_component: kube-apiserver
+    versions_wanted: ["{{ kube_version }}"]
+    versions_other: etcd
+    versions_running: ["{{ hostvars[kube_etcd_host].etcd_version }}"]
+    versions_subject: "kube_version {{ kube_version }} does not go with etcd_version {{ hostvars[kube_etcd_host].etcd_version }}"
+  when: hostvars[kube_etcd_host].etcd_version is defined
+
+- name: Lock the artifacts of the new version
+  include_role:
+    name: artifacts
+    tasks_from: lock
+  when: kube_upstream

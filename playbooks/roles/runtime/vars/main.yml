@@ -1,0 +1,8 @@
+runtime_is_node: "{{ inventory_hostname in groups['masters'] | default([]) + groups['nodes'] | default([]) }}"
+# `registry` may have a path, as Harbor's projects do; Docker and containerd are configured by host.
+runtime_registry_host: "{{ (registry | default('')).split('/') | first }}"
+# The programs that each release file puts on PATH.
+runtime_release_programs:
+  containerd: [containerd, containerd-shim-runc-v2, ctr]
+  runc: [runc]
+  crictl: [crictl]
