@@ -1,5 +1,5 @@
-import { type ChildProcess, spawn } from 'node:child_process';
-import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
+import { mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { cpus, loadavg, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, vi } from 'vitest';
@@ -111,6 +111,8 @@ export const killedOnTheWay = async (...args: readonly string[]): Promise<readon
     if (last.rc !== 255) return [killed, last];
   }
 };
+/** Any command, as it is typed. */
+export const typed = (...args: readonly string[]): Promise<Ended> => exec('bin/kplay', args);
 /** Any other command, with the inventory of the last run. */
 export const command = (...args: readonly string[]): Promise<Ended> => exec('bin/kplay', [...args, '-i', join(SCRATCH, 'hosts')]);
 export const status = async (...args: readonly string[]): Promise<Ended> => exec('bin/kplay', ['status', '-i', inventory(), ...args]);
@@ -179,3 +181,17 @@ export const writer = (): (() => Promise<Report>) =>
     MASTERS.map((_, index) => `https://${NETWORK}.${11 + index}:2379`),
     { LOAD_TLS: join(LAB, 'hosts', MASTERS[2], 'root/etc/kubernetes/pki/etcd') },
   );
+
+/** A released version as users have it: its own files, its own packages. */
+export const installed = (version: string): string => {
+  const folder = join(SCRATCH, version);
+  mkdirSync(folder);
+  execFileSync('sh', [
+    '-c',
+    'git archive "$1" | tar -x -C "$2"; cd "$2" && npm install --no-audit --no-fund --loglevel=error && npm run --silent build',
+    'sh',
+    version,
+    folder,
+  ]);
+  return folder;
+};

@@ -1,18 +1,16 @@
-import { execFileSync } from 'node:child_process';
-import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import {
   changedBy,
   containers,
   crowd,
+  installed,
   kplay,
   kplayOf,
   kubectl,
   lab,
   newerPackages,
   probe,
-  SCRATCH,
   status,
   told,
   writer,
@@ -21,20 +19,6 @@ import {
 const MINUTES = 60_000;
 /** Where others got theirs: main whenever an issue had ended. */
 const RELEASED = ['8698dac', '7b8a82f'] as const;
-
-/** As users have it: its own files, its own packages. */
-const installed = (version: string): string => {
-  const folder = join(SCRATCH, version);
-  mkdirSync(folder);
-  execFileSync('sh', [
-    '-c',
-    'git archive "$1" | tar -x -C "$2"; cd "$2" && npm install --no-audit --no-fund --loglevel=error && npm run --silent build',
-    'sh',
-    version,
-    folder,
-  ]);
-  return folder;
-};
 
 describe.runIf(process.env['KPLAY_LAB']).each(RELEASED)('a cluster that %s founded', version => {
   beforeAll(async () => {
