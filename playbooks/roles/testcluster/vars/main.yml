@@ -6,8 +6,9 @@ testcluster_refusal: >-
   {%- elif nodes | default(0) | string is not match('[0-9]+$') %}nodes is how many, not {{ nodes }}
   {%- elif testcluster_kubeconfig == '' and groups['masters'] | default([]) | length == 0 -%}
   in which cluster? Set KUBECONFIG, or give the inventory of one
-  {%- elif state == 'present' and (registry is not defined or kube_version is not defined or testcluster_etcd_version is not defined) -%}
-  which images? Without an inventory that says them: -e registry=registry:5000 -e kube_version=1.34.3 -e etcd_version=3.5.35
+  {%- elif state == 'present' and (kube_version is not defined or not kube_upstream and (registry is not defined or testcluster_etcd_version is not defined)) -%}
+  which images? Without an inventory, choose upstream's with -e kube_defaults=2 -e kube_version=1.37.3,
+  or your own with -e registry=registry:5000 -e kube_version=1.34.3 -e etcd_version=3.5.35
   {%- endif %}
 
 testcluster_by: "{{ 'localhost' if testcluster_kubeconfig else cluster_master }}"
@@ -37,3 +38,6 @@ testcluster_names: "{{ range(1, nodes | int + 1) | map('string') | map('regex_re
 # As the strictest of the Pod Security Standards wants pods and their containers.
 testcluster_user: { runAsNonRoot: true, runAsUser: 65534, seccompProfile: { type: RuntimeDefault } }
 testcluster_container: { allowPrivilegeEscalation: false, capabilities: { drop: [ALL] } }
+# Upstream's kube-apiserver binary has this file capability, and the kernel refuses to execute it in a container that lacks it. The standard allows it.
+testcluster_apiserver_container: >-
+  {{ testcluster_container | combine({'capabilities': {'add': ['NET_BIND_SERVICE']}} if kube_upstream else {}, recursive=true) }}
