@@ -72,7 +72,10 @@ const architectureIn = async (repository: Repository, { digest }: Descriptor, na
   return parseJson(Buffer.concat(chunks), z.object({ architecture: z.string() }), `${name} has no valid configuration`).architecture;
 };
 
-/** A tar archive in the OCI image layout. It has upstream's index unchanged, so that the image keeps its digest, but the blobs of one architecture. */
+/**
+ * A tar archive in the OCI image layout. It has upstream's index unchanged, so that the image keeps its digest, but the blobs of one
+ * architecture.
+ */
 async function* imageArchive(
   downloader: Downloader,
   image: ImageReference,

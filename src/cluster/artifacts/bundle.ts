@@ -6,7 +6,10 @@ import type { ImageReference } from './reference.ts';
 import { type Artifacts, releaseOf } from './resolve.ts';
 import type { Architecture } from './table.ts';
 
-/** A directory with a lock file of its own, release files under their URL's host and path, and an OCI archive for each image and architecture. */
+/**
+ * A directory with a lock file of its own, release files under their URL's host and path, and an OCI archive for each image and
+ * architecture.
+ */
 export interface Bundle {
   readonly directory: string;
   readonly lock: Lock;

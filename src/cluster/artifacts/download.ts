@@ -75,7 +75,10 @@ export const trusting = (ca: string): SecureContext => {
   return createSecureContext(ca === '' ? {} : { ca: [...getCACertificates(), ca] });
 };
 
-/** HTTP requests to artifact sources, with their proxy and CA. Failures are E_STATE with a remedy, or the reason of the network's signal. */
+/**
+ * HTTP requests to artifact sources, with their proxy and CA. Failures are E_STATE with a remedy, or the reason of the network's
+ * signal.
+ */
 export class Downloader {
   readonly sources: Sources;
   readonly #network: Network;

@@ -10,8 +10,8 @@ export interface Installed {
 export const directoryOf = ({ name, version }: FileVersion): string => `${name}-${version}`;
 
 /**
- * What a host is going to download: everything if it has no image yet, else the artifacts of which it has only other versions. A worker never has
- * kube-apiserver, and that must not make each run depend on a registry.
+ * What a host is going to download: everything if it has no image yet, else the artifacts of which it has only other versions. A
+ * worker never has kube-apiserver, and that must not make each run depend on a registry.
  */
 export const stillNeeded = (wanted: Artifacts, { directories, images }: Installed): Artifacts => {
   if (images.length === 0 || directories.length === 0) return wanted;

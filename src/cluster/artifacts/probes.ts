@@ -84,7 +84,8 @@ export const installed = (binDirectory: string, directory: string): Probe<Instal
 const hostsFilesKind = textProbe(
   'hosts.toml files',
   directory => sh`cd -- ${directory} && for file in */hosts.toml; do
-  [ ! -f "$file" ] || printf '%s %s %s\n' "$(dirname -- "$file")" "$(sha256sum <"$file" | cut -c 1-64)" "$(head -n 1 -- "$file" | cut -c 1-40)"
+  [ -f "$file" ] || continue
+  printf '%s %s %s\n' "$(dirname -- "$file")" "$(sha256sum <"$file" | cut -c 1-64)" "$(head -n 1 -- "$file" | cut -c 1-40)"
 done`,
   (text): readonly LocalHostsFile[] =>
     linesOf(text).map(line => {

@@ -57,7 +57,10 @@ export const publishedChecksum = async (downloader: Downloader, file: ReleaseFil
   return digest;
 };
 
-/** Asks the sources for lock entries. Files get one for each published architecture, so that a later host of another one gets the same release. */
+/**
+ * Asks the sources for lock entries. Files get one for each published architecture, so that a later host of another one gets the
+ * same release.
+ */
 export const resolveEntries = async (
   { images, files }: Artifacts,
   required: readonly Architecture[],

@@ -36,6 +36,9 @@ const ENDPOINT = 'unix:///run/containerd/containerd.sock';
 /** containerd records an image durably, but leaves its unpacked layers in the page cache. */
 const FLUSH = 'sync -f /var/lib/containerd 2>/dev/null || sync';
 
+const sourceOf = (image: ImageReference, digest: string | undefined): string =>
+  digest === undefined ? image.name : nameAtDigest(image, digest);
+
 const failure =
   (message: string, hint: string) =>
   ({ stderr }: Output): KplayError => {
@@ -47,7 +50,7 @@ const failure =
 /** Through the CRI, as the kubelet pulls: with containerd's own mirrors, logins, proxy and snapshotter. */
 const pullStep = ({ image, digest, binDirectory }: Ready): Step => ({
   script: sh`${raw(ctrFunction(binDirectory))}
-pull() { crictl --runtime-endpoint ${ENDPOINT} --image-endpoint ${ENDPOINT} pull ${digest === undefined ? image.name : nameAtDigest(image, digest)}; }
+pull() { crictl --runtime-endpoint ${ENDPOINT} --image-endpoint ${ENDPOINT} pull ${sourceOf(image, digest)}; }
 pull || { sleep 1; pull; } || { sleep 3; pull; } || exit
 ${raw(FLUSH)}`,
   explain: failure(
@@ -98,7 +101,7 @@ export const artifactImage = definePrepared<{ local: LocalImage | undefined; mac
     const steps: Step[] = [];
     if (changes.some(({ key }) => key === 'digest')) {
       steps.push(bundle === undefined || digest === undefined ? pullStep(ready) : importStep(ready, bundle, digest, seen.machine));
-      const source = digest === undefined ? image.name : nameAtDigest(image, digest);
+      const source = sourceOf(image, digest);
       if (source !== image.name) steps.push(ctr(['tag', '--local', '--force', source, image.name]));
     }
     return isPinned ? [...steps, ctr(['label', image.name, PINNED_LABEL])] : steps;
