@@ -33,7 +33,7 @@ export const init = async (args: readonly string[], lines: readonly string[]): P
 export const run = (...args: readonly string[]): Promise<Run> => kplayOn(INVENTORY, ...args);
 export const succeeds = async (...args: readonly string[]): Promise<Run> => {
   const result = await run(...args);
-  expect([told(result), result.rc]).toEqual(['', 0]);
+  expect([told(result), result.rc], told(result)).toEqual(['', 0]);
   console.log(`${args.join(' ')}: ${result.seconds.toFixed(0)} s`);
   return result;
 };

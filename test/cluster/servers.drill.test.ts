@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { labHere, stopMirror } from '../../src/lab/index.ts';
-import { everywhere, type Host, keepEtcdInMemory, LAB, lab, MASTERS, NEW, OLD, on, probe, typed, writer } from './_cluster.ts';
+import { everywhere, type Host, keepEtcdInMemory, LAB, lab, MASTERS, NEW, OLD, on, probe, told, typed, writer } from './_cluster.ts';
 import {
   addressOf,
   expectConverged,
@@ -14,12 +14,14 @@ import {
   kubectl,
   MINUTES,
   mirror,
+  run,
   set,
   succeeds,
   VIP,
 } from './_servers.ts';
 
 const LONG = { timeout: 90 * MINUTES };
+const OUTAGE = ['--override', 'etcd_quorum@h1'];
 const logins = (hosts: readonly Host[], user = 'root'): readonly string[] => hosts.map(host => `${user}@${addressOf(host)}`);
 const boot = (hosts: readonly Host[], kind = 'debian13'): Promise<string> => lab('up', String(hosts.length), '--kind', kind);
 
@@ -35,7 +37,8 @@ describe.runIf(process.env['KPLAY_LAB'])('fresh servers', () => {
     expect(await on('h1', 'pidof keepalived; command -v keepalived; echo none')).toBe('none');
 
     set('kube_flags={"kube-apiserver": {"anonymous-auth": "false"}, "etcd": {"quota-backend-bytes": 4294967296}}');
-    await succeeds('site.yaml');
+    expect(told(await run('site.yaml'))).toContain(OUTAGE.join(' '));
+    await succeeds('site.yaml', ...OUTAGE);
     expect(await on('h1', `curl -sk -o /dev/null -w '%{http_code}' https://127.0.0.1:8443/readyz`)).toBe('401');
     expect(await on('h1', `tr '\\0' ' ' </proc/$(pidof etcd)/cmdline`)).toContain('--quota-backend-bytes=4294967296');
     await expectConverged();
@@ -82,7 +85,7 @@ describe.runIf(process.env['KPLAY_LAB'])('fresh servers', () => {
     await succeeds('site.yaml');
     await expectWorkingCluster(['h1']);
     set(...upgraded, `artifact_bundle=${second}`);
-    await succeeds('upgrade.yaml');
+    await succeeds('upgrade.yaml', '-e', 'upgrade_soak=0', ...OUTAGE);
     expect(await kubectl(`get node h1 -o jsonpath='{.status.nodeInfo.kubeletVersion}'`)).toBe(`v${NEW}`);
     await expectConverged();
   });

@@ -28,14 +28,14 @@
 
 # Nobody has written yet, and what the members agreed on is on their disks. Killed all at once they are back sooner than one after another, and no
 # leader looks for someone to hand over to. A unit ends its member in its own way, and a founding that was cut off may have been written to since: there
-# it is done later, one at a time.
+# it is done later, one at a time. The only member has no such later: its guard refuses every restart.
 - name: say that the cluster exists
-  when: etcd_variant == 'docker' and etcd_with_data | length == 0 and not ansible_check_mode
+  when: (etcd_variant == 'docker' or etcd_members | length == 1) and etcd_with_data | length == 0 and not ansible_check_mode
   guard: none
   any_errors_fatal: true
   block:
     - name: start the members anew, together
-      include_tasks: docker.yml
+      include_tasks: "{{ etcd_variant }}.yml"
       vars:
         etcd_cluster_state: existing
         etcd_stop_seconds: 0
