@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { addressNumber, blockText, exactBlocks, parseBlock } from '../../src/cluster/firewall/blocks.ts';
+import { addressNumber, parseCidr, sizeOf } from '../../src/cluster/ipv4.ts';
+import { blockText, exactBlocks } from '../../src/cluster/firewall/blocks.ts';
 import { firewallCommands } from '../../src/cluster/firewall/commands.ts';
 import { type ClusterNetwork, openingsOf } from '../../src/cluster/firewall/ports.ts';
 import { type Rule, rulesFor } from '../../src/cluster/firewall/rules.ts';
@@ -61,7 +62,9 @@ describe('rules', () => {
   const rules = (peers: readonly number[], present: readonly Rule[] = []): readonly Rule[] =>
     rulesFor([{ protocol: 'tcp', ports: '1', peers }], present);
   const admitted = (all: readonly Rule[]): readonly number[] =>
-    all.flatMap(({ source }) => parseBlock(source) ?? []).flatMap(({ first, size }) => Array.from({ length: size }, (_, i) => first + i));
+    all
+      .flatMap(({ source }) => parseCidr(source) ?? [])
+      .flatMap(({ first, prefix }) => Array.from({ length: sizeOf(prefix) }, (_, i) => first + i));
 
   test('admit each peer once and no other address, whatever was there before', () => {
     fc.assert(

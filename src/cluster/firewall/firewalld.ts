@@ -1,5 +1,6 @@
 import { sh } from '../../shell/sh.ts';
-import { contains, parseBlock } from './blocks.ts';
+import { parseCidr } from '../ipv4.ts';
+import { contains } from './blocks.ts';
 import type { Opening } from './ports.ts';
 import { ANYWHERE, isSameRule, type Rule, rulesFor } from './rules.ts';
 
@@ -58,7 +59,7 @@ const clusterZones = (
 ): readonly string[] => {
   const peers = openings.flatMap(opening => opening.peers ?? []);
   const claimsPeer = ({ sources }: Zone): boolean =>
-    sources.flatMap(source => parseBlock(source) ?? []).some(block => peers.some(peer => contains(block, peer)));
+    sources.flatMap(source => parseCidr(source) ?? []).some(block => peers.some(peer => contains(block, peer)));
   return [
     zones.find(({ interfaces }) => interfaces.includes(device))?.name ?? defaultZone,
     ...zones.filter(claimsPeer).map(({ name }) => name),

@@ -1,6 +1,6 @@
 import { isIPv4 } from 'node:net';
 import { KplayError } from '../../model/errors.ts';
-import { addressNumber } from './blocks.ts';
+import { addressNumber } from '../ipv4.ts';
 
 /** What decides which ports a cluster's hosts open. Groups list inventory names. */
 export interface ClusterNetwork {

@@ -1,4 +1,5 @@
-import { blockText, contains, exactBlocks, parseBlock } from './blocks.ts';
+import { parseCidr, sizeOf } from '../ipv4.ts';
+import { blockText, contains, exactBlocks } from './blocks.ts';
 import type { Opening } from './ports.ts';
 
 export const ANYWHERE = '0.0.0.0/0';
@@ -25,8 +26,8 @@ export const rulesFor = (
     const distinct = [...new Set(peers)];
     const kept = present
       .filter(rule => rule.protocol === protocol && rule.ports === ports)
-      .flatMap(({ source }) => parseBlock(source) ?? [])
-      .filter(block => distinct.filter(peer => contains(block, peer)).length === block.size);
+      .flatMap(({ source }) => parseCidr(source) ?? [])
+      .filter(block => distinct.filter(peer => contains(block, peer)).length === sizeOf(block.prefix));
     const added = exactBlocks(distinct.filter(peer => !kept.some(block => contains(block, peer))));
     return [...kept, ...added].map(block => ({ protocol, ports, source: blockText(block) }));
   });

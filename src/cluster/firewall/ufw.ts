@@ -1,5 +1,6 @@
 import { sh } from '../../shell/sh.ts';
-import { blockText, parseBlock } from './blocks.ts';
+import { parseCidr } from '../ipv4.ts';
+import { blockText } from './blocks.ts';
 import type { Opening } from './ports.ts';
 import { ANYWHERE, isSameRule, type Rule, rulesFor } from './rules.ts';
 
@@ -45,7 +46,7 @@ const knowsVrrp = (version: string): boolean =>
 
 /** ufw stores a CIDR by its network address. */
 const stored = (cidr: string): string => {
-  const block = parseBlock(cidr);
+  const block = parseCidr(cidr);
   return block === undefined ? cidr : blockText(block);
 };
 

@@ -3,7 +3,7 @@ import { KplayError } from '../../model/errors.ts';
 import { DEFAULT_VERSIONS } from '../artifacts/table.ts';
 import type { Cluster, HostSettings, InspectedHost } from '../preflight/cluster.ts';
 import { NODE_PREFIX } from '../preflight/inventory-checks.ts';
-import { formatCidr, hasAddress, parseCidr } from '../preflight/ipv4.ts';
+import { formatCidr, hasAddress, parseCidr } from '../ipv4.ts';
 import { type HostAddress, type HostReport, networksOf, routeTo } from '../preflight/report.ts';
 import { chooseRanges } from './ranges.ts';
 import type { InitRequest } from './request.ts';

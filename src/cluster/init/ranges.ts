@@ -1,5 +1,5 @@
 import { NODE_PREFIX } from '../preflight/inventory-checks.ts';
-import { type Cidr, overlaps, parseCidr, sizeOf } from '../preflight/ipv4.ts';
+import { type Cidr, overlaps, parseCidr, sizeOf } from '../ipv4.ts';
 
 /** The defaults of role cluster. */
 export const DEFAULT_POD_CIDR = '10.244.0.0/16';

@@ -1,7 +1,7 @@
 import { isIPv4 } from 'node:net';
 import { KplayError } from '../../model/errors.ts';
 import { DEFAULT_VERSIONS, OLDEST_CONTAINERD } from '../artifacts/table.ts';
-import { type Cidr, parseCidr } from '../preflight/ipv4.ts';
+import { type Cidr, parseCidr } from '../ipv4.ts';
 import { minorOf } from '../preflight/system-checks.ts';
 
 /** The options of `kplay init` as typed. */

@@ -1,6 +1,6 @@
 import { type Cluster, controlPlaneOf, hasFloatingVip, type InventoryHost, isAdopted } from './cluster.ts';
 import { type ClusterCheck, finding, type Severity } from './finding.ts';
-import { overlaps, parseCidr } from './ipv4.ts';
+import { overlaps, parseCidr } from '../ipv4.ts';
 
 const PATTERNS = ['docker', 'systemd', 'systemd-docker', 'static-pods', 'self-hosted', 'adopted'];
 export const NODE_NAME = /^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$/;

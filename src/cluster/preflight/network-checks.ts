@@ -1,7 +1,7 @@
 import { isIP } from 'node:net';
 import { type Cluster, controlPlaneOf, hasFloatingVip, type InspectedHost, installsUpstream, isAdopted, isNewCluster } from './cluster.ts';
 import { errorUnlessSettled, finding, type HostCheck, isSettled } from './finding.ts';
-import { type Cidr, covers, formatCidr, hasAddress, overlaps, parseCidr } from './ipv4.ts';
+import { type Cidr, covers, formatCidr, hasAddress, overlaps, parseCidr } from '../ipv4.ts';
 import { deviceWith, networksOf, routeTo } from './report.ts';
 
 /** As role cluster finds it (tasks/interface.yml). */

@@ -1,5 +1,5 @@
 import { KplayError } from '../../model/errors.ts';
-import { type Cidr, hasAddress, parseCidr } from './ipv4.ts';
+import { type Cidr, hasAddress, parseCidr } from '../ipv4.ts';
 
 export const KERNEL_MODULES = ['overlay', 'br_netfilter', 'vxlan'] as const;
 export type KernelModule = (typeof KERNEL_MODULES)[number];

@@ -6,7 +6,7 @@ import { GITIGNORE, inventoryText, missingIgnores } from '../../../src/cluster/i
 import { planLayout, type SurveyedHost } from '../../../src/cluster/init/layout.ts';
 import { chooseRanges, DEFAULT_POD_CIDR, DEFAULT_SERVICE_CIDR } from '../../../src/cluster/init/ranges.ts';
 import { type InitOptions, initRequest } from '../../../src/cluster/init/request.ts';
-import { type Cidr, overlaps, parseCidr } from '../../../src/cluster/preflight/ipv4.ts';
+import { type Cidr, overlaps, parseCidr } from '../../../src/cluster/ipv4.ts';
 import { preflight } from '../../../src/cluster/preflight/preflight.ts';
 import { parseIni } from '../../../src/inventory/ini.ts';
 import { addressOf, nic, reportOf } from '../preflight/_hosts.ts';

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { connectivityScript, parseConnectivity } from '../../../src/cluster/preflight/connectivity.ts';
 import { inspectionScript } from '../../../src/cluster/preflight/inspection.ts';
-import { formatCidr } from '../../../src/cluster/preflight/ipv4.ts';
+import { formatCidr } from '../../../src/cluster/ipv4.ts';
 import { parseReport } from '../../../src/cluster/preflight/report.ts';
 import { busyboxFolder, tempFolder } from '../../transport/_shells.ts';
 

@@ -8,12 +8,14 @@ export interface Cidr {
 
 export const sizeOf = (prefix: number): number => 2 ** (32 - prefix);
 
+export const addressNumber = (address: string): number => address.split('.').reduce((sum, byte) => sum * 256 + Number(byte), 0);
+
 /** The network of `ADDRESS/PREFIX`; a bare address is a /32. Undefined for anything else. */
 export const parseCidr = (text: string): Cidr | undefined => {
   const [, address = '', length = '32'] = /^([\d.]+)(?:\/(\d{1,2}))?$/.exec(text) ?? [];
   const prefix = Number(length);
   if (!isIPv4(address) || prefix > 32) return undefined;
-  const value = address.split('.').reduce((sum, byte) => sum * 256 + Number(byte), 0);
+  const value = addressNumber(address);
   return { first: value - (value % sizeOf(prefix)), prefix };
 };
 
