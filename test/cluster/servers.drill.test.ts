@@ -62,6 +62,21 @@ describe.runIf(process.env['KPLAY_LAB'])('fresh servers', () => {
     await expectWorkingCluster(hosts, ...sudo);
   });
 
+  test('reached by DNS name on a management network keep the cluster on its own', LONG, async () => {
+    const hosts = ['h1', 'h2'] as const;
+    await lab('up', '2', '--kind', 'debian13', '--second-network', '192.168.77.0/24');
+    // The controller does not use the lab's DNS server.
+    const aliases = hosts.map(host => `Host ${host}.lab.test\n  HostName ${addressOf(host)}\n`);
+    writeFileSync(join(LAB, 'ssh_config'), aliases.join(''));
+    const names = hosts.map(host => `root@${host}.lab.test`);
+    await init([...names, '--vip', '192.168.77.100', '--ssh-extra-args', `-F ${LAB}/ssh_config`], await mirror());
+    await succeeds('site.yaml');
+    await expectWorkingCluster(hosts);
+    expect(await kubectl(`get nodes -o jsonpath='{..addresses[?(@.type=="InternalIP")].address}'`)).toBe('192.168.77.11 192.168.77.12');
+    expect(await on('h2', 'ip -d link show flannel.1')).toContain('local 192.168.77.12 dev host1');
+    expect(await on('h1', `ss -Hltn '( sport = 2379 )'`)).not.toContain(addressOf('h1'));
+  });
+
   test.for(['docker', 'systemd-docker', 'systemd', 'self-hosted'])('in pattern %s', LONG, async pattern => {
     await boot(['h1']);
     await init([...logins(['h1']), '--vip', VIP], [...(await mirror()), `kube_pattern=${pattern}`]);

@@ -11,7 +11,7 @@ export const checkVariables = (type: VariableTypes): Variables => ({
   }),
   smoke_replicas: variable(type.positive, 'The number of pods in the smoke test.'),
   smoke_address: variable(type.host, "The address of the smoke test's Service.", { default: 'the 80th address of `kube_service_cidr`' }),
-  smoke_external_name: variable(type.orEmpty(type.host), 'An external name that a pod must resolve in the smoke test.'),
+  smoke_external_name: variable(type.orEmpty(type.host), 'An external name that CoreDNS must resolve in the smoke test, if the host does.'),
   status_certificate_days: variable(type.count, '`kplay status` reports certificates that have fewer days left.'),
   status_disk_percent: variable(type.between(0, 100), '`kplay status` reports disks that are fuller.'),
   status_settled_seconds: variable(type.count, 'Seconds after which `kplay status` stops reporting that a component has restarted.'),
