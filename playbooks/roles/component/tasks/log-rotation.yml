@@ -1,6 +1,7 @@
 # component_log_options: Docker's default log driver has no size limit. Other drivers, and limits in daemon.json, are left alone.
 - name: Get Docker's log driver
   shell: grep -qs '"max-size"' /etc/docker/daemon.json || docker info --format {{ '{{.LoggingDriver}}' | quote }}
+  guard: none
   register: component_log_driver
   changed_when: false
   # A host without Docker has no containers yet.

@@ -1,9 +1,10 @@
 # runtime_unit reads runtime_file when it is started or reloaded. Whether it has, the host says: a run may have been cut off since the file was written.
 - name: see whether {{ runtime_unit }} has read its configuration
   shell: |
-    changed=$(TZ=UTC systemctl show --property=StateChangeTimestamp {{ runtime_unit }} | cut -d = -f 2)
+    # Without the weekday and the zone, which the date of uutils cannot parse.
+    changed=$(TZ=UTC systemctl show --property=StateChangeTimestamp {{ runtime_unit }} | cut -s -d ' ' -f 2,3)
     for file in {{ runtime_file }}; do
-      [ ! -e "$file" ] || [ "$(stat -c %Y "$file")" -le "$(date -d "$changed" +%s)" ] || echo "$file"
+      [ ! -e "$file" ] || [ "$(stat -c %Y "$file")" -le "$(date -u -d "$changed" +%s)" ] || echo "$file"
     done
     ! systemctl show --property=NeedDaemonReload {{ runtime_unit }} | grep -q yes || echo its unit
     # That does not tell of the first drop-in, whose folder is new (systemd 252).
