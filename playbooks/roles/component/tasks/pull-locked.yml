@@ -29,14 +29,14 @@
     mv "$root.new" "$root"
   when: component_pattern == 'systemd' and not component_is_unpacked.stat.exists
 
-# Docker's image IDs cannot be compared with containerd's digests, so the pair is recorded.
+# Docker's image IDs cannot be compared with containerd's digests, so the pair is recorded. Without --local, ctr can exit before it has written the end of the archive.
 - name: Load the image of {{ component_name }} into Docker
   shell: |
     set -e
     image={{ component_image | quote }} record={{ component_unpacked | quote }}/docker-{{ component_image | hash('sha1') }}
     pair() { echo $({{ kube_ctr }} images ls "name==$image" | awk 'NR == 2 { print $3 }') $(docker images --quiet --no-trunc "${image#docker.io/library/}"); }
     [ ! -e "$record" ] || [ "$(cat "$record")" != "$(pair)" ] || exit 0
-    {{ kube_ctr }} images export - "$image" | docker load
+    {{ kube_ctr }} images export --local - "$image" | docker load
     mkdir -p "${record%/*}"
     pair >"$record"
   register: component_loaded
