@@ -12,9 +12,10 @@
     versions_component: kube-apiserver
     versions_wanted: ["{{ kube_version }}"]
     versions_other: etcd
-    versions_running: ["{{ hostvars[kube_etcd_host].etcd_version }}"]
-    versions_subject: "kube_version {{ kube_version }} does not go with etcd_version {{ hostvars[kube_etcd_host].etcd_version }}"
-  when: hostvars[kube_etcd_host].etcd_version is defined
+    versions_running: ["{{ masters_planned_etcd }}"]
+    versions_subject: "kube_version {{ kube_version }} does not go with etcd_version {{ masters_planned_etcd }}"
+    masters_planned_etcd: "{{ groups['etcds'] | default([]) | map('extract', hostvars, 'etcd_version') | select('defined') | first | default('') }}"
+  when: masters_planned_etcd != ''
 
 - name: Lock the artifacts of the new version
   include_role:
