@@ -4,6 +4,7 @@ import {
   changedBy,
   containers,
   crowd,
+  everywhere,
   HOSTS,
   installed,
   keepEtcdInMemory,
@@ -50,6 +51,7 @@ describe.runIf(process.env['KPLAY_LAB'])('a cluster that 87b601c5 has set up', (
     expect(told(await kplayOf(directory, join(directory, 'playbooks/site.yaml')))).toBe('');
     await oldKubectl('create configmap kept');
     sources = await mirror(OLD);
+    await everywhere(HOSTS, `echo 'deb [trusted=yes] ${(await lab('packages')).trim()} ./' >/etc/apt/sources.list`);
   }, 90 * MINUTES);
   afterAll(() => lab('down'), 5 * MINUTES);
 

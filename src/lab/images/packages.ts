@@ -15,7 +15,7 @@ import type { Service } from '../service.ts';
 import { serve, stopServing } from '../service.ts';
 
 /** What runbooks install; all that these depend on comes along. */
-const PACKAGES = ['docker.io', 'containerd', 'runc', 'iptables', 'conntrack', 'curl'];
+const PACKAGES = ['docker.io', 'containerd', 'runc', 'iptables', 'conntrack', 'curl', 'keepalived'];
 
 const linkOf = (lab: Lab): string => join(lab.dir, 'packages');
 const addressOf = (lab: Lab): string => `${lab.gateway}:${PACKAGES_PORT}`;

@@ -52,9 +52,21 @@
     tasks_from: lock
 
 - name: Save a snapshot of etcd before the migration
-  include_role:
-    name: etcd
-    tasks_from: snapshot
   when: inventory_hostname == groups['etcds'] | intersect(ansible_play_hosts) | sort | first | default('') and migrate_is_due
   vars:
     migrate_is_due: "{{ ansible_play_hosts | map('extract', hostvars, ['preflight_seen', 'defaults']) | map('int') | min < 2 }}"
+  block:
+    # The inventory tells only how it will run.
+    - name: Check whether etcd runs in Docker
+      shell: docker exec etcd etcd --version
+      register: migrate_etcd_in_docker
+      changed_when: false
+      failed_when: false
+      check_mode: false
+
+    - name: Save the snapshot
+      include_role:
+        name: etcd
+        tasks_from: snapshot
+      vars:
+        etcd_variant: "{{ 'docker' if migrate_etcd_in_docker.rc == 0 else 'binary' }}"

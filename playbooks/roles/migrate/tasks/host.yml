@@ -1,3 +1,12 @@
+# First, so that a package source that is down stops the run while the host still works.
+- name: Install keepalived
+  include_role:
+    name: host
+    tasks_from: packages
+  vars:
+    host_programs: [keepalived]
+  when: "'masters' in group_names and 'keepalived' not in kube_elsewhere"
+
 - name: Find an API server that is ready
   include_role:
     name: cluster
