@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process';
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
@@ -111,4 +112,18 @@ test('no health check of the cluster goes through a proxy', () => {
 
 test("snapshots are kept beside the inventory, not in kplay's installation", async () => {
   expect(await render('cluster', '{{ etcd_backup_to == inventory_dir ~ "/backups" }}')).toBe('True');
+});
+
+test("a process of the same name in a user's pod is not taken for the component", async () => {
+  const [system, user] = ['a'.repeat(32), '0badc0de-0000-4000-8000-000000000001'];
+  const root = folder({
+    'proc/1/cgroup': '0::/system.slice/kube-proxy.service\n',
+    'proc/2/cgroup': `0::/kubepods/besteffort/pod${system}/c\n`,
+    'proc/3/cgroup': `0::/kubepods.slice/kubepods-pod${user.replaceAll('-', '_')}.slice/c.scope\n`,
+    ...Object.fromEntries([1, 2, 3].map(pid => [`proc/${pid}/cmdline`, 'kube-proxy\0'])),
+    [`var/log/pods/kube-system_kube-proxy-b_${system}/0.log`]: '',
+    [`var/log/pods/shop_kube-proxy_${user}/0.log`]: '',
+  });
+  const own = (await render('component', 'own.j2')).replace(/\/(proc|var\/log)\//g, `${root}/$1/`);
+  expect(execFileSync('sh', ['-c', `pidof() { echo 1 2 3; }\n${own}\nown kube-proxy`], { encoding: 'utf8' })).toBe('1\n2\n');
 });

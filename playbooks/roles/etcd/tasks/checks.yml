@@ -14,12 +14,12 @@
 - name: refuse to lose what is elsewhere
   import_tasks: elsewhere.yml
 
-# Some have data and some have none: either the cluster was never founded to its end, or somebody lost a disk.
-- name: tell a founding that was cut off from a disk that was lost
+# Some have data and some have none: either the bootstrap was interrupted, or a disk was lost.
+- name: Distinguish an interrupted bootstrap from a lost disk
   include_tasks: unfinished.yml
   when: etcd_with_data | length not in [0, etcd_members | length]
 
-- name: know whether it is to be founded
+- name: Record whether etcd needs a bootstrap
   set_fact:
     etcd_is_founding: "{{ etcd_with_data | length < etcd_members | length }}"
 

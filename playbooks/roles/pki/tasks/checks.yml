@@ -3,7 +3,7 @@
   import_tasks: name.yml
 
 # New ones would be made else, which no host of the cluster trusts.
-- name: refuse to go on without the authorities that the cluster was founded with
+- name: Check that pki_dir has the cluster's CAs
   assert:
     that: cluster_founded_as is not defined or pki_foreign == 'replace' or (pki_dir ~ '/ca.crt') is file
     fail_msg: >-
