@@ -9,6 +9,7 @@ export interface Cidr {
 export const sizeOf = (prefix: number): number => 2 ** (32 - prefix);
 
 export const addressNumber = (address: string): number => address.split('.').reduce((sum, byte) => sum * 256 + Number(byte), 0);
+export const addressText = (address: number): string => [24, 16, 8, 0].map(bits => (address >>> bits) & 255).join('.');
 
 /** The network of `ADDRESS/PREFIX`; a bare address is a /32. Undefined for anything else. */
 export const parseCidr = (text: string): Cidr | undefined => {
@@ -19,7 +20,7 @@ export const parseCidr = (text: string): Cidr | undefined => {
   return { first: value - (value % sizeOf(prefix)), prefix };
 };
 
-export const formatCidr = ({ first, prefix }: Cidr): string => `${[24, 16, 8, 0].map(bits => (first >>> bits) & 255).join('.')}/${prefix}`;
+export const formatCidr = ({ first, prefix }: Cidr): string => `${addressText(first)}/${prefix}`;
 
 export const covers = (outer: Cidr, inner: Cidr): boolean =>
   outer.prefix <= inner.prefix && inner.first >= outer.first && inner.first < outer.first + sizeOf(outer.prefix);

@@ -1,9 +1,9 @@
 import { readFile, readdir, rename, rm, truncate, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { addressNumber } from '../cluster/ipv4.ts';
 import { sh } from '../shell/sh.ts';
 import { kindOf } from './kinds/index.ts';
 import type { Host, Lab } from './lab.ts';
-import { numeric } from './lab.ts';
 import { exists, requireMachine } from './machine.ts';
 import { detach, kill, processesWith } from './processes.ts';
 import { run } from './run.ts';
@@ -15,7 +15,7 @@ export const GUEST_PROGRAMS = ['qemu-system-x86_64', 'mke2fs'] as const;
 
 export const isGuest = async (host: Host): Promise<boolean> => (await kindOf(host)) === 'vm';
 
-const hexOf = ({ address }: Host): string => numeric(address).toString(16).padStart(8, '0');
+const hexOf = ({ address }: Host): string => addressNumber(address).toString(16).padStart(8, '0');
 /** Unique on the machine, as addresses are, and within the 15 characters of an interface name. */
 export const tapOf = (host: Host): string => `kplayt${hexOf(host)}`;
 const macOf = (host: Host): string => `52:54${hexOf(host).replaceAll(/../g, ':$&')}`;

@@ -2,6 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { mkdir, rename, writeFile } from 'node:fs/promises';
 import { isIPv4 } from 'node:net';
 import { join, resolve } from 'node:path';
+import { addressNumber, addressText } from '../cluster/ipv4.ts';
 import { KplayError } from '../model/errors.ts';
 
 /** One lab on this machine: its files, its bridge, its addresses. */
@@ -39,7 +40,7 @@ export const labHere = (env: Env = process.env): Lab => {
     bridge: `kplay${network.toString(16).padStart(8, '0')}`,
     network,
     prefix,
-    gateway: dotted(network + 1),
+    gateway: addressText(network + 1),
     ...(recorded !== undefined && wanted !== undefined && wanted !== recorded && { refused: wanted }),
   };
 };
@@ -54,25 +55,22 @@ const recordedIn = (dir: string): string | undefined =>
 export const recordNetwork = async ({ dir, network, prefix }: Lab): Promise<void> => {
   // In one step: other commands read it at any time.
   const unfinished = `${recordOf(dir)}.new`;
-  await writeFile(unfinished, `${dotted(network)}/${prefix}\n`);
+  await writeFile(unfinished, `${addressText(network)}/${prefix}\n`);
   await rename(unfinished, recordOf(dir));
 };
 
 /** Address and length of the prefix. Fails with E_USAGE, which names the variable. */
 export const parseNetwork = (text: string, variable = 'KPLAY_LAB_NETWORK'): readonly [number, number] => {
   const [, address = '', length = ''] = /^(\d+\.\d+\.\d+\.\d+)\/(\d+)$/.exec(text) ?? [];
-  const network = numeric(address);
+  const network = addressNumber(address);
   const prefix = Number(length);
   if (isIPv4(address) && prefix >= 8 && prefix <= 28 && network % 2 ** (32 - prefix) === 0) return [network, prefix];
   throw new KplayError('E_USAGE', `${variable} is no network: ${text}`, { hint: 'give one like 10.89.0.0/24' });
 };
 
-export const numeric = (address: string): number => address.split('.').reduce((sum, octet) => sum * 256 + Number(octet), 0);
-export const dotted = (address: number): string => [24, 16, 8, 0].map(shift => (address >>> shift) & 255).join('.');
-
 /** Whether an IPv4 address is one of the lab's. */
 export const isInside = ({ network, prefix }: Lab, address: string): boolean => {
-  const offset = numeric(address) - network;
+  const offset = addressNumber(address) - network;
   return offset >= 0 && offset < 2 ** (32 - prefix);
 };
 
@@ -101,7 +99,7 @@ export const hostOf = (lab: Lab, number: number): Host => {
   }
   const name = `h${number}`;
   const dir = join(lab.dir, 'hosts', name);
-  const address = dotted(lab.network + RESERVED + number);
+  const address = addressText(lab.network + RESERVED + number);
   return { number, name, address, dir, root: join(dir, 'root'), machine: `${lab.bridge}-${name}` };
 };
 

@@ -1,8 +1,9 @@
 import { mkdir, readdir, writeFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
+import { addressNumber, addressText } from '../cluster/ipv4.ts';
 import { KplayError } from '../model/errors.ts';
 import { down, type Progress } from './index.ts';
-import { dotted, type Env, type Lab, labDirOf, labHere, numeric, parseNetwork } from './lab.ts';
+import { type Env, type Lab, labDirOf, labHere, parseNetwork } from './lab.ts';
 import { tryLock } from './lock.ts';
 import { exists, requireMachine } from './machine.ts';
 import { run } from './run.ts';
@@ -46,14 +47,14 @@ export const reserveLab = async (env: Env): Promise<TestLab> => {
 const partsOf = (range: string): readonly string[] => {
   const [network, prefix] = parseNetwork(range, 'KPLAY_TEST_NETWORK');
   if (prefix > PREFIX) throw new KplayError('E_USAGE', `KPLAY_TEST_NETWORK is too small: ${range}`, { hint: `a test takes a /${PREFIX}` });
-  return Array.from({ length: 2 ** (PREFIX - prefix) }, (_, i) => dotted(network + i * 2 ** (32 - PREFIX)));
+  return Array.from({ length: 2 ** (PREFIX - prefix) }, (_, i) => addressText(network + i * 2 ** (32 - PREFIX)));
 };
 
 /** Whether a device of this machine, up or not, has a network that shares addresses with the lab's. */
 const isInUse = async ({ network, prefix }: Lab): Promise<boolean> =>
   [...(await run('ip', ['-4', '-o', 'address'])).matchAll(/ inet ([\d.]+)\/(\d+)/g)].some(([, address = '', length]) => {
     const size = 2 ** (32 - Math.min(prefix, Number(length)));
-    return Math.floor(numeric(address) / size) === Math.floor(network / size);
+    return Math.floor(addressNumber(address) / size) === Math.floor(network / size);
   });
 
 const owned = async (lab: Lab, lock: Disposable): Promise<TestLab> => {

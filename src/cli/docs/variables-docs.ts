@@ -15,7 +15,7 @@ import { Project } from '../run/project.ts';
 import { shippedDirectory } from '../variables/shipped.ts';
 
 /** The roles whose variables the schema covers. */
-export const CLUSTER_ROLES: readonly string[] =
+const CLUSTER_ROLES: readonly string[] =
   'cluster runtime host artifacts preflight pki etcd masters node flannel loadbalancer coredns smoke backup cordon status'.split(' ');
 
 /** The defaults or the vars of those roles. The role `cluster` comes last, as the others fall back to their own only without it. */

@@ -1,3 +1,4 @@
+import pLimit, { type LimitFunction } from 'p-limit';
 import type { Layout, SurveyedHost } from '../../cluster/init/layout.ts';
 import { connectivityScript, parseConnectivity, planProbes } from '../../cluster/preflight/connectivity.ts';
 import { CLOCK_SCRIPT, clockOffset, inspectionScript } from '../../cluster/preflight/inspection.ts';
@@ -28,15 +29,15 @@ export interface Failed {
 /** Logs in to the hosts of `kplay init` and runs read-only scripts there, on at most `forks` hosts at a time. */
 export class Survey {
   readonly #links: HostLinks;
-  readonly #forks: number;
+  readonly #limit: LimitFunction;
 
   constructor(links: HostLinks, forks: number) {
     this.#links = links;
-    this.#forks = forks;
+    this.#limit = pLimit(forks);
   }
 
   inspect(targets: readonly Target[]): Promise<readonly (Reached | Failed)[]> {
-    return this.#each(targets, async target => {
+    return this.#limit.map(targets, async target => {
       try {
         return await this.#inspect(target);
       } catch (error) {
@@ -49,7 +50,7 @@ export class Survey {
   /** The layout with the results of its connectivity probes. `reached` is in the order of its hosts. */
   async probe(layout: Layout, reached: readonly Reached[]): Promise<Layout> {
     const plans = planProbes(layout);
-    const hosts = await this.#each(layout.hosts, async (host, i) => {
+    const hosts = await this.#limit.map(layout.hosts, async (host, i) => {
       const plan = plans.get(host.name);
       if (plan === undefined) return host;
       const { target, isRootLogin, becomeError } = reached[i]!;
@@ -91,15 +92,5 @@ export class Survey {
     ]);
     const scope = { lookup: (name: string) => variables.get(name), names: () => [...variables.keys()], taint: new TaintTracker() };
     return (await this.#links.to(label, scope).run(script, SCRIPT_TIMEOUT_MS)).stdout.toString();
-  }
-
-  async #each<Item, Result>(items: readonly Item[], work: (item: Item, index: number) => Promise<Result>): Promise<readonly Result[]> {
-    const results: Result[] = [];
-    const queue = items.entries();
-    const worker = async (): Promise<void> => {
-      for (const [index, item] of queue) results[index] = await work(item, index);
-    };
-    await Promise.all(Array.from({ length: Math.min(this.#forks, items.length) }, worker));
-    return results;
   }
 }

@@ -2,7 +2,7 @@ import { KplayError } from '../../model/errors.ts';
 import type { Probe, ProbeKind } from '../../model/probe.ts';
 import { raw, sh } from '../../shell/sh.ts';
 import type { Installed } from './needs.ts';
-import type { Architecture } from './table.ts';
+import { type Architecture, MACHINES } from './table.ts';
 
 /** A probe whose script prints text without NUL bytes for each subject. */
 const textProbe = <Seen>(name: string, script: (subject: string) => string, parse: (text: string) => Seen): ProbeKind<Seen> => ({
@@ -18,7 +18,6 @@ const textProbe = <Seen>(name: string, script: (subject: string) => string, pars
 });
 const linesOf = (text: string): readonly string[] => text.split('\n').filter(Boolean);
 
-const MACHINES: Readonly<Record<string, Architecture>> = { x86_64: 'amd64', aarch64: 'arm64', arm64: 'arm64' };
 export const architectureOf = (machine: string): Architecture => {
   const architecture = MACHINES[machine];
   if (architecture === undefined)

@@ -1,3 +1,4 @@
+import { hash } from 'node:crypto';
 import { KplayError } from '../../model/errors.ts';
 
 /** An image reference in the normal form that containerd's CRI plugin looks images up by. */
@@ -11,6 +12,7 @@ export interface ImageReference {
 }
 
 export const DOCKER_HUB = 'docker.io';
+export const digestOf = (bytes: Uint8Array): string => `sha256:${hash('sha256', bytes)}`;
 export const isDigest = (text: string): boolean => /^sha256:[\da-f]{64}$/.test(text);
 
 const REGISTRY = /^(?:[a-z\d](?:[a-z\d.-]*[a-z\d])?|\[[\da-f:]+\])(?::\d+)?$/i;

@@ -1,8 +1,7 @@
-import { hash } from 'node:crypto';
 import * as z from 'zod';
 import { KplayError } from '../../model/errors.ts';
 import { basicAuthorization, type Downloader, readDocument, type Response, statusError } from './download.ts';
-import { type ImageReference, isDigest } from './reference.ts';
+import { digestOf, type ImageReference, isDigest } from './reference.ts';
 import { loginFor, registryApi } from './sources.ts';
 
 export interface Descriptor {
@@ -27,8 +26,6 @@ const ACCEPT = [
   OCI_MANIFEST,
   'application/vnd.docker.distribution.manifest.v2+json',
 ].join(', ');
-
-export const digestOf = (bytes: Uint8Array): string => `sha256:${hash('sha256', bytes)}`;
 
 /** E_STATE with this message for anything else, such as the login page of a proxy. */
 export const parseJson = <T>(bytes: Buffer, schema: z.ZodType<T>, message: string): T => {

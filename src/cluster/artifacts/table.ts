@@ -4,6 +4,8 @@ import { didYouMean } from '../../model/text/nearest.ts';
 /** CPU architectures, as Go and upstream's file names spell them. */
 export const ARCHITECTURES = ['amd64', 'arm64'] as const;
 export type Architecture = (typeof ARCHITECTURES)[number];
+/** By the name that `uname -m` prints. */
+export const MACHINES: Readonly<Record<string, Architecture>> = { x86_64: 'amd64', aarch64: 'arm64', arm64: 'arm64' };
 
 /**
  * The version of each upstream project in `kube_defaults: 2`. Clusters depend on these: a change would upgrade them unasked, so newer versions belong to a

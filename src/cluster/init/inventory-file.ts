@@ -4,7 +4,7 @@ import type { Layout, PlacedHost } from './layout.ts';
 import { DEFAULT_POD_CIDR, DEFAULT_SERVICE_CIDR } from './ranges.ts';
 
 /** What must stay out of version control beside an inventory: CA keys, etcd snapshots and kubeconfigs. */
-export const IGNORED = ['pki/', 'backups/', '*.conf', '*.kubeconfig'] as const;
+const IGNORED = ['pki/', 'backups/', '*.conf', '*.kubeconfig'] as const;
 export const GITIGNORE = `# CA keys, etcd snapshots and kubeconfigs. Back them up, but not in git.\n${IGNORED.join('\n')}\n`;
 
 export const missingIgnores = (gitignore: string): readonly string[] => {

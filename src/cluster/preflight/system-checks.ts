@@ -1,4 +1,4 @@
-import { OLDEST_CONTAINERD } from '../artifacts/table.ts';
+import { MACHINES, OLDEST_CONTAINERD } from '../artifacts/table.ts';
 import { installsUpstream, isAdopted } from './cluster.ts';
 import { errorUnlessSettled, finding, type HostCheck, isSettled } from './finding.ts';
 import { KERNEL_MODULES } from './report.ts';
@@ -35,7 +35,7 @@ const operatingSystem: HostCheck = (host, cluster) => {
 };
 
 const architecture: HostCheck = (host, cluster) =>
-  installsUpstream(cluster) && !['x86_64', 'aarch64', 'arm64'].includes(host.report.machine)
+  installsUpstream(cluster) && !Object.hasOwn(MACHINES, host.report.machine)
     ? finding('architecture', 'error', `the CPU architecture ${host.report.machine} is not supported`, 'use an amd64 or arm64 host')
     : [];
 

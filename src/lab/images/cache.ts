@@ -9,12 +9,17 @@ export const keyOf = (recipe: unknown): string => createHash('sha256').update(JS
 
 /**
  * Gives back a folder of the cache. If there is none, `make` fills one that gets the name when it is complete; its second argument is a
- * folder to work in, which is removed.
+ * folder to work in, which is removed. `onWait` is called if another process is making it.
  */
-export const cached = async (path: string, make: (folder: string, scratch: string) => Promise<void>): Promise<string> => {
+export const cached = async (
+  path: string,
+  make: (folder: string, scratch: string) => Promise<void>,
+  onWait = (): void => {},
+  signal?: AbortSignal,
+): Promise<string> => {
   if (await exists(path)) return path;
   // Labs share the cache, and image sets share programs with the mirror.
-  using _lock = await lockInTurn(`cache-${keyOf(path)}`, () => {});
+  using _lock = await lockInTurn(`cache-${keyOf(path)}`, onWait, signal);
   if (await exists(path)) return path;
   await mkdir(dirname(path), { recursive: true });
   const scratch = await mkdtemp(join(dirname(path), 'unfinished-'));

@@ -1,7 +1,7 @@
-import { createHash } from 'node:crypto';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { arch } from 'node:process';
+import { digestOf } from '../../cluster/artifacts/reference.ts';
 import { SYSTEM_PATH, run } from '../run.ts';
 
 /** Media type of a manifest. */
@@ -49,7 +49,6 @@ export const packImage = async (
 };
 
 export const json = (value: unknown): Buffer => Buffer.from(JSON.stringify(value));
-export const digestOf = (bytes: Buffer): string => `sha256:${createHash('sha256').update(bytes).digest('hex')}`;
 
 export const writeImage = async (image: Image, dir: string): Promise<void> => {
   for (const part of PARTS) await writeFile(join(dir, part), image[part]);

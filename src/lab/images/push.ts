@@ -1,6 +1,7 @@
+import { digestOf } from '../../cluster/artifacts/reference.ts';
 import { KplayError } from '../../model/errors.ts';
 import type { Image } from './image.ts';
-import { MANIFEST, digestOf } from './image.ts';
+import { MANIFEST } from './image.ts';
 
 /** Where an image goes: `HOST:PORT`, `root/etcd`, `3.5.16`. */
 export interface Target {

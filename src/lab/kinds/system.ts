@@ -5,28 +5,25 @@ import { BARE, FILES, SETUP_EVERY } from '../base.ts';
 import { type Files, writeFiles } from '../files.ts';
 import { downloadPackages, mirror } from '../images/archive.ts';
 import { cached, keyOf } from '../images/cache.ts';
-import { lockInTurn } from '../lock.ts';
-import { exists } from '../machine.ts';
 import { run } from '../run.ts';
 import type { Build } from './kind.ts';
 
 // Systems are built in steps, each a copy of the one before and cached under a hash of its inputs, so kinds share what they have in common.
 
 /** A directory of the cache; of two processes that need it, one builds it and the other waits. */
-export const builtOnce = async (
+export const builtOnce = (
   { lab, progress, signal }: Build,
   what: string,
   inputs: unknown,
   make: (directory: string, scratch: string) => Promise<void>,
 ): Promise<string> => {
-  const path = join(lab.cacheDir, 'systems', keyOf(inputs));
-  if (await exists(path)) return path;
-  using _lock = await lockInTurn(path, () => progress(`waiting for another kplay, which builds ${what}`), signal);
-  return await cached(path, async (directory, scratch) => {
+  const build = async (directory: string, scratch: string): Promise<void> => {
     signal?.throwIfAborted();
     progress(`building ${what} (once)`);
     await make(directory, scratch);
-  });
+  };
+  const onWait = (): void => progress(`waiting for another kplay, which builds ${what}`);
+  return cached(join(lab.cacheDir, 'systems', keyOf(inputs)), build, onWait, signal);
 };
 
 /** Runs a script in a system. What it mounts ends with it, however it ends. */

@@ -1,7 +1,8 @@
 import { readFile } from 'node:fs/promises';
+import { digestOf } from '../../cluster/artifacts/reference.ts';
 import type { Architecture } from '../../cluster/artifacts/table.ts';
 import { ARCHITECTURES } from '../../cluster/artifacts/table.ts';
-import { CONFIG, MANIFEST, digestOf, json } from '../images/image.ts';
+import { CONFIG, MANIFEST, json } from '../images/image.ts';
 import { hasManifest, pushBlob, pushManifest } from '../images/push.ts';
 import type { Lab } from '../lab.ts';
 import { SYSTEM_PATH } from '../run.ts';

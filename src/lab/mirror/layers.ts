@@ -2,10 +2,10 @@ import { chmod, chown, copyFile, mkdir, readFile, readdir, rename, rm, symlink, 
 import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import { gzip } from 'node:zlib';
+import { digestOf } from '../../cluster/artifacts/reference.ts';
 import { KplayError } from '../../model/errors.ts';
 import { unpackWithDependencies } from '../images/archive.ts';
 import { cached, keyOf } from '../images/cache.ts';
-import { digestOf } from '../images/image.ts';
 import type { Lab } from '../lab.ts';
 import { run } from '../run.ts';
 import type { Base, ImageRecipe } from './image-recipes.ts';

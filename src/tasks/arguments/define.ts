@@ -1,4 +1,5 @@
 import type { z } from 'zod';
+import type { ApiTunnel } from '../../model/api-tunnel.ts';
 import type { Action, AnyPlan, ApiModule, Change, Changes, Module, Plain } from '../../model/module.ts';
 import type { AnyModule } from '../../model/catalog.ts';
 
@@ -34,6 +35,10 @@ export const defineAction = <Args extends z.ZodObject>(action: Omit<Action<Args>
 export const defineApi = <Args extends z.ZodObject, Api extends Disposable, Seen, Done, Ready>(
   module: Omit<ApiModule<Args, Api, Seen, Done, Ready>, 'kind'>,
 ): ApiModule<Args, Api, Seen, Done, Ready> => ({ kind: 'api', ...module });
+
+/** The `connect` of a module that keeps no client between requests. */
+export const keepTunnel = (_ready: unknown, tunnel: ApiTunnel): Promise<{ readonly tunnel: ApiTunnel } & Disposable> =>
+  Promise.resolve({ tunnel, [Symbol.dispose]: () => undefined });
 
 /** The registry holds modules of all shapes; each one's types were checked by `defineModule`. */
 export const anyModule = (module: unknown): AnyModule => module as AnyModule;

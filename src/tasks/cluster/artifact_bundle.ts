@@ -9,9 +9,9 @@ import { ARCHITECTURES } from '../../cluster/artifacts/table.ts';
 import { KplayError } from '../../model/errors.ts';
 import type { Controller } from '../../model/module.ts';
 import { argsOf, choice, listOf, path } from '../arguments/args.ts';
-import { defineApi } from '../arguments/define.ts';
+import { defineApi, keepTunnel } from '../arguments/define.ts';
 import { artifactsArgs, artifactsOf, controllerPath, lockOf, lockPathOf, sourcesOf } from './artifact-args.ts';
-import { additions, keepTunnel } from './artifact_lock.ts';
+import { additions } from './artifact_lock.ts';
 
 const args = argsOf(() => ({
   dest: path.describe('The directory on the controller: a new or empty one, or a bundle, which is extended.'),

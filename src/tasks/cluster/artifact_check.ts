@@ -9,9 +9,8 @@ import type { ApiTunnel } from '../../model/api-tunnel.ts';
 import { KplayError } from '../../model/errors.ts';
 import type { Controller, Fields } from '../../model/module.ts';
 import { argsOf } from '../arguments/args.ts';
-import { defineApi } from '../arguments/define.ts';
+import { defineApi, keepTunnel } from '../arguments/define.ts';
 import { artifactsArgs, artifactsOf, binDirectoryArg, bundleOf, directoryArg, downloaderOf, lockOf, sourcesOf } from './artifact-args.ts';
-import { keepTunnel } from './artifact_lock.ts';
 
 const args = argsOf(() => ({ ...artifactsArgs(), directory: directoryArg(), bin_dir: binDirectoryArg() }));
 

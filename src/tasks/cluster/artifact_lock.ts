@@ -3,15 +3,10 @@ import { addToLock, EMPTY_LOCK, entriesOf, type Lock } from '../../cluster/artif
 import { architectureOf, machine } from '../../cluster/artifacts/probes.ts';
 import { isEmpty, resolveEntries, unlocked } from '../../cluster/artifacts/resolve.ts';
 import { ARCHITECTURES } from '../../cluster/artifacts/table.ts';
-import type { ApiTunnel } from '../../model/api-tunnel.ts';
 import type { Changes } from '../../model/module.ts';
 import { argsOf } from '../arguments/args.ts';
-import { defineApi } from '../arguments/define.ts';
+import { defineApi, keepTunnel } from '../arguments/define.ts';
 import { artifactsArgs, artifactsOf, bundleOf, downloaderOf, lockOf, lockPathOf, sourcesOf } from './artifact-args.ts';
-
-/** These modules keep no client between requests. */
-export const keepTunnel = (_ready: unknown, tunnel: ApiTunnel): Promise<{ readonly tunnel: ApiTunnel } & Disposable> =>
-  Promise.resolve({ tunnel, [Symbol.dispose]: () => undefined });
 
 export const additions = (lock: Lock, found: Lock): Changes => {
   const known = new Map(entriesOf(lock));

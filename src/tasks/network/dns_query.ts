@@ -1,9 +1,10 @@
 import { addAbortSignal } from 'node:stream';
+import type * as z from 'zod';
 import type { ApiTunnel } from '../../model/api-tunnel.ts';
 import { unlessAborted } from '../../model/abort.ts';
 import { KplayError } from '../../model/errors.ts';
 import { argsOf, int, str } from '../arguments/args.ts';
-import { defineApi } from '../arguments/define.ts';
+import { defineApi, keepTunnel } from '../arguments/define.ts';
 
 const args = argsOf(() => ({
   name: str.describe('The fully qualified name. No search domain is tried.'),
@@ -11,12 +12,7 @@ const args = argsOf(() => ({
   port: int.default(53).describe('Its TCP port.'),
   timeout: int.default(5).describe('Seconds to wait for the answer.'),
 }));
-interface Query {
-  readonly name: string;
-  readonly server: string;
-  readonly port: number;
-  readonly timeout: number;
-}
+type Query = z.output<typeof args>;
 
 /** The answer's response code and A records. */
 const ask = async ({ name, server, port, timeout }: Query, tunnel: ApiTunnel) => {
@@ -48,8 +44,8 @@ export const dnsQuery = defineApi({
   summary: 'Resolve a name to IPv4 addresses at a given DNS server, over TCP from the host. Fails if there are none.',
   args,
   prepare: (query: Query) => query,
-  connect: async (_query, tunnel) => ({ tunnel, [Symbol.dispose]: () => undefined }),
-  async observe(query, { tunnel }): Promise<readonly string[]> {
+  connect: keepTunnel,
+  async observe(query: Query, { tunnel }): Promise<readonly string[]> {
     const failure = (why: string, cause?: unknown): KplayError =>
       new KplayError('E_STATE', `${query.server} does not resolve ${query.name} for ${tunnel.host}: ${why}`, {
         hint: 'check the logs of that DNS server, and that it reaches the servers that it forwards to',

@@ -9,7 +9,7 @@ import { basename, join } from 'node:path';
 import { Header } from 'tar';
 import { onTestFinished } from 'vitest';
 import { basicAuthorization } from '../../../src/cluster/artifacts/download.ts';
-import { digestOf } from '../../../src/cluster/artifacts/registry.ts';
+import { digestOf } from '../../../src/cluster/artifacts/reference.ts';
 import type { Login } from '../../../src/cluster/artifacts/sources.ts';
 import { type Architecture, type FileName, releaseFileOf } from '../../../src/cluster/artifacts/table.ts';
 import { folder } from '../../cli/_kplay.ts';

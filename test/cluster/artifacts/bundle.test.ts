@@ -3,8 +3,7 @@ import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'no
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { bundledFilePath, bundledImagePath } from '../../../src/cluster/artifacts/bundle.ts';
-import { parseReference } from '../../../src/cluster/artifacts/reference.ts';
-import { digestOf } from '../../../src/cluster/artifacts/registry.ts';
+import { digestOf, parseReference } from '../../../src/cluster/artifacts/reference.ts';
 import { releaseFileOf } from '../../../src/cluster/artifacts/table.ts';
 import { folder } from '../../cli/_kplay.ts';
 import { KUBERNETES, OTHER, OWN, PAUSE, Project, role } from './_project.ts';

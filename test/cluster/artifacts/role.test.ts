@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { digestOf } from '../../../src/cluster/artifacts/registry.ts';
+import { digestOf } from '../../../src/cluster/artifacts/reference.ts';
 import { DEFAULT_VERSIONS, FILE_NAMES, fileVersionOf, IMAGE_NAMES, releaseFileOf } from '../../../src/cluster/artifacts/table.ts';
 import { KUBERNETES, OTHER, OWN, PAUSE, Project, role } from './_project.ts';
 import { LOGIN, startProxy } from './_servers.ts';

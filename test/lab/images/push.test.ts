@@ -5,7 +5,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { afterAll, expect, test } from 'vitest';
-import { digestOf, packImage } from '../../../src/lab/images/image.ts';
+import { digestOf } from '../../../src/cluster/artifacts/reference.ts';
+import { packImage } from '../../../src/lab/images/image.ts';
 import { pushImage } from '../../../src/lab/images/push.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'kplay-image-'));
