@@ -60,6 +60,12 @@ test('only transport knows ssh2, and only report and cli print', () => {
   }
 });
 
+test("nothing uses Node's recursive mkdir, which spins below /proc", () => {
+  const users = files.filter(file => /mkdir(?:Sync)?\(.*recursive: true/.test(readFileSync(join('src', file), 'utf8')));
+  // That script runs alone in a pod, in a directory of its own.
+  expect(users).toEqual(['shards/doorman.ts']);
+});
+
 test('rooms are named for what they hold', () => {
   expect(files.filter(file => /(^|\/)(utils?|helpers?|common|misc|shared)(\/|\.ts$)/.test(file))).toEqual([]);
 });

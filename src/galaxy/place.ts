@@ -1,5 +1,6 @@
 import { existsSync, mkdirSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
+import { makeDirectory } from '../model/files/make-directory.ts';
 import { KplayError } from '../model/errors.ts';
 import type { Tree } from './tree.ts';
 
@@ -57,7 +58,7 @@ const notWritten = (folder: string, cause: unknown): KplayError =>
   new KplayError('E_FILE', `${folder} cannot be written`, { cause, hint: 'choose another place with --path' });
 
 const write = (tree: Tree, root: string): void => {
-  mkdirSync(root, { recursive: true });
+  makeDirectory(root);
   for (const [path, entry] of tree) {
     const place = join(root, path);
     if (entry.kind === 'folder') mkdirSync(place);

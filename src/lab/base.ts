@@ -1,5 +1,6 @@
-import { chmod, mkdir, mkdtemp, readdir, rename, rm } from 'node:fs/promises';
+import { chmod, mkdtemp, readdir, rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
+import { makeDirectory } from '../model/files/make-directory.ts';
 import { raw, sh } from '../shell/sh.ts';
 import { writeFiles } from './files.ts';
 import { mirror } from './images/archive.ts';
@@ -116,7 +117,7 @@ interface Recipe {
 }
 const build = async (lab: Lab, base: string, { packages, files, setup }: Recipe): Promise<void> => {
   const debs = join(lab.cacheDir, 'debs');
-  await mkdir(debs, { recursive: true });
+  makeDirectory(debs);
   await forgetUnfinished(lab);
   const unfinished = await mkdtemp(join(lab.cacheDir, UNFINISHED));
   // mkdtemp gives 0700, and the hosts' / must let every user in.

@@ -1,5 +1,6 @@
-import { mkdir, readdir, readFile, rmdir, writeFile } from 'node:fs/promises';
+import { readdir, readFile, rmdir, writeFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
+import { makeDirectory } from '../model/files/make-directory.ts';
 import { exists } from './machine.ts';
 import { until } from './wait.ts';
 
@@ -32,7 +33,7 @@ const hierarchy = async (controllers: string): Promise<string> => {
 
 export const makeCgroups = async (folders: readonly string[]): Promise<void> => {
   for (const folder of folders) {
-    await mkdir(folder, { recursive: true });
+    makeDirectory(folder);
     // cpuset(7): a new one has neither processor nor memory, and takes no process.
     for (const file of ['cpuset.cpus', 'cpuset.mems']) {
       if (await exists(join(dirname(folder), file))) await writeFile(join(folder, file), await readFile(join(dirname(folder), file)));

@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto';
-import { appendFile, chmod, chown, mkdir, readFile, rm, writeFile } from 'node:fs/promises';
+import { appendFile, chmod, chown, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { makeDirectory } from '../model/files/make-directory.ts';
 import { sh } from '../shell/sh.ts';
 import { BOOT, HOST_KEYS, USERS } from './base.ts';
 import { writeFiles } from './files.ts';
@@ -34,7 +35,7 @@ export const prepareHost = async (lab: Lab, host: Host, template: Template): Pro
   const { base, kind } = template;
   const madeOf = baseRecordOf(host);
   const isNew = !(await isMade(host));
-  for (const name of ['upper', 'work', 'root', ...DATA]) await mkdir(join(host.dir, name), { recursive: true });
+  for (const name of ['upper', 'work', 'root', ...DATA]) makeDirectory(join(host.dir, name));
   if ((await mountsUnder(host.root)).length === 0) await mountRoot(host, isNew ? base : await readFile(madeOf, 'utf8'));
   if (!isNew) return;
   await recordKind(host, kind);
@@ -90,7 +91,7 @@ export const introduce = async (hosts: readonly Host[]): Promise<void> => {
 const authorize = async (home: string, uid: number, key: string): Promise<void> => {
   const folder = join(home, '.ssh');
   const file = join(folder, 'authorized_keys');
-  await mkdir(folder, { recursive: true });
+  makeDirectory(folder);
   await writeFile(file, key);
   await chmod(folder, 0o700);
   await chmod(file, 0o600);

@@ -1,5 +1,6 @@
-import { mkdir, readdir, rm } from 'node:fs/promises';
+import { readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
+import { makeDirectory } from '../model/files/make-directory.ts';
 import { KplayError } from '../model/errors.ts';
 import { baseSystem } from './base.ts';
 import { raiseBridge, removeBridge, requireBehind } from './bridge.ts';
@@ -100,7 +101,7 @@ export const bootHosts = async ({ hosts: wanted, registry, signal }: Booting, pr
       const base = kind ? built.get(kind)!.system : await baseSystem(lab, bare ? 'bare' : 'usual', progress, signal);
       bases.set(dir, { base, kind, secondAddress });
     }
-    await mkdir(lab.dir, { recursive: true });
+    makeDirectory(lab.dir);
     await makeKey(keyOf(lab), 'kplay-lab');
     await raiseBridge(lab);
     await recordNetwork(lab);

@@ -1,7 +1,8 @@
 import { existsSync, readFileSync } from 'node:fs';
-import { mkdir, rename, writeFile } from 'node:fs/promises';
+import { rename, writeFile } from 'node:fs/promises';
 import { isIPv4 } from 'node:net';
 import { join, resolve } from 'node:path';
+import { makeDirectory } from '../model/files/make-directory.ts';
 import { addressNumber, addressText } from '../cluster/ipv4.ts';
 import { KplayError } from '../model/errors.ts';
 
@@ -106,7 +107,7 @@ export const hostOf = (lab: Lab, number: number): Host => {
 const nameFileOf = ({ dir }: Host): string => join(dir, 'name');
 /** Makes a host's folder. A host keeps the name that it was made with. */
 export const recordHost = async (host: Host): Promise<void> => {
-  const isNew = (await mkdir(host.dir, { recursive: true })) !== undefined;
+  const isNew = makeDirectory(host.dir);
   if (isNew) await writeFile(nameFileOf(host), host.name);
 };
 export const asRecorded = (host: Host): Host => ({

@@ -1,5 +1,6 @@
-import { mkdir, readdir, writeFile } from 'node:fs/promises';
+import { readdir, writeFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
+import { makeDirectory } from '../model/files/make-directory.ts';
 import { addressNumber, addressText } from '../cluster/ipv4.ts';
 import { KplayError } from '../model/errors.ts';
 import { down, type Progress } from './index.ts';
@@ -58,10 +59,12 @@ const isInUse = async ({ network, prefix }: Lab): Promise<boolean> =>
   });
 
 const owned = async (lab: Lab, lock: Disposable): Promise<TestLab> => {
-  await mkdir(lab.dir, { recursive: true }).catch((cause: unknown) => {
+  try {
+    makeDirectory(lab.dir);
+  } catch (cause) {
     lock[Symbol.dispose]();
     throw new KplayError('E_LAB', `${lab.dir} cannot be made`, { cause, hint: 'labs of tests lie beside KPLAY_LAB_DIR' });
-  });
+  }
   return {
     lab,
     keep: () => writeFile(keptMarkOf(lab), ''),

@@ -1,7 +1,8 @@
 import { spawnSync } from 'node:child_process';
 import { randomInt } from 'node:crypto';
-import { globSync, lstatSync, mkdirSync, readFileSync, realpathSync, statSync, writeFileSync } from 'node:fs';
+import { globSync, lstatSync, readFileSync, realpathSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
+import { makeDirectory } from '../model/files/make-directory.ts';
 import { KplayError } from '../model/errors.ts';
 import type { Clock } from '../model/clock.ts';
 import { evaluationError, messageOf } from '../value/errors.ts';
@@ -75,7 +76,7 @@ export const controllerIo = ({ clock, env, vault = new Vault(), managed, ...serv
   readFile: path => vault.plain(readFile(path), path),
   isVaulted: path => isVaulted(readFile(path)),
   writeSecret(path, text) {
-    mkdirSync(dirname(path), { recursive: true, mode: 0o700 });
+    makeDirectory(dirname(path), 0o700);
     writeFileSync(path, text, { mode: 0o600 });
   },
   aboutFile: fileVariables(managed),

@@ -1,5 +1,6 @@
-import { chmodSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { chmodSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { makeDirectory } from '../model/files/make-directory.ts';
 import { fileAt } from '../model/file-at.ts';
 import { fromJson, toJson } from '../value/json.ts';
 import { VaultedText } from '../value/vaulted.ts';
@@ -53,7 +54,7 @@ export class FactCache {
     const { folder, warn } = this.#settings;
     const unfinished = join(folder, `.${process.pid}.new`);
     try {
-      mkdirSync(folder, { recursive: true });
+      makeDirectory(folder);
       writeFileSync(unfinished, toJson(kept, { indent: 4, sortKeys: true }));
       chmodSync(unfinished, 0o644);
       renameSync(unfinished, file);

@@ -1,6 +1,7 @@
 import { spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
+import { makeDirectory } from '../../model/files/make-directory.ts';
 import { KplayError } from '../../model/errors.ts';
 import { shlexSplit } from '../../value/text/shlex.ts';
 import { isVaulted } from '../../vault/envelope.ts';
@@ -80,7 +81,7 @@ export const createVault = async (name: string, flags: Options & ValuesOf<typeof
   const file = resolve(system.cwd, name);
   if (existsSync(file)) throw new KplayError('E_FILE', `${file} exists, please use 'edit' instead`);
   const text = await editInEditor(Buffer.alloc(0), file, editorOf(system));
-  mkdirSync(dirname(file), { recursive: true });
+  makeDirectory(dirname(file));
   replaceFile(file, encrypt(text, secret), PRIVATE);
   return 0;
 };

@@ -1,6 +1,7 @@
 // Run by the build, in the package's folder: the schemas and the manual page as files in the given folder.
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { makeDirectory } from '../../model/files/make-directory.ts';
 import { COMMANDS } from '../commands/index.ts';
 import { SCHEMAS } from '../editors/choices.ts';
 import { schemaText } from '../editors/schema/print.ts';
@@ -10,7 +11,7 @@ const [folder = 'dist'] = process.argv.slice(2);
 const { version } = JSON.parse(readFileSync('package.json', 'utf8')) as { readonly version: string };
 
 const write = (name: string, text: string): void => {
-  mkdirSync(dirname(join(folder, name)), { recursive: true });
+  makeDirectory(dirname(join(folder, name)));
   writeFileSync(join(folder, name), text);
 };
 for (const name of SCHEMAS) write(`schemas/${name}.json`, schemaText(name));

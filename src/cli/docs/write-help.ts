@@ -1,7 +1,8 @@
 // Run by the build: commander's help as files in the given folder, which main.ts prints without loading commander.
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { PassThrough } from 'node:stream';
+import { makeDirectory } from '../../model/files/make-directory.ts';
 import { COMMANDS, nameOf } from '../commands/index.ts';
 import { runCli } from '../program.ts';
 import type { System } from '../system.ts';
@@ -15,6 +16,6 @@ const pageOf = async (argv: readonly string[]): Promise<string> => {
   return String(stdout.read());
 };
 
-mkdirSync(folder, { recursive: true });
+makeDirectory(folder);
 writeFileSync(join(folder, 'kplay.txt'), await pageOf(['--help']));
 for (const name of COMMANDS.map(nameOf)) writeFileSync(join(folder, `${name}.txt`), await pageOf([name, '--help']));

@@ -1,5 +1,6 @@
-import { closeSync, lstatSync, mkdirSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { closeSync, lstatSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { makeDirectory } from '../../model/files/make-directory.ts';
 import { GITIGNORE, missingIgnores } from '../../cluster/init/inventory-file.ts';
 import { KplayError } from '../../model/errors.ts';
 
@@ -33,7 +34,7 @@ export const writeInventory = (file: string, text: string): readonly string[] =>
     }
   };
   try {
-    mkdirSync(dirname(file), { recursive: true });
+    makeDirectory(dirname(file));
     if (!exists(gitignore)) create(gitignore, GITIGNORE);
     create(file, text);
     return missingIgnores(readFileSync(gitignore, 'utf8'));

@@ -1,6 +1,7 @@
-import { closeSync, fchmodSync, fdatasync, mkdirSync, openSync, writeFileSync } from 'node:fs';
+import { closeSync, fchmodSync, fdatasync, openSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { promisify } from 'node:util';
+import { makeDirectory } from '../../model/files/make-directory.ts';
 import type { EntrySink } from '../../engine/journal/entry.ts';
 import { MODE } from './format.ts';
 
@@ -20,7 +21,7 @@ export class JournalFile implements EntrySink {
   constructor(path: string, isNew: boolean, warn: (message: string) => void) {
     this.#path = path;
     this.#warn = warn;
-    mkdirSync(dirname(path), { recursive: true, mode: 0o700 });
+    makeDirectory(dirname(path), 0o700);
     this.#file = openSync(path, isNew ? 'wx' : 'a', MODE.whole);
     // The last line may be torn.
     this.#unwritten = isNew ? '' : '\n';

@@ -1,6 +1,7 @@
-import { chmodSync, lstatSync, mkdirSync, readFileSync, readlinkSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
+import { chmodSync, lstatSync, readFileSync, readlinkSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
+import { makeDirectory } from '../../model/files/make-directory.ts';
 import { type AdminAccess, type Kubeconfig, mergedKubeconfig, parseKubeconfig, refuseCollision } from '../../cluster/kubeconfig.ts';
 import { KplayError } from '../../model/errors.ts';
 import { fileAt } from '../../model/file-at.ts';
@@ -56,7 +57,7 @@ const linkTarget = (path: string, depth = 0): string =>
 /** The lock that kubectl takes before it writes. */
 const lock = (file: string): Disposable => {
   const path = `${file}.lock`;
-  writing(file, () => mkdirSync(dirname(file), { recursive: true, mode: 0o700 }));
+  writing(file, () => makeDirectory(dirname(file), 0o700));
   try {
     writeFileSync(path, '', { flag: 'wx' });
   } catch (cause) {

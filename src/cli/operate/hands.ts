@@ -1,5 +1,6 @@
-import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
+import { existsSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { makeDirectory } from '../../model/files/make-directory.ts';
 import { Addresses, becomeOf } from '../../engine/remote/address.ts';
 import { Kubernetes, NODES } from '../../kubernetes/client.ts';
 import { KplayError } from '../../model/errors.ts';
@@ -127,7 +128,7 @@ class Failures {
 const inventoryFile = ({ metadata: { name } }: Cluster, { inventories, kubeconfig, namespace, system }: HandsOptions): string => {
   const file = join(inventories, name, 'machines');
   if (existsSync(file)) return file;
-  mkdirSync(dirname(file), { recursive: true, mode: 0o700 });
+  makeDirectory(dirname(file), 0o700);
   const command = sh`exec ${join(system.home, 'bin/kplay')} machines ${name} --namespace ${namespace} --kubeconfig ${kubeconfig} "$@"`;
   writeFileSync(file, `#!/bin/sh\n${command}\n`, { mode: 0o755, flag: 'wx' });
   return file;

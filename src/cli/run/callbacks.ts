@@ -1,5 +1,6 @@
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { makeDirectory } from '../../model/files/make-directory.ts';
 import { controllerUser } from '../../model/identity.ts';
 import type { Status } from '../../model/event.ts';
 import { lineWidth } from '../../model/text/wrap-text.ts';
@@ -87,7 +88,7 @@ export const openCallbacks = (settings: Settings, isRun: boolean, tells: boolean
   };
   const save = (path: string, text: string, flag = 'w'): void =>
     attempt(path, () => {
-      mkdirSync(dirname(path), { recursive: true });
+      makeDirectory(dirname(path));
       writeFileSync(path, text, { flag });
     });
   const open: Readonly<Record<string, () => Report>> = {

@@ -1,5 +1,6 @@
-import { accessSync, constants, closeSync, mkdirSync, openSync, readdirSync, rmSync, statSync, writeSync } from 'node:fs';
+import { accessSync, constants, closeSync, openSync, readdirSync, rmSync, statSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
+import { makeDirectory } from '../../model/files/make-directory.ts';
 import { KplayError } from '../../model/errors.ts';
 import type { Event } from '../../model/event.ts';
 import { jsonReport } from '../../report/json.ts';
@@ -19,7 +20,7 @@ const startTimeOf = (run: string): number => Date.parse(`${run}.log`.replace(NAM
  */
 export const runLog = (dir: string, options: Pick<PlainOptions, 'verbosity' | 'diff'>, warn: (message: string) => void): Report => {
   try {
-    mkdirSync(dir, { recursive: true, mode: 0o700 });
+    makeDirectory(dir, 0o700);
     accessSync(dir, constants.W_OK | constants.X_OK);
   } catch (cause) {
     throw new KplayError('E_FILE', `the log folder ${dir} cannot be written`, { cause, hint: 'name another one with --log-dir' });

@@ -1,5 +1,6 @@
 import type { Stats } from 'node:fs';
 import type { Script } from 'node:vm';
+import { makeDirectory } from '../../model/files/make-directory.ts';
 
 // Not imported, for the reason given in main.ts.
 const builtin = process.getBuiltinModule;
@@ -105,7 +106,7 @@ const saveCode = (script: Script, cached: CacheEntry | undefined, folders: reado
   const data = script.createCachedData();
   if (cached && data.length <= cached.sizeBytes * GROWTH_TO_REPLACE) return fs.lutimesSync(entryFile, now, now);
   const folder = folders.at(-1)!;
-  fs.mkdirSync(folder, { recursive: true, mode: 0o700 });
+  makeDirectory(folder, 0o700);
   writeEntry(entryFile, codeSpaceBytes, data);
   for (const name of fs.readdirSync(folder)) undefinedOnError(() => removeStale(`${folder}/${name}`, now.getTime()));
 };

@@ -1,8 +1,9 @@
 import { createHash, randomUUID } from 'node:crypto';
 import { existsSync } from 'node:fs';
-import { mkdir, rename, rm, writeFile } from 'node:fs/promises';
+import { rename, rm, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import * as z from 'zod';
+import { makeDirectory } from '../../model/files/make-directory.ts';
 import { KplayError } from '../../model/errors.ts';
 import { bundledFilePath, bundledImagePath } from './bundle.ts';
 import { type Downloader, statusError } from './download.ts';
@@ -135,7 +136,7 @@ export const missingItems = (
 export const writeItem = async (item: BundleItem, downloader: Downloader): Promise<void> => {
   const partial = `${item.path}.${randomUUID()}.partial`;
   try {
-    await mkdir(dirname(item.path), { recursive: true });
+    makeDirectory(dirname(item.path));
     await writeFile(partial, item.content(downloader), { flush: true });
     await rename(partial, item.path);
   } catch (cause) {

@@ -1,5 +1,6 @@
-import { mkdir, readdir, rename, stat, writeFile } from 'node:fs/promises';
+import { readdir, rename, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { makeDirectory } from '../../model/files/make-directory.ts';
 import { KplayError } from '../../model/errors.ts';
 import type { Lab } from '../lab.ts';
 import { lockInTurn } from '../lock.ts';
@@ -12,7 +13,7 @@ export type Package = string;
 /** Unpacks packages of one suite into a folder, and nothing that they depend on. */
 export const unpackPackages = async (lab: Lab, suite: string, packages: readonly Package[], into: string): Promise<void> => {
   const debs = `${into}.debs`;
-  for (const folder of [into, debs]) await mkdir(folder, { recursive: true });
+  for (const folder of [into, debs]) makeDirectory(folder);
   const apt = await freshApt(lab, suite);
   // A package that is installed here would count as a version to choose, and may be in no archive.
   await run('apt-get', [...apt, ...optionWords({ 'Dir::State::Status': '/dev/null' }), 'download', ...packages], debs);
@@ -22,7 +23,7 @@ export const unpackPackages = async (lab: Lab, suite: string, packages: readonly
 /** The same with all that they depend on. */
 export const unpackWithDependencies: typeof unpackPackages = async (lab, suite, packages, into) => {
   const [debs, empty] = [`${into}.debs`, `${into}.empty`];
-  for (const folder of [into, debs, join(empty, 'var/lib/dpkg')]) await mkdir(folder, { recursive: true });
+  for (const folder of [into, debs, join(empty, 'var/lib/dpkg')]) makeDirectory(folder);
   await writeFile(join(empty, 'var/lib/dpkg/status'), '');
   await downloadPackages(lab, suite, packages, empty, debs);
   await extractAll(debs, into);
@@ -41,7 +42,7 @@ export const downloadPackages = async (
   into: string,
 ): Promise<void> => {
   const scratch = `${into}.debs`;
-  await mkdir(join(scratch, 'partial'), { recursive: true });
+  makeDirectory(join(scratch, 'partial'));
   const apt = await freshApt(lab, suite);
   const there = optionWords({
     'Dir::State::Status': join(root, 'var/lib/dpkg/status'),
@@ -63,7 +64,7 @@ const FRESH_MS = 300_000;
  */
 const freshApt = async (lab: Lab, suite: string): Promise<readonly string[]> => {
   const apt = join(lab.cacheDir, 'apt', suite);
-  await mkdir(join(apt, 'lists/partial'), { recursive: true });
+  makeDirectory(join(apt, 'lists/partial'));
   // apt fails where it would have to wait for another update of the same lists.
   using _lock = await lockInTurn(apt, () => undefined);
   const sources = join(apt, 'sources.list');

@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { mkdir, mkdtemp, rename, rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
+import { makeDirectory } from '../../model/files/make-directory.ts';
 import { lockInTurn } from '../lock.ts';
 import { exists } from '../machine.ts';
 
@@ -21,7 +22,7 @@ export const cached = async (
   // Labs share the cache, and image sets share programs with the mirror.
   using _lock = await lockInTurn(`cache-${keyOf(path)}`, onWait, signal);
   if (await exists(path)) return path;
-  await mkdir(dirname(path), { recursive: true });
+  makeDirectory(dirname(path));
   const scratch = await mkdtemp(join(dirname(path), 'unfinished-'));
   try {
     const folder = join(scratch, 'finished');

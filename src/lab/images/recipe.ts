@@ -1,5 +1,6 @@
-import { chmod, copyFile, cp, mkdir, readdir, rename, rm, symlink, writeFile } from 'node:fs/promises';
+import { chmod, copyFile, cp, readdir, rename, rm, symlink, writeFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
+import { makeDirectory } from '../../model/files/make-directory.ts';
 import type { Package } from './archive.ts';
 import { unpackPackages, unpackWithDependencies } from './archive.ts';
 import { cached, keyOf } from './cache.ts';
@@ -111,17 +112,17 @@ const layOut = async (root: string, { programs, folders = [], links = {}, script
   const taken = new Set(await readdir(join(root, 'bin')));
   const applets = (await run(join(root, 'bin/busybox'), ['--list'])).split('\n').filter(name => name !== '' && !taken.has(name));
   for (const name of applets) await symlink('busybox', join(root, 'bin', name));
-  for (const folder of ['etc', 'run', 'tmp', 'usr/local/bin', ...folders]) await mkdir(join(root, folder), { recursive: true });
+  for (const folder of ['etc', 'run', 'tmp', 'usr/local/bin', ...folders]) makeDirectory(join(root, folder));
   await chmod(join(root, 'tmp'), 0o1777);
   await writeFile(join(root, 'etc/passwd'), 'root:x:0:0:root:/:/bin/sh\n');
   await writeFile(join(root, 'etc/group'), 'root:x:0:\n');
   for (const name of programs) await rename(join(root, 'usr/bin', name), join(root, 'usr/local/bin', name));
   for (const [path, target] of Object.entries(links)) {
-    await mkdir(dirname(join(root, path)), { recursive: true });
+    makeDirectory(dirname(join(root, path)));
     await symlink(target, join(root, path));
   }
   for (const [path, text] of Object.entries(scripts)) {
-    await mkdir(dirname(join(root, path)), { recursive: true });
+    makeDirectory(dirname(join(root, path)));
     await writeFile(join(root, path), text, { mode: 0o755 });
   }
   for (const unread of isWhole ? ['doc', 'man', 'locale'] : [''])

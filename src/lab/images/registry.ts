@@ -1,5 +1,6 @@
-import { mkdir, writeFile } from 'node:fs/promises';
+import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { makeDirectory } from '../../model/files/make-directory.ts';
 import type { Lab } from '../lab.ts';
 import { REGISTRY_PORT } from '../lab.ts';
 import type { Service } from '../service.ts';
@@ -22,7 +23,7 @@ export const startRegistry = async (lab: Lab, registry: Registry = LAB_REGISTRY)
   const service = registryService(lab, registry);
   if (await isServing(service)) return;
   const storage = join(lab.cacheDir, registry.name);
-  await mkdir(storage, { recursive: true });
+  makeDirectory(storage);
   // JSON is YAML, and quotes paths as they need.
   const config = {
     version: 0.1,

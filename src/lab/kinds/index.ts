@@ -1,5 +1,6 @@
-import { mkdir, readFile, rm, symlink, writeFile } from 'node:fs/promises';
+import { readFile, rm, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { makeDirectory } from '../../model/files/make-directory.ts';
 import type { Host, Lab } from '../lab.ts';
 import { exists } from '../machine.ts';
 import { type Service, serve } from '../service.ts';
@@ -48,7 +49,7 @@ export const buildKind = async (build: Build, name: KindName): Promise<Built> =>
 
 export const serveRepository = async (lab: Lab, name: KindName, { repository }: Built): Promise<void> => {
   const link = join(directoryOf(lab), name);
-  await mkdir(directoryOf(lab), { recursive: true });
+  makeDirectory(directoryOf(lab));
   await rm(link, { force: true });
   await symlink(repository, link);
   await serve(lab, distributionsService(lab));

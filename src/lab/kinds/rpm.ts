@@ -1,5 +1,6 @@
-import { mkdir, readdir, rm } from 'node:fs/promises';
+import { readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
+import { makeDirectory } from '../../model/files/make-directory.ts';
 import { sh } from '../../shell/sh.ts';
 import { writeFiles } from '../files.ts';
 import { downloadPackages, unpackPackages } from '../images/archive.ts';
@@ -82,7 +83,7 @@ export const buildRpms = async (
 /** Libraries that the system lacks go into each RPM that needs them: RPMs may share identical files. Gives the version. */
 const unpack = async (lab: Lab, suite: string, system: string, rpm: Repack, all: readonly Repack[], tree: string): Promise<string> => {
   const directory = `${tree}.needed`;
-  await mkdir(directory, { recursive: true });
+  makeDirectory(directory);
   await unpackPackages(lab, suite, rpm.debs, tree);
   await downloadPackages(lab, suite, rpm.debs, system, directory);
   const packaged = new Set(all.flatMap(({ debs }) => debs));

@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
-import { copyFile, mkdir, readFile, rename, rm, symlink, writeFile } from 'node:fs/promises';
+import { copyFile, readFile, rename, rm, symlink, writeFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
+import { makeDirectory } from '../../model/files/make-directory.ts';
 import type { Architecture, FileName } from '../../cluster/artifacts/table.ts';
 import { ARCHITECTURES, releaseFileOf } from '../../cluster/artifacts/table.ts';
 import { cached, keyOf } from '../images/cache.ts';
@@ -89,7 +90,7 @@ const pack = (
   return cached(join(lab.cacheDir, 'mirror/files', keyOf([programs, archive, architecture])), async (into, scratch) => {
     const [root, file] = [join(scratch, 'root'), join(into, 'file')];
     const directory = join(root, archive?.directory ?? '.');
-    await mkdir(directory, { recursive: true });
+    makeDirectory(directory);
     for (const program of programs) {
       const path = archive ? join(directory, program.name) : file;
       if (isNative(architecture)) await copyFile(await pathOf(lab, program, progress), path);
@@ -108,7 +109,7 @@ export const publishFile = async (root: string, { url, path, checksumUrl, checks
   const publish = async (from: string, write: (unfinished: string) => Promise<void>): Promise<void> => {
     const { host, pathname } = new URL(from);
     const target = join(root, host, pathname);
-    await mkdir(dirname(target), { recursive: true });
+    makeDirectory(dirname(target));
     await rm(`${target}.new`, { force: true });
     await write(`${target}.new`);
     await rename(`${target}.new`, target);

@@ -2,6 +2,7 @@ import { chmod, chown, copyFile, mkdir, readFile, readdir, rename, rm, symlink, 
 import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import { gzip } from 'node:zlib';
+import { makeDirectory } from '../../model/files/make-directory.ts';
 import { digestOf } from '../../cluster/artifacts/reference.ts';
 import { KplayError } from '../../model/errors.ts';
 import { unpackWithDependencies } from '../images/archive.ts';
@@ -66,11 +67,11 @@ const layOutBase = async (lab: Lab, base: Base, root: string, progress: (line: s
   }
   for (const [from, to] of Object.entries(moves)) await rename(join(root, from), await withParent(root, to));
   for (const [path, target] of Object.entries(links)) await symlink(target, await withParent(root, path));
-  for (const path of ['etc', 'run', 'tmp', 'var']) await mkdir(join(root, path), { recursive: true });
+  for (const path of ['etc', 'run', 'tmp', 'var']) makeDirectory(join(root, path));
   await chmod(join(root, 'tmp'), 0o1777);
   await symlink('/run', join(root, 'var/run'));
   for (const { id, home } of users) {
-    await mkdir(join(root, home), { recursive: true });
+    makeDirectory(join(root, home));
     await chown(join(root, home), id, id);
   }
   await writeFile(join(root, 'etc/passwd'), users.map(({ name, id, home }) => `${name}:x:${id}:${id}::${home}:/sbin/nologin\n`).join(''));
@@ -81,7 +82,7 @@ const layOutBase = async (lab: Lab, base: Base, root: string, progress: (line: s
 const keepOnly = async (tools: readonly string[], root: string): Promise<void> => {
   for (const path of ['usr/share', 'var', 'bin', 'sbin', 'lib', 'lib64']) await rm(join(root, path), { recursive: true, force: true });
   for (const name of ['bin', 'sbin', 'lib', 'lib64']) {
-    await mkdir(join(root, 'usr', name), { recursive: true });
+    makeDirectory(join(root, 'usr', name));
     await symlink(join('usr', name), join(root, name));
   }
   const found = new Set<string>();
@@ -102,11 +103,11 @@ const layOutTop = async (lab: Lab, recipe: ImageRecipe, root: string, progress: 
   for (const [path, program] of Object.entries(programs))
     await copyFile(await pathOf(lab, program, progress), await withParent(root, path));
   for (const [path, text] of Object.entries(scripts)) await writeFile(await withParent(root, path), text, { mode: 0o755 });
-  for (const path of directories) await mkdir(join(root, path), { recursive: true });
+  for (const path of directories) makeDirectory(join(root, path));
   if (bindsLowPorts !== undefined) await run('setcap', ['cap_net_bind_service=+ep', join(root, bindsLowPorts)]);
 };
 
 const withParent = async (root: string, path: string): Promise<string> => {
-  await mkdir(dirname(join(root, path)), { recursive: true });
+  makeDirectory(dirname(join(root, path)));
   return join(root, path);
 };

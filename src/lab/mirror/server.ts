@@ -1,5 +1,6 @@
-import { mkdir, writeFile } from 'node:fs/promises';
+import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { makeDirectory } from '../../model/files/make-directory.ts';
 import type { Registry } from '../images/registry.ts';
 import type { Lab } from '../lab.ts';
 import { exists } from '../machine.ts';
@@ -26,7 +27,7 @@ export const httpsService = (lab: Lab): Service => ({
 });
 
 export const startHttps = async (lab: Lab): Promise<void> => {
-  await mkdir(filesRootOf(lab), { recursive: true });
+  makeDirectory(filesRootOf(lab));
   if (!(await exists(join(directoryOf(lab), 'server.crt')))) await issueCertificates(lab);
   await writeFile(configOf(lab), nginxConfig(lab));
   await serve(lab, httpsService(lab));

@@ -1,5 +1,6 @@
-import { existsSync, mkdirSync, readdirSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import type * as z from 'zod';
+import { makeDirectory } from '../../model/files/make-directory.ts';
 import { bundleLockPath, checkAgreement } from '../../cluster/artifacts/bundle.ts';
 import { missingItems, writeItem } from '../../cluster/artifacts/bundle-writer.ts';
 import { Downloader } from '../../cluster/artifacts/download.ts';
@@ -34,7 +35,7 @@ const existingLock = (directory: string): Lock => {
 
 const createDirectory = (directory: string): void => {
   try {
-    mkdirSync(directory, { recursive: true });
+    makeDirectory(directory);
   } catch (cause) {
     throw new KplayError('E_FILE', `cannot create the bundle: ${(cause as Error).message}`, { hint: 'name another directory', cause });
   }

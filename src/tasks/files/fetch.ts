@@ -1,9 +1,10 @@
 import { createHash, randomUUID } from 'node:crypto';
-import { chmod, mkdir, readFile, realpath, rename, rm, stat as statFile, writeFile } from 'node:fs/promises';
+import { chmod, readFile, realpath, rename, rm, stat as statFile, writeFile } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { umask } from 'node:process';
 import { basename, dirname, join, normalize, resolve } from 'node:path';
 import type * as z from 'zod';
+import { makeDirectory } from '../../model/files/make-directory.ts';
 import { KplayError } from '../../model/errors.ts';
 import type { ActionContext, Fields } from '../../model/module.ts';
 import { content } from '../../probes/content.ts';
@@ -64,7 +65,7 @@ const readIfThere = async (dest: string): Promise<Buffer | undefined> => {
 const replaceFile = async (dest: string, bytes: Buffer, bits: number): Promise<void> => {
   const fresh = join(dirname(dest), `.${randomUUID()}`);
   try {
-    await mkdir(dirname(dest), { recursive: true });
+    makeDirectory(dirname(dest));
     const real = await realpath(dest).catch(() => dest);
     const old = await statFile(real).catch(() => undefined);
     await writeFile(fresh, bytes, { mode: 0o600 });

@@ -1,8 +1,9 @@
 import { spawn } from 'node:child_process';
-import { lstatSync, mkdirSync } from 'node:fs';
+import { lstatSync } from 'node:fs';
 import { lstat, readlink, rm } from 'node:fs/promises';
 import { connect, type Socket } from 'node:net';
 import { basename, join } from 'node:path';
+import { makeDirectory } from '../../model/files/make-directory.ts';
 import { KplayError } from '../../model/errors.ts';
 import { sh } from '../../shell/sh.ts';
 
@@ -30,7 +31,7 @@ export const ensurePrivateFolder = (folder: string): void => {
       hint: 'Set XDG_RUNTIME_DIR to a private folder with a shorter name.',
     });
   try {
-    mkdirSync(folder, { recursive: true, mode: 0o700 });
+    makeDirectory(folder, 0o700);
   } catch (cause) {
     throw new KplayError('E_USAGE', `The folder for kept connections cannot be made: ${(cause as Error).message}.`, { cause });
   }

@@ -1,5 +1,6 @@
-import { appendFile, mkdir, readFile } from 'node:fs/promises';
+import { appendFile, readFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
+import { makeDirectory } from '../../model/files/make-directory.ts';
 import { type ErrorFacts, KplayError } from '../../model/errors.ts';
 import { hashName } from '../../model/host-names.ts';
 import { quote, sh } from '../../shell/sh.ts';
@@ -84,7 +85,7 @@ export class HostKeys {
     const known = await this.#file(file);
     const name = nameOf(identity);
     const line = `${identity.hashNames ? hashName(name) : name} ${keyType(key)} ${key.toString('base64')}\n`;
-    await mkdir(dirname(file), { recursive: true, mode: 0o700 });
+    makeDirectory(dirname(file), 0o700);
     // A single write in append mode, so the line stays whole if another program appends at the same time.
     await appendFile(file, known.endsWithNewline ? line : `\n${line}`, { mode: 0o600 });
     known.entries.push(...parseKnownHosts(line, file).map(entry => ({ ...entry, line: known.lineCount + 1 })));
