@@ -1,123 +1,122 @@
 import { isFields } from './json.ts';
 import type { Plain } from './module.ts';
+import { allEncodings, basicEncodings } from './secrets/encodings.ts';
+import { credentialsIn, decodedBase64, hasCredential, namesSecret } from './secrets/patterns.ts';
+import { spansIn } from './secrets/spans.ts';
+import { type Entry, type Match, MIN_LENGTH, TextIndex } from './secrets/text-index.ts';
+
+export { namesSecret };
 
 /** What stands for a secret, as in Ansible's results. */
 export const HIDDEN = '********';
 
-const SECRET_NAME = /(?:(?<!update_|by)pass(?:word|wd|phrase)?|secret|token|credentials|shadow|(?:private|secret|api|access)_?key)$/i;
-/** Private keys, and addresses with a password in them. */
-const CREDENTIAL = /PRIVATE KEY-----|AGE-SECRET-KEY-|client-key-data|:\/\/[^\s/:@]*:[^\s/@]+@/;
-const BASE64 = /^[\w+/\n]{8,}={0,2}$/;
 const MARK = /\u2039([^\u2039\u203a]*)\u203a/g;
 /** Before what was a number. */
 const NUMBER = '‹#›';
+/** In the mark of a secret that a resumed run cannot restore. */
+const UNNAMED = 'secret';
 
-export const namesSecret = (name: string): boolean => SECRET_NAME.test(name);
+/**
+ * - `given`: by a vault, a prompt or an option, as it will be in a resumed run.
+ * - `met`: found during the run, in the inventory, under `no_log` or in a URL.
+ * - `guessed`: by its key in a result or in arguments.
+ * - `possible`: probably none, such as any value of `-e`.
+ */
+export type Origin = 'given' | 'met' | 'guessed' | 'possible';
 
-/** `given`: a vault, a prompt or an option had it, as it will in a resumed run. `met`: it was seen on the way, or only may be a secret. */
-export type Origin = 'given' | 'met';
-interface Secret {
-  readonly text: string;
+const [ANY, GIVEN, REPORTED, UNCACHED, LASTING] = [1, 2, 4, 8, 16];
+const FLAGS: Readonly<Record<Origin, number>> = {
+  given: ANY | GIVEN | REPORTED | UNCACHED | LASTING,
+  met: ANY | REPORTED | UNCACHED,
+  guessed: ANY | REPORTED,
+  possible: ANY,
+};
+/** Shorter values are `true`, `root` and port numbers, which are all over a report. */
+const MIN_REPORTED_LENGTH = 6;
+
+/** Encodings multiply a text's memory. Past this many bytes, only a value's first few short texts get them. */
+const ENCODING_BUDGET = 8 << 20;
+const ENTRY_BYTES = 250;
+const FEW = 16;
+const SHORT = 256;
+const MAX_ENCODED_LENGTH = 1 << 18;
+
+export interface AddedSecret {
   readonly name: string;
+  readonly value: Plain;
   readonly origin: Origin;
 }
 
-/** The secrets that a run knows. Reports and plans hide them. A journal has `‹name›` in the place of each, and a resumed run that knows the name again puts the secret back. */
+/**
+ * The registry of a command's secrets, in all their encodings (docs/secrets.md). Reports, logs and plans redact them. A journal has `‹name›` in the
+ * place of each, and a resumed run that knows the name again restores the secret.
+ */
 export class Secrets {
-  readonly #byName = new Map<string, string>([['', '‹']]);
-  /** By their first letters, longest first: a text is read once, however many there are. */
-  readonly #byStart = new Map<number, Secret[]>();
-  readonly #shortest: number;
-
-  /** `shortest`: texts of fewer characters are in too many others. Four at least. */
-  constructor(shortest = 4) {
-    this.#shortest = shortest;
-  }
+  readonly #index = new TextIndex();
+  readonly #byName = new Map<string, Entry>();
+  /** For a name that several secrets asked for: the numbered name of each but the first. */
+  readonly #numbered = new Map<string, Map<Entry, string>>();
+  readonly #watchers: ((added: AddedSecret) => void)[] = [];
+  #budget = ENCODING_BUDGET;
 
   get isEmpty(): boolean {
-    return this.#byStart.size === 0;
+    return !this.#index.hasAny(ANY);
   }
 
-  /** Every text and number in a value. */
+  /** Every text and number in a value, and each line of a text: results have their output line by line, too. */
   add(name: string, value: Plain, origin: Origin): void {
-    if (value === null || typeof value === 'boolean') return;
-    if (Array.isArray(value) || isFields(value)) {
-      for (const [key, item] of Object.entries<Plain>(value)) this.add(`${name}.${key}`, item, origin);
-      return;
-    }
-    const text = String(value).trim();
-    if (text.length < this.#shortest) return;
-    const spellings = {
-      '': text,
-      ' base64': Buffer.from(String(value)).toString('base64'),
-      ' json': JSON.stringify(text).slice(1, -1),
-      ' url': encodeURIComponent(text.toWellFormed()),
-      ' quoted': text.replaceAll("'", `'"'"'`),
-    };
-    for (const [how, spelled] of Object.entries(spellings)) if (how === '' || spelled !== text) this.#add(name + how, spelled, origin);
-    // Results have their output line by line, too.
-    if (text.includes('\n')) this.add(name, text.split('\n'), origin);
+    if (this.#addValue(name, value, origin, 0) > 0) for (const watcher of this.#watchers) watcher({ name, value, origin });
   }
 
   /** What looks like a secret in a value: by its key, by its form, or as base64 of what has a secret in it. */
-  addLikely(name: string, value: Plain): void {
+  addLikely(name: string, value: Plain, origin: Origin = 'guessed'): void {
     if (typeof value === 'string') {
-      const decoded = BASE64.test(value) ? Buffer.from(value, 'base64').toString() : '';
-      const isEncoded = CREDENTIAL.test(decoded) || this.mask(decoded) !== decoded;
-      if (isEncoded || CREDENTIAL.test(value)) this.add(name, value, 'met');
-    } else if (Array.isArray(value) || isFields(value)) {
-      const isOfKubernetes = isFields(value) && value['kind'] === 'Secret';
-      for (const [key, item] of Object.entries<Plain>(value))
-        if (namesSecret(key) || (isOfKubernetes && /data$/i.test(key))) this.add(`${name} ${key}`, item, 'met');
-        else this.addLikely(name, item);
+      const decoded = decodedBase64(value);
+      if (decoded !== undefined && (hasCredential(decoded) || this.#has(decoded, ANY)))
+        this.add(name, value, hasCredential(decoded) || this.#has(decoded, REPORTED) ? 'guessed' : 'possible');
+      if (!hasCredential(value)) return;
+      this.add(name, value, 'possible');
+      this.add(`${name} credential`, credentialsIn(value), 'met');
+    } else if (Array.isArray(value)) for (const item of value) this.addLikely(name, item, origin);
+    else if (isFields(value)) {
+      const isOfKubernetes = value['kind'] === 'Secret';
+      for (const [key, item] of Object.entries(value))
+        if (namesSecret(key) || (isOfKubernetes && /data$/i.test(key))) this.add(`${name} ${key}`, item, origin);
+        else this.addLikely(name, item, origin);
     }
   }
 
-  #add(wanted: string, text: string, origin: Origin): void {
-    const plain = wanted.replaceAll(/[\u2039\u203a]/g, '');
-    let name = plain;
-    for (let number = 2; (this.#byName.get(name) ?? text) !== text; number++) name = `${plain} ${number}`;
-    this.#byName.set(name, text);
-    const start = startAt(text, 0);
-    const alike = this.#byStart.get(start) ?? [];
-    const known = alike.findIndex(secret => secret.text === text);
-    // Of several hosts that meet the same, each finds it under its own name when it is resumed.
-    if (known < 0) alike.splice(alike.findLastIndex(secret => secret.text.length >= text.length) + 1, 0, { text, name, origin });
-    else if (alike[known]!.origin === 'met') alike[known] = { text, name, origin };
-    this.#byStart.set(start, alike);
+  /** Reports what is added from now on, for the registry of another process. */
+  watch(watcher: (added: AddedSecret) => void): void {
+    this.#watchers.push(watcher);
   }
 
-  /** Without a callback: it is asked for each letter. */
-  #secretAt(text: string, at: number, only?: Origin): Secret | undefined {
-    const alike = this.#byStart.get(startAt(text, at));
-    if (alike) for (const one of alike) if ((only ?? one.origin) === one.origin && text.startsWith(one.text, at)) return one;
-    return undefined;
+  /** Before each pass over the playbooks. A resumed run does not repeat an earlier pass, so it could not number secrets as that one did. */
+  resetNames(): void {
+    for (const [name, entry] of this.#byName) if ((entry.flags & LASTING) === 0) this.#byName.delete(name);
+    for (const [name, names] of this.#numbered) if (!this.#byName.has(name)) names.clear();
   }
 
-  /** For those who read: stars in the place of each, also where two overlap. */
-  readonly hide = (text: string): string => {
-    let [shown, from] = ['', 0];
-    for (let at = 0; at < text.length; at++) {
-      const secret = this.#secretAt(text, at);
-      if (secret === undefined) continue;
-      if (at >= from) shown += text.slice(from, at) + HIDDEN;
-      from = Math.max(from, at + secret.text.length);
-    }
-    return shown + text.slice(from);
-  };
+  /** Whether this very text was added as `given` or `met`. */
+  knows(text: string): boolean {
+    return this.#nameOf(this.#index.get(text.trim(), UNCACHED)) !== undefined;
+  }
 
-  /** `only`: other secrets stay. */
-  mask(text: string, only?: Origin): string {
-    if (this.isEmpty) return text.replaceAll('‹', '‹›');
-    let [masked, from] = ['', 0];
-    for (let at = 0; at < text.length; at++) {
-      const secret = this.#secretAt(text, at, only);
-      if (!secret && text[at] !== '‹') continue;
-      masked += `${text.slice(from, at)}‹${secret?.name ?? ''}›`;
-      from = at + (secret?.text.length ?? 1);
-      at = from - 1;
-    }
-    return masked + text.slice(from);
+  /** Whether a text holds a secret that is more than a guess. */
+  readonly isIn = (text: string): boolean => this.#has(text, UNCACHED);
+
+  /** For reports and logs. */
+  readonly redact = (text: string): string => this.#redact(text, REPORTED);
+  /** For a plan on the screen: short `given` secrets, too. */
+  readonly redactShort = (text: string): string => this.#redact(text, REPORTED | GIVEN);
+  /** For a plan file: all that a journal leaves out. */
+  readonly redactAll = (text: string): string => this.#redact(text, ANY);
+
+  /** For a journal. With `given`, for its digests: other secrets stay, as a resumed run may not know them yet. */
+  mask(text: string, only?: 'given'): string {
+    const spans = only ? this.#givenIn(text) : spansIn(this.#index, text, ANY);
+    const markOf = ({ entry }: Match): string => `‹${this.#nameOf(entry) ?? UNNAMED}›`;
+    return replaced(text, spans, markOf, rest => rest.replaceAll('‹', '‹›'));
   }
 
   masked<T extends Plain>(value: T): T {
@@ -131,8 +130,9 @@ export class Secrets {
   unmasked<T extends Plain>(value: T): T | undefined {
     let isWhole = true;
     const secretOf = (_mark: string, name: string): string => {
-      isWhole &&= this.#byName.has(name);
-      return this.#byName.get(name) ?? '';
+      const text = name === '' ? '‹' : this.#byName.get(name)?.text;
+      isWhole &&= text !== undefined;
+      return text ?? '';
     };
     const show = (leaf: string | number): Plain => {
       if (typeof leaf === 'number') return leaf;
@@ -142,13 +142,87 @@ export class Secrets {
     const unmasked = withLeaves(value, show) as T;
     return isWhole ? unmasked : undefined;
   }
+
+  #nameOf(entry: Entry | undefined): string | undefined {
+    return entry?.name !== undefined && this.#byName.get(entry.name) === entry ? entry.name : undefined;
+  }
+  #has(text: string, flags: number): boolean {
+    return this.#index.hasAny(flags) && this.#index.find(text, 0, flags) !== undefined;
+  }
+  #redact(text: string, flags: number): string {
+    return replaced(text, spansIn(this.#index, text, flags), () => HIDDEN);
+  }
+  *#givenIn(text: string): Iterable<Match> {
+    if (!this.#index.hasAny(GIVEN)) return;
+    for (let match = this.#index.find(text, 0, GIVEN); match; match = this.#index.find(text, match.end, GIVEN)) yield match;
+  }
+
+  /** `count`: how many texts of the value were added before; returns the new count. */
+  #addValue(name: string, value: Plain, origin: Origin, count: number): number {
+    if (value === null || typeof value === 'boolean') return count;
+    let added = count;
+    if (Array.isArray(value)) for (const [at, item] of value.entries()) added = this.#addValue(`${name}.${at}`, item, origin, added);
+    else if (isFields(value))
+      for (const [key, item] of Object.entries(value)) added = this.#addValue(`${name}.${key}`, item, origin, added);
+    else {
+      const text = String(value).trim();
+      if (text.length < MIN_LENGTH) return count;
+      this.#addText(name, text, String(value), origin, count < FEW);
+      return text.includes('\n') ? this.#addValue(name, text.split('\n'), origin, count + 1) : count + 1;
+    }
+    return added;
+  }
+
+  #addText(name: string, text: string, untrimmed: string, origin: Origin, isAmongFirst: boolean): void {
+    const flags = FLAGS[origin] & (text.length < MIN_REPORTED_LENGTH ? ~(REPORTED | UNCACHED) : ~0);
+    const hasBudget = this.#budget > 0 && text.length <= MAX_ENCODED_LENGTH;
+    const isEncoded = hasBudget || origin === 'given' || (isAmongFirst && text.length <= SHORT);
+    const known = this.#index.get(text, ANY);
+    const isRepeated = known !== undefined && (known.flags & flags) === flags && this.#nameOf(known) !== undefined;
+    this.#addEntry(isEncoded || isAmongFirst ? name : undefined, text, flags);
+    if (!isEncoded) return;
+    const named = (suffix: string): string | undefined => (hasBudget || origin === 'given' ? name + suffix : undefined);
+    for (const [suffix, encoded] of basicEncodings(text, untrimmed)) if (encoded !== text) this.#addEntry(named(suffix), encoded, flags);
+    if (isRepeated || origin === 'possible' || !(hasBudget || text.length <= SHORT)) return;
+    for (const [suffix, encoded] of allEncodings(text, hasBudget && text.length <= SHORT))
+      if (encoded.length >= MIN_REPORTED_LENGTH) this.#addEntry(named(suffix), encoded, flags & ~GIVEN);
+  }
+
+  #addEntry(wanted: string | undefined, text: string, flags: number): void {
+    const entry = this.#index.add(text, flags);
+    if (wanted !== undefined) {
+      if (entry.flags === 0) this.#budget -= Math.min(text.length, MAX_ENCODED_LENGTH) + ENTRY_BYTES;
+      const name = this.#nameFor(wanted.replaceAll(/[\u2039\u203a]/g, ''), entry);
+      // The first given name stays. Of several hosts that meet the same secret, each finds it under its own name when it is resumed.
+      if ((entry.flags & (flags & GIVEN ? GIVEN : LASTING)) === 0) entry.name = name;
+    }
+    entry.flags |= flags;
+  }
+
+  #nameFor(wanted: string, entry: Entry): string {
+    let name = wanted;
+    if ((this.#byName.get(wanted) ?? entry) !== entry) {
+      const names = this.#numbered.get(wanted) ?? new Map<Entry, string>();
+      name = names.get(entry) ?? `${wanted} ${names.size + 2}`;
+      this.#numbered.set(wanted, names.set(entry, name));
+    }
+    this.#byName.set(name, entry);
+    return name;
+  }
 }
 
-/** A small number for the four letters from there on, which is looked up much faster than a text. */
-const startAt = (text: string, at: number): number =>
-  ((text.charCodeAt(at) << 21) ^ (text.charCodeAt(at + 1) << 14) ^ (text.charCodeAt(at + 2) << 7) ^ text.charCodeAt(at + 3)) & 0x3fffffff;
+const replaced = (text: string, spans: Iterable<Match>, by: (span: Match) => string, kept = (rest: string): string => rest): string => {
+  const parts: string[] = [];
+  let from = 0;
+  for (const span of spans) {
+    parts.push(kept(text.slice(from, span.start)), by(span));
+    from = span.end;
+  }
+  return from === 0 ? kept(text) : parts.join('') + kept(text.slice(from));
+};
 
-const withLeaves = (value: Plain, change: (leaf: string | number) => Plain): Plain => {
+/** The value with each text, number and key changed. */
+export const withLeaves = (value: Plain, change: (leaf: string | number) => Plain): Plain => {
   if (typeof value === 'string' || typeof value === 'number') return change(value);
   if (Array.isArray(value)) return value.map(item => withLeaves(item, change));
   return isFields(value) ? Object.fromEntries(Object.entries(value).map(([key, item]) => [change(key), withLeaves(item, change)])) : value;

@@ -23,7 +23,7 @@ export const makePlan = async (
   io: Io,
 ): Promise<{ readonly exitCode: number; readonly plan?: Plan }> => {
   const planner = new Planner(options);
-  const { hide } = withVault(new Secrets(), settings.vault);
+  const { redactShort: hide } = withVault(new Secrets(), settings.vault);
   let hosts: readonly string[] | undefined;
   const emit: Io['emit'] = event => {
     if (event.type === 'recap') hosts = Object.keys(event.hosts);
@@ -59,7 +59,7 @@ export const followPlan = async (path: string, plan: PlanFile, settings: RunSett
   const deviations = deviationsOf(plan, now.plan);
   if (deviations.length > 0) throw refusal(path, deviations, cwd);
   writePlan(path, { ...plan, appliedAt: new Date().toISOString() });
-  const { hide } = withVault(new Secrets(), settings.vault);
+  const { redactShort: hide } = withVault(new Secrets(), settings.vault);
   const explain = (deviation: Deviation): KplayError =>
     new KplayError('E_PLAN', hide(`not as planned: ${deviationLines(deviation, cwd).join('\n')}`), {
       hint: 'this was not done: see what is left with kplay plan',

@@ -27,7 +27,7 @@ export const openSharedReports = async (settings: Settings, { stderr }: System, 
   ];
   const secrets = secretsOf(settings);
   const handle = (event: Event): void => {
-    const shown = secrets.isEmpty ? event : withoutSecrets(event, secrets.hide);
+    const shown = secrets.isEmpty ? event : withoutSecrets(event, secrets.redact);
     for (const one of [...reports, listener]) one?.handle(shown);
   };
   return {
@@ -43,8 +43,6 @@ export const openSharedReports = async (settings: Settings, { stderr }: System, 
   };
 };
 
-/** Shorter values of a vault are `true`, `root` and port numbers, which are all over a report. */
-const SHORTEST_SECRET = 6;
 /** `name=value` or `"name": "value"`. */
 const PAIR = /(\w+)["']?\s*[=:]\s*(?:"([^"]*)"|'([^']*)'|([^\s}]+?)(?=,?(?:[\s}]|$)))/g;
 
@@ -52,7 +50,7 @@ const PAIR = /(\w+)["']?\s*[=:]\s*(?:"([^"]*)"|'([^']*)'|([^\s}]+?)(?=,?(?:[\s}]
 const secretsOf = ({ vault, password = '', becomePassword = '', extraVars }: Settings): Secrets => {
   const pairs = extraVars.flatMap(option => [...option.matchAll(PAIR)]);
   const named = pairs.flatMap(([, name = '', ...values]) => (mayNameSecret(name) ? [values.join('')] : []));
-  const secrets = withVault(new Secrets(SHORTEST_SECRET), vault);
+  const secrets = withVault(new Secrets(), vault);
   secrets.add('typed', [password, becomePassword, ...named], 'given');
   return secrets;
 };
