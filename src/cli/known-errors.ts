@@ -1,3 +1,4 @@
+import { withRuntimeLimits } from '../model/limits/limits.ts';
 import { type ErrorCode, KplayError } from '../model/errors.ts';
 import { place } from '../model/source.ts';
 import { sourceExcerpt } from '../report/diagnostics.ts';
@@ -17,7 +18,8 @@ const EXIT_BY_ERROR: Partial<Record<ErrorCode, number>> = {
 export const exitCodeOf = (error: KplayError): number => EXIT_BY_ERROR[error.code] ?? EXIT.error;
 
 /** Anything but a KplayError is a bug, and is thrown on with its stack. */
-export const asKplayError = (error: unknown): KplayError => {
+export const asKplayError = (thrown: unknown): KplayError => {
+  const error = withRuntimeLimits(thrown);
   if (error instanceof KplayError) return error;
   throw error;
 };

@@ -1,3 +1,4 @@
+import { checkLimit } from '../model/limits/limits.ts';
 import { KplayError } from '../model/errors.ts';
 
 // The grammar of ansible.parsing.utils.addresses, ranges like [1:9:2] included.
@@ -70,9 +71,10 @@ const rangeItems = (range: string): string[] => {
   const letters = /^[a-zA-Z]$/.test(begin) && /^[a-zA-Z]$/.test(end);
   const [from, to] = letters ? [LETTERS.indexOf(begin), LETTERS.indexOf(end)] : [integer(begin, range), integer(end, range)];
   if (letters && from > to) throw new KplayError('E_INVENTORY', 'host range must have begin <= end');
-  const items: string[] = [];
-  for (let at = from; at <= to; at += step) items.push(letters ? LETTERS.charAt(at) : String(at).padStart(padded ? begin.length : 0, '0'));
-  return items;
+  const length = Math.max(0, Math.floor((to - from) / step) + 1);
+  checkLimit('E_LIMIT', 'hosts', `the range [${range}]`, length);
+  const nameAt = (at: number): string => (letters ? LETTERS.charAt(at) : String(at).padStart(padded ? begin.length : 0, '0'));
+  return Array.from({ length }, (_, index) => nameAt(from + index * step));
 };
 
 const expandRanges = (pattern: string): string[] => {
@@ -80,10 +82,13 @@ const expandRanges = (pattern: string): string[] => {
   const match = /^([^[\]|]*)\[([^|\]]*)\]([^|]*)$/.exec(pattern);
   if (!match) throw new KplayError('E_INVENTORY', `"${pattern}" is no host and no range of hosts`);
   const [, head = '', range = '', tail = ''] = match;
-  return rangeItems(range).flatMap(item => expandRanges(`${head}${item}${tail}`));
+  const items = rangeItems(range);
+  const tails = items.length === 0 ? [] : expandRanges(tail);
+  checkLimit('E_LIMIT', 'hosts', `the product of the ranges in ${pattern}`, items.length * tails.length);
+  return items.flatMap(item => tails.map(rest => `${head}${item}${rest}`));
 };
 
-/** The hosts an inventory entry names: `web[01:20].example.com:2222`. Throws E_INVENTORY without a place. */
+/** The hosts an inventory entry names: `web[01:20].example.com:2222`. Throws E_INVENTORY or E_LIMIT without a place. */
 export const expandHosts = (pattern: string): { readonly names: readonly string[]; readonly port?: number } => {
   const { host, port } = parseAddress(pattern) ?? { host: pattern };
   const names = expandRanges(host);

@@ -1,3 +1,4 @@
+import { checkLimit } from '../model/limits/limits.ts';
 import { KplayError } from '../model/errors.ts';
 import type { Source } from '../model/source.ts';
 import { parseLiteral } from '../value/literal.ts';
@@ -82,13 +83,19 @@ const READERS = { hosts: hostLine, vars: varLine, children: childLine } as const
 export const parseIni = (text: string, file: string, groupName = (name: string): string => name): readonly Entry[] => {
   let group = 'ungrouped';
   let state: State = 'hosts';
+  let names = 0;
   return text.split(LINE_END).flatMap((raw, index) => {
     const line = raw.trim();
     if (line === '' || line.startsWith('#') || line.startsWith(';')) return [];
     const at: Source = { file, line: index + 1, col: raw.length - raw.trimStart().length + 1 };
     return withLocation(at, () => {
       const header = section(line, at);
-      if (header?.kind !== 'section') return [READERS[state](line, group, at)];
+      if (header?.kind !== 'section') {
+        const entry = READERS[state](line, group, at);
+        if (entry.kind === 'hosts')
+          checkLimit('E_LIMIT', 'dataItems', 'the file, with its ranges expanded,', (names += entry.names.length));
+        return [entry];
+      }
       ({ state } = header);
       group = groupName(header.group);
       return [{ ...header, group }];

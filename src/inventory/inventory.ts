@@ -1,3 +1,4 @@
+import { checkLimit } from '../model/limits/limits.ts';
 import { KplayError } from '../model/errors.ts';
 import type { Source } from '../model/source.ts';
 import { isIpAddress } from './hostname.ts';
@@ -176,6 +177,7 @@ export class Inventory {
     return host;
   }
   #newHost(name: string, port: number | undefined, origin: Origin | undefined): Host {
+    checkLimit('E_LIMIT', 'hosts', 'the inventory', this.#hosts.size + 1);
     const host = new Host(name);
     this.#hosts.set(name, host);
     if (port !== undefined) host.vars.set('ansible_port', port);

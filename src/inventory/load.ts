@@ -150,6 +150,7 @@ const mostTelling = (failures: readonly Failure[], file: SourceFile): KplayError
   const namesPlugin = of('yaml')?.message.startsWith('Plugin configuration') === true;
   const isYaml = /\.(?:ya?ml|json)$/.test(file.origin.file) || /^(?:---|[\w.]+:\s*$)/m.test(file.ini);
   const told = [
+    failures.find(({ error }) => error.code === 'E_LIMIT')?.error,
     of('script'),
     ...(isYaml ? [namesPlugin ? of('auto') : undefined, of('yaml')].filter(error => error?.at ?? namesPlugin) : []),
     failures.at(-1)?.error,

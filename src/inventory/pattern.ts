@@ -99,7 +99,7 @@ class PatternMatcher {
     const matches = matcher(name);
     const matchingGroups = [...groups.values()].filter(group => matches(group.name));
     const found = matchingGroups.flatMap(group => [...this.#inventory.hostsOf(group)]);
-    if (matchingGroups.length === 0 || /^~|[.?*[]/.test(name)) found.push(...[...hosts.values()].filter(host => matches(host.name)));
+    if (matchingGroups.length === 0 || /^~|[.?*[]/.test(name)) for (const host of hosts.values()) if (matches(host.name)) found.push(host);
     if (found.length === 0) {
       const local = this.#inventory.host(name);
       if (local) found.push(local);

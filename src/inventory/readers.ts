@@ -124,7 +124,7 @@ const rangeOfHosts = (inventory: Inventory, entry: string): NamedHosts => {
   try {
     return expandHosts(entry);
   } catch (error) {
-    if (!(error instanceof KplayError)) throw error;
+    if (!(error instanceof KplayError) || error.code === 'E_LIMIT') throw error;
     if (error.code === 'E_SYNTAX') throw new KplayError('E_INVENTORY', `Invalid data from string, could not parse: ${error.message}`);
     inventory.remark(3, `Unable to parse address from hostname, leaving unchanged: ${error.message}`);
     return { names: [entry] };

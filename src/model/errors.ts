@@ -19,6 +19,7 @@ const ERROR_CODES = {
   E_ACT: { retryable: false, why: 'an act ran on the host and failed' },
   E_PROBE: { retryable: false, why: 'the host could not be looked at' },
   E_TIMEOUT: { retryable: false, why: 'it took longer than allowed and was ended' },
+  E_LIMIT: { retryable: false, why: 'an input or an output is past one of the limits' },
   E_CONNECT: { retryable: true, why: 'the host did not answer' },
   E_LINK_LOST: { retryable: true, why: 'the connection broke; what was running has an unknown outcome' },
   E_ROUTE: { retryable: false, why: "ssh's settings do not say clearly how to reach the host" },

@@ -65,7 +65,7 @@ export interface Response {
 
 /**
  * One connection to a target. Requests of one identity run in the order they were given, the next one already on the wire; shells for
- * other identities open when first needed. Fails with E_LINK_LOST (outcome unknown), E_BECOME, E_TIMEOUT, E_INTERRUPTED.
+ * other identities open when first needed. Fails with E_LINK_LOST (outcome unknown), E_BECOME, E_TIMEOUT, E_LIMIT, E_INTERRUPTED.
  */
 export interface Connection {
   /** The machine at the other end, whatever name leads there: machine-id, boot id, and which file system is its root. */

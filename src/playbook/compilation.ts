@@ -1,4 +1,5 @@
 import { extname, join } from 'node:path';
+import { LIMITS, limitError } from '../model/limits/limits.ts';
 import type { Diagnostic } from '../model/errors.ts';
 import { isForeign } from '../model/catalog.ts';
 import type { Source } from '../model/source.ts';
@@ -39,6 +40,8 @@ export class Compilation {
   /** Folders of the user's own modules that were found so far. */
   readonly modulePath: string[] = [];
   readonly #userModules = new Set<string>();
+  #imports = 0;
+  #isPastLimit = false;
   /** Files that `outer` has read are not read again. */
   constructor(options: CompileOptions, imports: Imports, outer?: Compilation) {
     this.options = options;
@@ -83,6 +86,22 @@ export class Compilation {
   shortName(name: string): string {
     if (!isStatement(name) && isForeign(this.options.catalog.get(name))) return name;
     return isKnownModule(name, this.options.catalog) || this.isAnsibleOnly(name) ? shortName(name) : name;
+  }
+
+  /**
+   * Whether a file or role may be imported inside `depth` others. After the first refusal none may: a file that imports itself twice would
+   * never end.
+   */
+  mayImport(name: string, depth: number, at: Source): boolean {
+    if (this.#isPastLimit) return false;
+    const isTooDeep = depth > LIMITS.importDepth.max;
+    this.#isPastLimit = isTooDeep || ++this.#imports > LIMITS.imports.max;
+    if (!this.#isPastLimit) return true;
+    const error = isTooDeep
+      ? limitError('E_SYNTAX', 'importDepth', `${name} imports itself without end, or the nesting of imports`)
+      : limitError('E_SYNTAX', 'imports', `with ${name}, the playbook`);
+    this.diagnostics.addError(error, at);
+    return false;
   }
 
   /** A YAML file; undefined when it cannot be read, which is reported at `at`. */

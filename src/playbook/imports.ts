@@ -13,7 +13,6 @@ import type { Node } from './types.ts';
 
 const NO_LOOP = "You cannot use loops on 'import_WHAT' statements. You should use 'include_WHAT' instead.";
 const isLooped = (fields: Fields): boolean => fields.names().some(name => name === 'loop' || name.startsWith('with_'));
-const DEEPEST = 100;
 
 /** `import_tasks`: the file's tasks stand in its place and inherit its keywords. */
 export const importTasks = (fields: Fields, action: Action, context: TaskContext): readonly Node[] => {
@@ -31,7 +30,7 @@ export const importTasks = (fields: Fields, action: Action, context: TaskContext
     ...(context.role ? { rolePath: context.role.path } : {}),
   });
   if (path === undefined) return missing(file.at, name, tried, context);
-  if (context.chain.length > DEEPEST) return importLoop(file.at, `${path} imports itself without end`, context);
+  if (!context.compilation.mayImport(path, context.chain.length, file.at)) return [];
   return importedTasks(
     path,
     { ...inner, includedFrom: [folderPart(name), ...context.includedFrom], chain: [...context.chain, path] },
@@ -74,7 +73,6 @@ export const importRole = (fields: Fields, action: Action, context: TaskContext)
   const inner = nestedContext(context, fields, 'Task');
   const name = named && evaluateTextEarly(named.value, named.at, inner);
   if (!named || name === undefined) return [];
-  if (context.chain.length > DEEPEST) return importLoop(named.at, `${name} imports itself without end`, context);
   const from: { -readonly [Folder in keyof FromFiles]: FromFiles[Folder] } = {};
   for (const [key, folder] of Object.entries(FILE_ARGUMENTS)) {
     const value = action.args.get(key);

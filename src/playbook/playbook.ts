@@ -52,6 +52,7 @@ const playsOf = (
     diagnostics.error('E_SYNTAX', at, `${path} imports itself`);
     return [];
   }
+  if (!compilation.mayImport(path, chain.length, at)) return [];
   const root = compilation.load(path, at);
   if (!root) return [];
   compilation.addPlugins(dirname(path));

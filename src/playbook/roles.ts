@@ -95,6 +95,7 @@ export const compileRole = (use: RoleUse, context: TaskContext): CompiledRole | 
     compilation.diagnostics.error('E_SYNTAX', use.at, message);
     return undefined;
   }
+  if (!compilation.mayImport(use.name, context.chain.length + context.dependents.length, use.at)) return undefined;
   return compileFoundRole(use, source, context);
 };
 /** The texts of a list, or of a single one. */

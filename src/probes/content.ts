@@ -1,4 +1,5 @@
 import { hash, randomUUID } from 'node:crypto';
+import { LIMITS, limitError } from '../model/limits/limits.ts';
 import { KplayError } from '../model/errors.ts';
 import type { ProbeKind } from '../model/probe.ts';
 import { cached } from '../shell/script-cache.ts';
@@ -27,30 +28,42 @@ echo "$kplay_b"
 `;
 const END = `end() { printf '%s%s\\n' "$kplay_b" "$1"; }`;
 
-const LOOK = cached(`${END}
+const isAbsent = (subject: string): string => sh`! [ -e ${shellPath(subject)} ]`;
+
+/** One byte more than the limit is read, which shows that a file is past it. */
+const contentUpTo = (name: string, limit: 'content' | 'transfer'): ProbeKind<Buffer | undefined> => {
+  const { max } = LIMITS[limit];
+  const look = cached(`${END}
 look() {
 for kplay_p do
 if ! [ -e "$kplay_p" ] || [ -d "$kplay_p" ]; then end -
-elif [ -f "$kplay_p" ] && cat -- "$kplay_p" 2>/dev/null; then end +
+elif [ -f "$kplay_p" ] && head -c ${max + 1} 2>/dev/null <"$kplay_p"; then end +
 else end !; fi
 done
 }`);
-
-const isAbsent = (subject: string): string => sh`! [ -e ${shellPath(subject)} ]`;
-
-/** All bytes of a file, symlinks followed; undefined where there is nothing or a directory. An Error for what may not be read. */
-export const content: ProbeKind<Buffer | undefined> = {
-  name: 'content',
-  looksAt: 'host',
-  sharesShell: true,
-  script: subjects => `${opening(randomUUID())}${LOOK}${callInChunks('look', subjects)}`,
-  confirm: (subject, bytes) => ({ test: bytes ? hasDigest('sha256', subject, hash('sha256', bytes)) : isAbsent(subject) }),
-  parse: (stdout, subjects) =>
-    split(stdout, subjects).map(({ verdict, bytes }, i): Buffer | undefined | Error => {
-      if (verdict === '-') return undefined;
-      return verdict === '+' ? bytes : new KplayError('E_PROBE', `file is not readable: ${subjects[i]}`);
-    }),
+  return {
+    name,
+    looksAt: 'host',
+    sharesShell: true,
+    script: subjects => `${opening(randomUUID())}${look}${callInChunks('look', subjects)}`,
+    confirm: (subject, bytes) => ({ test: bytes ? hasDigest('sha256', subject, hash('sha256', bytes)) : isAbsent(subject) }),
+    parse: (stdout, subjects) =>
+      split(stdout, subjects).map(({ verdict, bytes }, i): Buffer | undefined | Error => {
+        if (verdict === '-') return undefined;
+        if (bytes.length > max) return limitError('E_LIMIT', limit, `the size of ${subjects[i]}`);
+        return verdict === '+' ? bytes : new KplayError('E_PROBE', `file is not readable: ${subjects[i]}`);
+      }),
+  };
 };
+
+/**
+ * All bytes of a file, symlinks followed; undefined where there is nothing or a directory. An Error for what may not be read, or is too
+ * large.
+ */
+export const content = contentUpTo('content', 'content');
+
+/** The same for a file that is only written to disk again, and so may be much larger. */
+export const largeContent = contentUpTo('large content', 'transfer');
 
 /** The same for a secret file: its content never appears in an error. */
 export const secret: ProbeKind<Buffer | undefined> = { ...content, name: 'secret', secret: true };

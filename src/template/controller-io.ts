@@ -2,6 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { randomInt } from 'node:crypto';
 import { globSync, lstatSync, readFileSync, realpathSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
+import { LIMITS, limitError } from '../model/limits/limits.ts';
 import { makeDirectory } from '../model/files/make-directory.ts';
 import { KplayError } from '../model/errors.ts';
 import type { Clock } from '../model/clock.ts';
@@ -58,7 +59,13 @@ const realPath = (path: string): string => {
   }
 };
 const pipe = (command: string): string => {
-  const done = spawnSync('/bin/sh', ['-c', command], { encoding: 'utf8', stdio: ['ignore', 'pipe', 'inherit'], maxBuffer: 1 << 28 });
+  const done = spawnSync('/bin/sh', ['-c', command], {
+    encoding: 'utf8',
+    stdio: ['ignore', 'pipe', 'inherit'],
+    maxBuffer: LIMITS.output.max,
+  });
+  if ((done.error as NodeJS.ErrnoException | undefined)?.code === 'ENOBUFS')
+    throw limitError('E_TEMPLATE', 'output', `the output of lookup_plugin.pipe(${command})`);
   if (done.error) throw evaluationError(`lookup_plugin.pipe(${command}) failed: ${done.error.message}`);
   if (done.status !== 0) throw evaluationError(`lookup_plugin.pipe(${command}) returned ${done.status ?? done.signal}`);
   return done.stdout;

@@ -2,6 +2,7 @@ import type { KplayError } from '../model/errors.ts';
 import { watchTaint, type Scope } from '../value/scope.ts';
 import type { NamedArguments } from '../value/call.ts';
 import { Undefined, type Value } from '../value/value.ts';
+import { Budget } from './budget.ts';
 import { SpeculationRejected, type TemplateIo } from './io.ts';
 import type { OnDifference } from './difference.ts';
 import type { Lookup } from './lookups/define.ts';
@@ -55,6 +56,7 @@ export class EvaluationContext {
   readonly onWarning: ((message: string) => void) | undefined;
   /** Whether a tainted value was read so far. */
   readonly isTainted: () => boolean;
+  readonly budget = new Budget();
   /** Of the current statement, for messages. */
   place: { readonly file: string | undefined; readonly line: number } = { file: undefined, line: 1 };
   constructor(services: TemplateServices, scope: Scope, options: EvaluationOptions) {

@@ -1,3 +1,4 @@
+import { checkItems } from './budget.ts';
 import { type NamedArguments, NO_NAMED_ARGUMENTS } from '../value/call.ts';
 import { equals } from '../value/compare.ts';
 import { evaluationError } from '../value/errors.ts';
@@ -151,7 +152,6 @@ export class Cycler extends PyObject {
   }
 }
 
-const MAX_RANGE = 10_000_000;
 /** Python's range(…). */
 export const range = (args: readonly Value[]): Value => {
   const numbers = args.map(value => {
@@ -164,11 +164,9 @@ export const range = (args: readonly Value[]): Value => {
   const step = numbers[2] ?? 1;
   if (step === 0) throw evaluationError('range() arg 3 must not be zero');
   const size = Math.max(0, Math.ceil((stop - start) / step));
-  if (size > MAX_RANGE) throw evaluationError(`Range too big. The maximum size is ${MAX_RANGE}.`);
+  checkItems('the range', size);
   const label = `range(${start}, ${stop}${step === 1 ? '' : `, ${step}`})`;
-  return RangeOrView.fromItems(
-    'range',
-    Array.from({ length: size }, (_, at) => start + at * step),
-    label,
-  );
+  const items = RangeOrView.fromItems('range', [], label);
+  for (let at = 0; at < size; at++) items.push(start + at * step);
+  return items;
 };

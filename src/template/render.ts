@@ -1,3 +1,4 @@
+import { checkLimit } from '../model/limits/limits.ts';
 import { evaluationError } from '../value/errors.ts';
 import { PyObject, type Value } from '../value/value.ts';
 import type { Template } from './compiled-template.ts';
@@ -9,7 +10,7 @@ export const runBlock = (frame: Frame, out: Value[], name: string, at: number): 
   if (!block) throw evaluationError(`there is no parent block called '${name}'.`);
   const inner = frame.inner();
   inner.names.set('super', new BlockReference(frame, name, at + 1));
-  block(inner, out);
+  frame.instance.context.budget.call(() => block(inner, out));
 };
 class BlockReference extends PyObject {
   override readonly typeName = 'BlockReference';
@@ -49,7 +50,9 @@ export const renderInto = (instance: Instance, out: Value[]): Frame => {
   const frame = new Frame(instance);
   instance.top = frame;
   frame.names.set('self', new SelfReference(frame));
+  let layouts = 0;
   for (let template: Template | undefined = instance.template; template; template = instance.parent) {
+    checkLimit('E_TEMPLATE', 'templateDepth', 'recursive loop detected in template: the chain of `extends`', layouts++);
     instance.parent = undefined;
     register(instance, template);
     for (const execute of template.body) execute(frame, out);

@@ -1,4 +1,5 @@
 import { isAbsolute, join } from 'node:path';
+import { withRuntimeLimits } from '../model/limits/limits.ts';
 import { extendError, KplayError } from '../model/errors.ts';
 import type { TemplateOptions } from '../model/module.ts';
 import { didYouMean } from '../model/text/nearest.ts';
@@ -287,7 +288,7 @@ export class Templar {
       const message = context.onDifference && resultDifference(pieces, file !== undefined, ended);
       if (message !== undefined)
         context.onDifference?.({ message, ...(file === undefined ? { text: source } : { at: { file, line: 1, col: 1 } }) });
-      return ended(context.joinPieces(pieces));
+      return context.budget.sized(ended(context.joinPieces(pieces)));
     });
   }
   #conditionValue(text: string, context: EvaluationContext): Value {
@@ -299,9 +300,9 @@ export class Templar {
   #located<T>(context: EvaluationContext, text: string | undefined, evaluate: () => T): T {
     try {
       return evaluate();
-    } catch (error) {
-      if (error instanceof RangeError)
-        throw new KplayError('E_TEMPLATE', `recursive loop detected in template: ${error.message}`, { cause: error });
+    } catch (thrown) {
+      const error = withRuntimeLimits(thrown, 'E_TEMPLATE');
+      if (error instanceof RangeError) throw new KplayError('E_TEMPLATE', error.message, { cause: error });
       if (!(error instanceof KplayError) || error.at || error.detail !== undefined) throw error;
       const { file, line } = context.place;
       throw extendError(

@@ -1,4 +1,5 @@
 import { spawnSync } from 'node:child_process';
+import { LIMITS, limitText } from '../model/limits/limits.ts';
 import { evaluationError } from '../value/errors.ts';
 import type { WebRequest, WebResponse } from './io.ts';
 
@@ -7,8 +8,18 @@ const SCRIPT = `
 const files = require('node:fs');
 const { url, headers, redirects, timeoutMs } = JSON.parse(files.readFileSync(0, 'utf8'));
 const told = error => (error.cause ?? error).message || String(error.cause?.code ?? error);
+const textOf = async response => {
+  const chunks = [];
+  let size = 0;
+  for await (const chunk of response.body ?? []) {
+    if ((size += chunk.length) > ${LIMITS.content.max}) throw new Error('the response exceeds the limit of ${limitText('content')}');
+    chunks.push(chunk);
+  }
+  return new TextDecoder().decode(Buffer.concat(chunks));
+};
 fetch(url, { headers, redirect: redirects === 'all' ? 'follow' : 'manual', signal: AbortSignal.timeout(timeoutMs) })
-  .then(async response => ({ status: response.status, body: await response.text() }), error => ({ error: told(error) }))
+  .then(async response => ({ status: response.status, body: await textOf(response) }))
+  .catch(error => ({ error: told(error) }))
   .then(answer => files.writeFileSync(1, JSON.stringify(answer)));
 `;
 /** The process ends by itself at the request's limit; this is for one that does not. */

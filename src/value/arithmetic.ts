@@ -1,3 +1,4 @@
+import { checkLimit } from '../model/limits/limits.ts';
 import { DateTime, TimeDelta } from './datetime.ts';
 import { evaluationError, requireDefined, uncaughtError } from './errors.ts';
 import { percentFormat } from './text/percent.ts';
@@ -69,6 +70,9 @@ const ratio = (left: bigint, right: bigint): number => {
   return left < 0n === right < 0n ? size : -size;
 };
 
+const bitsOf = (value: bigint): number => (value < 0n ? -value : value).toString(2).length;
+const checkBits = (bits: number): void => checkLimit('E_TEMPLATE', 'integerBits', 'an integer', bits);
+
 const bigs = (operator: Operator, left: bigint, right: bigint): number | bigint => {
   switch (operator) {
     case '+':
@@ -76,10 +80,10 @@ const bigs = (operator: Operator, left: bigint, right: bigint): number | bigint 
     case '-':
       return integer(left - right);
     case '*':
+      checkBits(bitsOf(left) + bitsOf(right));
       return integer(left * right);
     case '**':
-      // A longer result could never be of use and would hold the controller's memory.
-      if (right > 100_000n) throw evaluationError('the exponent is too large');
+      checkBits((bitsOf(left) - 1) * Number(right));
       return integer(left ** right);
     default: {
       const rest = left % right;
@@ -113,15 +117,15 @@ const unsupported = (operator: Operator, left: Value, right: Value): never => {
   throw evaluationError(`unsupported operand type(s) for ${operator === '**' ? '** or pow()' : operator}: '${a}' and '${b}'`);
 };
 
-/** Longest text or list that `*` may make. */
-const MAX_REPEATED = 100_000_000;
 const repeat = (what: Value, times: PyNumber): Value | undefined => {
   const count = Math.max(0, toNumber(times));
-  if ((typeof what === 'string' || Array.isArray(what)) && what.length * count > MAX_REPEATED)
-    throw evaluationError('the result is too long');
-  if (typeof what === 'string') return what.repeat(count);
+  if (typeof what === 'string') {
+    checkLimit('E_TEMPLATE', 'textLength', 'the repeated string', what.length * count);
+    return what.repeat(count);
+  }
   if (!isList(what) && !(what instanceof Tuple)) return undefined;
-  const items: Value[] = Array.from({ length: count }, () => [...what]).flat();
+  checkLimit('E_TEMPLATE', 'dataItems', 'the repeated list', what.length * count);
+  const items = Array.from({ length: what.length * count }, (_, at) => what[at % what.length] ?? null);
   return what instanceof Tuple ? Tuple.fromItems(items) : items;
 };
 

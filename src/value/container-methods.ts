@@ -1,3 +1,4 @@
+import { checkLimit } from '../model/limits/limits.ts';
 import { integerArgument, type Method, method, type NamedArguments } from './call.ts';
 import { compare, contains, equals } from './compare.ts';
 import { deleteKey, getValue, hasKey, setValue } from './dict.ts';
@@ -6,6 +7,13 @@ import { iterate } from './iterate.ts';
 import { RangeOrView, isMapping, pairsOf, isTruthy } from './kinds.ts';
 import { repr } from './repr.ts';
 import { type Dict, Tuple, type Value } from './value.ts';
+
+const extend = (list: Value[], items: readonly Value[]): null => {
+  checkLimit('E_TEMPLATE', 'dataItems', 'the extended list', list.length + items.length);
+  // A copy, as a list may be extended by itself.
+  for (const item of items.slice()) list.push(item);
+  return null;
+};
 
 type Bound = readonly (Value | undefined)[];
 const of = <Self>(
@@ -114,7 +122,7 @@ export const tupleMethods: ReadonlyMap<string, Method<Value[]>> = new Map([
 export const listMethods: ReadonlyMap<string, Method<Value[]>> = new Map([
   ...tupleMethods,
   of<Value[]>('append', ['object'], (list, [item = null]) => (list.push(item), null), 1),
-  of<Value[]>('extend', ['iterable'], (list, [items = null]) => (list.push(...iterate(items)), null), 1),
+  of<Value[]>('extend', ['iterable'], (list, [items = null]) => extend(list, iterate(items)), 1),
   of<Value[]>('insert', ['index', 'object'], insert, 2),
   of<Value[]>('pop', ['index'], popAt),
   of<Value[]>('remove', ['value'], (list, [item = null]) => (list.splice(place(list, item), 1), null), 1),

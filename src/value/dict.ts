@@ -19,7 +19,11 @@ const storedKey = (dict: Dict, key: Value): Value => {
   if (key instanceof Map || (Array.isArray(key) && !(key instanceof Tuple))) throw evaluationError(`unhashable type: '${typeName(key)}'`);
   if (!isNumber(key) && !(key instanceof Tuple)) return key;
   const wanted = canonical(key);
-  for (const other of dict.keys()) if ((isNumber(other) || other instanceof Tuple) && canonical(other) === wanted) return other;
+  for (const other of dict.keys()) {
+    // Plain numbers were compared by `has`.
+    if (typeof other === 'number' && typeof key === 'number') continue;
+    if ((isNumber(other) || other instanceof Tuple) && canonical(other) === wanted) return other;
+  }
   return key;
 };
 

@@ -1,3 +1,4 @@
+import { checkLimit } from '../model/limits/limits.ts';
 import { integer } from './arithmetic.ts';
 import { compare } from './compare.ts';
 import { DateTime } from './datetime.ts';
@@ -59,7 +60,8 @@ export const toJson = (value: Value, { indent, sortKeys = false, ascii = true, s
   return write(value, 0);
 };
 
-const TOKEN = /\s*(?:([[\]{}:,])|("(?:[^"\\]|\\[^])*")|(-?(?:0|[1-9]\d*)(\.\d+)?([eE][-+]?\d+)?)|(true|false|null|NaN|-?Infinity))/y;
+/** Of a string only the opening quote: a pattern for all of a long one overflows the stack. */
+const TOKEN = /\s*(?:([[\]{}:,])|(")|(-?(?:0|[1-9]\d*)(\.\d+)?([eE][-+]?\d+)?)|(true|false|null|NaN|-?Infinity))/y;
 const WORDS: ReadonlyMap<string, Value> = new Map<string, Value>([
   ['true', true],
   ['false', false],
@@ -73,6 +75,7 @@ const WORDS: ReadonlyMap<string, Value> = new Map<string, Value>([
 class Reader {
   readonly #text: string;
   #at = 0;
+  #depth = 0;
   constructor(source: string) {
     this.#text = source;
   }
@@ -105,15 +108,22 @@ class Reader {
     const [whole, punctuation, quoted, number, fraction, exponent, word] = token;
     if (punctuation !== undefined && punctuation !== '[' && punctuation !== '{') return this.#fail('Expecting value', start);
     this.#at += whole.length;
-    if (quoted !== undefined) return this.#string(quoted, start);
+    if (quoted !== undefined) return this.#string(start);
     if (number !== undefined) return (fraction ?? exponent) ? new Float(Number(number)) : integer(BigInt(number));
     if (word !== undefined) return WORDS.get(word) ?? null;
-    return punctuation === '[' ? this.#list() : this.#dict();
+    checkLimit('E_TEMPLATE', 'dataDepth', 'the nesting of the JSON text', ++this.#depth);
+    const collection = punctuation === '[' ? this.#list() : this.#dict();
+    this.#depth--;
+    return collection;
   }
-  #string(quoted: string, start: number): string {
+  #string(start: number): string {
+    let end = this.#at;
+    while (end < this.#text.length && this.#text[end] !== '"') end += this.#text[end] === '\\' ? 2 : 1;
+    if (end >= this.#text.length) return this.#fail('Unterminated string starting at', start);
+    this.#at = end + 1;
     try {
       // JSON.parse of a quoted text gives a string or throws.
-      return JSON.parse(quoted) as string;
+      return JSON.parse(this.#text.slice(start, this.#at)) as string;
     } catch {
       return this.#fail('Invalid control character or \\escape', start);
     }

@@ -1,3 +1,4 @@
+import { checkLimit } from '../model/limits/limits.ts';
 import { KplayError } from '../model/errors.ts';
 import { isText } from '../value/kinds.ts';
 import { markTainted, type NamedValues, type Scope, ScopeDict, type TaintTracker, withTaint, wrapScope } from '../value/scope.ts';
@@ -184,6 +185,7 @@ class LayeredVariables implements LayeredScope {
       const circle = [...names.slice(names.indexOf(name)), name].join(' → ');
       throw new KplayError('E_TEMPLATE', `the variable ${name} needs itself: ${circle}`);
     }
+    checkLimit('E_TEMPLATE', 'templateDepth', `the chain of variables that leads to ${name}`, this.#evaluating.size + 1);
     this.#evaluating.add(name);
     try {
       return this.#resolve(value, this);

@@ -1,5 +1,6 @@
 import { isAlias, isMap, isPair, isScalar, isSeq } from 'yaml';
 import type { ParsedNode, Scalar, YAMLMap, YAMLSeq } from 'yaml';
+import { type LimitName, LIMITS, limitError } from '../model/limits/limits.ts';
 import { KplayError } from '../model/errors.ts';
 import type { Diagnostic } from '../model/errors.ts';
 import type { Value } from '../value/value.ts';
@@ -39,10 +40,23 @@ const COLLECTION_TAGS: Readonly<Record<'sequence' | 'mapping', readonly string[]
 };
 const UNQUOTED_TEMPLATE = 'a value that starts with a template needs quotes: "{{ name }}"';
 
+/** How much a node holds once its aliases are expanded. */
+interface Extent {
+  readonly values: number;
+  readonly characters: number;
+  readonly depth: number;
+}
+
 /** The parser's tree as nodes of Python values: tags, anchors, merges and duplicate keys as Ansible's loader treats them. */
 export class NodeBuilder {
-  readonly #anchors = new Map<string, YamlNode>();
+  readonly #anchors = new Map<string, Extent & { readonly node: YamlNode }>();
   readonly #file: FileContext;
+  /** Of the document so far, with aliases expanded: they are shared here, but whatever uses the value walks every copy. */
+  #values = 0;
+  #characters = 0;
+  /** The collections around the current node, and the most that were around any node in it. */
+  #depth = 0;
+  #deepest = 0;
   constructor(file: FileContext) {
     this.#file = file;
   }
@@ -51,10 +65,35 @@ export class NodeBuilder {
   node(source: unknown, offset: number): YamlNode {
     if (isAlias(source)) return this.#alias(source.source, source.range?.[0] ?? offset);
     const at = (source as ParsedNode | null)?.range?.[0] ?? offset;
+    const [values, characters, depth, deepest] = [this.#values, this.#characters, this.#depth, this.#deepest];
+    this.#deepest = depth;
+    const levels = isMap(source) || isSeq(source) ? 1 : 0;
+    this.#count(1, isScalar(source) ? (source.source?.length ?? 0) : 0, levels, at);
+    this.#depth += levels;
     const node = this.#fresh(source, at);
+    this.#depth = depth;
     const anchor = isScalar(source) || isMap(source) || isSeq(source) ? source.anchor : undefined;
-    if (anchor !== undefined) this.#anchors.set(anchor, node);
+    if (anchor !== undefined)
+      this.#anchors.set(anchor, {
+        node,
+        values: this.#values - values,
+        characters: this.#characters - characters,
+        depth: this.#deepest - depth,
+      });
+    this.#deepest = Math.max(deepest, this.#deepest);
     return node;
+  }
+
+  #count(values: number, characters: number, depth: number, offset: number): void {
+    this.#values += values;
+    this.#characters += characters;
+    this.#deepest = Math.max(this.#deepest, this.#depth + depth);
+    if (this.#values > LIMITS.dataItems.max) throw this.#tooLarge('dataItems', offset);
+    if (this.#characters > LIMITS.textLength.max) throw this.#tooLarge('textLength', offset);
+    if (this.#deepest > LIMITS.dataDepth.max) throw this.#tooLarge('dataDepth', offset);
+  }
+  #tooLarge(name: LimitName, offset: number): KplayError {
+    return limitError('E_YAML', name, 'the document, with its aliases expanded,', { at: this.#file.locate(offset) });
   }
 
   #fresh(source: unknown, offset: number): YamlNode {
@@ -64,9 +103,10 @@ export class NodeBuilder {
   }
 
   #alias(name: string, offset: number): YamlNode {
-    const node = this.#anchors.get(name);
-    if (!node) throw this.#error(offset, `no anchor &${name} is complete before this alias`);
-    return node;
+    const anchor = this.#anchors.get(name);
+    if (!anchor) throw this.#error(offset, `no anchor &${name} is complete before this alias`);
+    this.#count(anchor.values, anchor.characters, anchor.depth, offset);
+    return anchor.node;
   }
 
   #scalar(source: Scalar, offset: number): Value {

@@ -1,5 +1,6 @@
 import { Composer, LineCounter } from 'yaml';
 import type { Document } from 'yaml';
+import { limitError } from '../model/limits/limits.ts';
 import { KplayError } from '../model/errors.ts';
 import type { Diagnostic } from '../model/errors.ts';
 import { codePoint } from '../model/unseen.ts';
@@ -44,11 +45,12 @@ const read = (source: string, file: string): Reading => {
   const json = isJson(source);
   const text = json ? source : source.replaceAll(LINE_ENDS, '\n');
   const lines = new LineCounter();
-  const documents = [...new Composer(TEXT_ONLY).compose(tokens(text, lines.addNewLine))] as Document.Parsed[];
   const locate: Locate = offset => {
     const { line, col } = lines.linePos(offset);
     return { file, line: Math.max(line, 1), col: Math.max(col, 1) };
   };
+  const tooDeep = (offset: number): Error => limitError('E_YAML', 'dataDepth', 'the nesting of the document', { at: locate(offset) });
+  const documents = [...new Composer(TEXT_ONLY).compose(tokens(text, lines.addNewLine, tooDeep))] as Document.Parsed[];
   const unprintable = json ? null : UNPRINTABLE.exec(text);
   if (unprintable)
     throw new KplayError('E_YAML', `the character ${codePoint(unprintable[0])} is not allowed`, {

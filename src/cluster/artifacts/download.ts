@@ -1,6 +1,7 @@
 import type { IncomingHttpHeaders } from 'node:http';
 import type { Duplex } from 'node:stream';
 import type { SecureContext } from 'node:tls';
+import { LIMITS } from '../../model/limits/limits.ts';
 import { HttpClient, type Origin } from '../../http/client.ts';
 import { KplayError } from '../../model/errors.ts';
 import { hostnameOf, type Login, portOf, proxyFor, type Sources } from './sources.ts';
@@ -27,7 +28,7 @@ export interface Response extends Disposable {
 }
 
 const MAX_REDIRECTS = 10;
-const STALL_SECONDS = 30;
+const STALL_SECONDS = LIMITS.artifactStall.max;
 /** Checksum lists, tokens and manifests: registries limit the last to 4 MiB. */
 const MAX_DOCUMENT_BYTES = 4 << 20;
 const REDIRECTS: ReadonlySet<number> = new Set([301, 302, 303, 307, 308]);

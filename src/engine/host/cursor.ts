@@ -33,6 +33,8 @@ export interface Cursor {
   /** A block around it has a rescue that would catch a failure here. */
   readonly rescued: boolean;
   readonly handler: boolean;
+  /** How many includes are around it. */
+  readonly includes?: number;
   /** The `guard` keyword of what is around it. */
   readonly guard: Located<string> | undefined;
 }

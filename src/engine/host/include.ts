@@ -1,3 +1,4 @@
+import { LIMITS, limitError } from '../../model/limits/limits.ts';
 import { KplayError } from '../../model/errors.ts';
 import type { Status, TaskInfo } from '../../model/event.ts';
 import type { Fields } from '../../model/module.ts';
@@ -52,7 +53,7 @@ export const include = (hostRun: HostRun, task: Task, info: TaskInfo, round: Rou
     else wanted.set(keys[index]!, { one, hosts: [host.name] });
   }
   if (status === 'failed' || status === 'rescued') hostRun.failAt({ task, result, round, once, rescued: cursor.rescued });
-  return asked.length === 0 ? undefined : () => follow(hostRun, task, info, round, cursor, keys);
+  return asked.length === 0 ? undefined : () => follow(hostRun, task, info, round, cursor, new Set(keys));
 };
 
 /** Compiles what the hosts have asked for, and takes this one through its part. */
@@ -62,7 +63,7 @@ const follow = async (
   info: TaskInfo,
   asked: Round,
   cursor: Cursor,
-  keys: readonly string[],
+  keys: ReadonlySet<string>,
 ): Promise<void> => {
   const { batch, host } = hostRun;
   const mine = await hostRun.together([...cursor.path, -1], async round => {
@@ -76,7 +77,7 @@ const follow = async (
       }),
     );
     for (const one of included) {
-      if (!keys.includes(one.key)) continue;
+      if (!keys.has(one.key)) continue;
       if ('nodes' in one) host.count('ok', false);
       else {
         tell(hostRun, info, one.refused, statusOf(one.refused, cursor.rescued));
@@ -84,7 +85,7 @@ const follow = async (
         hostRun.failAt({ task, result: one.refused, round, once, rescued: cursor.rescued });
       }
     }
-    const own = new Map(included.flatMap(one => (keys.includes(one.key) && 'nodes' in one ? [[one.key, one.nodes]] : [])));
+    const own = new Map(included.flatMap(one => (keys.has(one.key) && 'nodes' in one ? [[one.key, one.nodes]] : [])));
     return [...asked.included].map(key => own.get(key) ?? []);
   });
   const all = mine.flat();
@@ -94,6 +95,7 @@ const follow = async (
     await hostRun.nodes(nodes, {
       ...cursor,
       path: [...cursor.path, index],
+      includes: (cursor.includes ?? 0) + 1,
       remaining: { nodes: all, from, ...followedBy(cursor.remaining) },
     });
   }
@@ -201,6 +203,8 @@ const compile = (
   asked: Asked,
   cursor: Cursor,
 ): { readonly nodes: IncludedTasks['nodes'] } | { readonly refused: Result } => {
+  if (cursor.includes === LIMITS.includeDepth.max)
+    return { refused: failure(limitError('E_LIMIT', 'includeDepth', `the nesting of includes at ${asked.what}`, { at: task.at })) };
   const included = compiled(batch, task, asked, cursor.handler);
   const found = included.diagnostics.find(({ severity }) => severity === 'error');
   if (found) {

@@ -152,7 +152,7 @@ export class Observer {
           this.#observations.put(viewpoint(where), probe, stamp, seen);
       return results;
     } catch (error) {
-      if (alone || !(error instanceof KplayError) || !['E_TIMEOUT', 'E_PROBE'].includes(error.code)) throw error;
+      if (alone || !(error instanceof KplayError) || !['E_TIMEOUT', 'E_PROBE', 'E_LIMIT'].includes(error.code)) throw error;
       setAside(where, along);
       return this.#look(where, missing, []);
     }

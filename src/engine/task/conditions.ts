@@ -1,6 +1,6 @@
 import { extendError, KplayError } from '../../model/errors.ts';
 import { isFields } from '../../model/json.ts';
-import type { Fields } from '../../model/module.ts';
+import type { Fields, Plain } from '../../model/module.ts';
 import type { Located, Task } from '../../playbook/types.ts';
 import type { Templating } from './templating.ts';
 import type { Scope } from '../../value/scope.ts';
@@ -32,12 +32,31 @@ export const factsIn = (fields: Fields): Fields | undefined => {
   return isFields(facts) ? facts : undefined;
 };
 
+/**
+ * The variables that a task's results have set so far: the registered name, and facts. One layer for all, so a loop's lookups do not slow
+ * down item by item.
+ */
+export class ResultVariables {
+  readonly #values = new Map<string, Value>();
+  readonly #isTainted = new Map<string, boolean>();
+
+  add({ register }: Task, { fields, facts }: Result): this {
+    const set = (name: string, value: Plain, isTainted: boolean): void => {
+      this.#values.set(name, fromPlain(value));
+      this.#isTainted.set(name, isTainted);
+    };
+    for (const [name, value] of Object.entries(factsIn(fields) ?? {})) set(name, value, facts?.get(name)?.tainted !== false);
+    if (register !== undefined) set(register, fields, true);
+    return this;
+  }
+  over(scope: LayeredScope): LayeredScope {
+    return this.#values.size > 0 ? scope.withTopLayer(this.#values, name => this.#isTainted.get(name) !== false) : scope;
+  }
+}
+
 /** The scope that changed_when, failed_when and until see: the result under its registered name, and the facts it brought. */
-export const withResult = (task: Task, scope: LayeredScope, { fields, facts }: Result): LayeredScope => {
-  const names = new Map<string, Value>(Object.entries(factsIn(fields) ?? {}).map(([name, value]) => [name, fromPlain(value)]));
-  if (task.register !== undefined) names.set(task.register, fromPlain(fields));
-  return names.size > 0 ? scope.withTopLayer(names, name => name === task.register || facts?.get(name)?.tainted !== false) : scope;
-};
+export const withResult = (task: Task, scope: LayeredScope, result: Result): LayeredScope =>
+  new ResultVariables().add(task, result).over(scope);
 
 /** changed_when and failed_when over what the module said, unless it skipped. One that cannot be evaluated fails the task. */
 export const judge = (task: Task, scope: LayeredScope, result: Result, templar: Templating): Result => {

@@ -8,7 +8,7 @@ import { isTemplate } from '../../template/language/syntax.ts';
 import { withTaint } from '../../value/scope.ts';
 import { execute } from './execute.ts';
 import { givenArguments } from './arguments.ts';
-import { type Condition, unmet, withResult } from './conditions.ts';
+import { type Condition, ResultVariables, unmet, withResult } from './conditions.ts';
 import type { RunContext } from './run-context.ts';
 import { delegated } from './delegation.ts';
 import type { HostState } from './host-state.ts';
@@ -119,16 +119,16 @@ export class TaskRunner {
     const loop = withNames(taskRun.task.loop!, scope, templar);
     const results: Result[] = [];
     // Facts and registers of the items before.
-    let known = scope;
+    const known = new ResultVariables();
     let hasFailedItem = false;
     for (const [index, item] of items.entries()) {
       await this.context.yieldToEvents();
       const vars = itemVars(loop, items, index);
-      const inner = known.withTopLayer(vars, () => tainted);
+      const inner = known.over(scope).withTopLayer(vars, () => tainted);
       const execution = await this.#execution({ ...taskRun, begun: index + 1, hasFailedItem }, inner);
       if (execution.unevaluated && execution.fields['exception'] === undefined) return execution;
       const done = named(execution, vars);
-      known = withResult(taskRun.task, known, done);
+      known.add(taskRun.task, done);
       const after = withResult(taskRun.task, inner, done);
       const { result, label } = this.#labelled(taskRun, after, done, () => labelOf(loop, item, after, templar));
       results.push(result);

@@ -1,4 +1,5 @@
 import { randomBytes } from 'node:crypto';
+import { LIMITS, limitError } from '../../model/limits/limits.ts';
 import { KplayError } from '../../model/errors.ts';
 import type { Fields, Input, Output, Step } from '../../model/module.ts';
 import { IS_PROGRAM } from '../../probes/program.ts';
@@ -40,8 +41,35 @@ kplay_home=
 trap '${RESTORE_PATH}; [ -z "$kplay_home" ] || rm -rf "$kplay_home"' EXIT
 trap 'exit 143' HUP INT TERM PIPE`);
 
+/**
+ * Runs beside the program, whose endless output would else fill the host's memory before a byte of it reaches the controller. Past the
+ * limit it kills the process groups of all that write to the files, and exits with 3. A limit on file size would also hold for the
+ * program's own files. GNU's sleep is started under another name, so that a playbook's `pgrep sleep` does not find it.
+ */
+const WATCH_OUTPUT = `kplay_watch() {
+  ${RESTORE_PATH}
+  trap 'kill $!; wait; exit 0' TERM
+  while kill -0 $$; do
+    /proc/self/fd/4 0.5 4</bin/sleep & wait $! || { sleep 1 & wait $!; } || exit 0
+    set -- $(stat -L -c %s /proc/self/fd/8 /proc/self/fd/9)
+    [ $# = 2 ] || exit 0
+    [ "$1" -gt ${LIMITS.output.max} ] || [ "$2" -gt ${LIMITS.output.max} ] || continue
+    trap '' TERM
+    read -r kplay_at </proc/self/stat; set -- \${kplay_at##*) }; kplay_group=$3
+    for kplay_to in /proc/[0-9]*; do
+      [ "$kplay_to/fd/1" -ef /proc/self/fd/8 ] || [ "$kplay_to/fd/2" -ef /proc/self/fd/9 ] || continue
+      read -r kplay_at <"$kplay_to/stat" || continue
+      set -- \${kplay_at##*) }
+      [ "$3" -le 1 ] || [ "$3" = "$kplay_group" ] || kill -KILL "-$3"
+    done
+    exit 3
+  done
+  exit 0
+}`;
+
 /** Afterwards there must be room in that folder still, more than a file system keeps beside a file's name: else something may be missing. */
-const RUN_PROGRAM = cached(`for kplay_at in /dev/shm /run "\${TMPDIR:-/tmp}" ''; do
+const RUN_PROGRAM = cached(`${WATCH_OUTPUT}
+for kplay_at in /dev/shm /run "\${TMPDIR:-/tmp}" ''; do
   [ -n "$kplay_at" ] || break
   kplay_to=$kplay_at/${TEMP_PREFIX.text}$kplay_name
   if (umask 077; set -C; printf '%5000s' '' >"$kplay_to.end" && : >"$kplay_to.out" && : >"$kplay_to.err") 2>/dev/null; then break; fi
@@ -50,8 +78,11 @@ done
 if [ -z "$kplay_at" ]; then echo ran; (${EXEC_IN_SESSION} "$@"); exit; fi
 exec 5>"$kplay_to.end" 6>"$kplay_to.out" 7>"$kplay_to.err" 8<"$kplay_to.out" 9<"$kplay_to.err"
 ${RESTORE_PATH} rm -f "$kplay_to.end" "$kplay_to.out" "$kplay_to.err"
+kplay_watch </dev/null >/dev/null 2>&1 &
 { (${EXEC_IN_SESSION} "$@") >&6 2>&7 5>&- 6>&- 7>&- 8<&- 9<&-; kplay_rc=$?; printf '%5000s' '' >&5; } 2>/dev/null
 ${RESTORE_PATH}
+{ kill $!; wait $!; } 2>/dev/null
+if [ $? = 3 ]; then echo endless; exit 1; fi
 if [ -s /proc/self/fd/5 ] || [ ! -e /proc/self/fd/5 ]; then echo ran; else echo "cut $kplay_at"; fi
 if [ -s /proc/self/fd/8 ] || [ ! -e /proc/self/fd/8 ]; then cat <&8; fi
 if [ -s /proc/self/fd/9 ] || [ ! -e /proc/self/fd/9 ]; then cat <&9 >&2; fi
@@ -108,6 +139,7 @@ export const parseProgramOutput = (output: Output): ProgramResult => {
   const [word, errno] = output.stdout.subarray(0, end).toString().split(/ (.*)/s);
   const rest = output.stdout.subarray(end + 1).toString();
   if (word === 'refused') return { startError: rest, rc: Number(errno), stdout: '', stderr: '', output };
+  if (word === 'endless') throw limitError('E_LIMIT', 'output', 'The command was killed: its output', { fields: { changed: true } });
   if (word === 'cut')
     throw new KplayError('E_ACT', `${errno} on the host is full: what the program printed is not all there`, {
       fields: { changed: true, rc: output.rc, ...outputFields(rest, output.stderr.toString()) },

@@ -4,10 +4,11 @@ import { homedir } from 'node:os';
 import { umask } from 'node:process';
 import { basename, dirname, join, normalize, resolve } from 'node:path';
 import type * as z from 'zod';
+import { checkLimit } from '../../model/limits/limits.ts';
 import { makeDirectory } from '../../model/files/make-directory.ts';
 import { KplayError } from '../../model/errors.ts';
 import type { ActionContext, Fields } from '../../model/module.ts';
-import { content } from '../../probes/content.ts';
+import { largeContent } from '../../probes/content.ts';
 import { sha256 } from '../../probes/digest.ts';
 import { type Stat, stat } from '../../probes/stat.ts';
 import { argsOf, bool, path, str } from '../arguments/args.ts';
@@ -103,11 +104,13 @@ export const fetch = defineAction({
     if (at.target.type === 'directory') return missing(params, source, FOLDER, `${FOLDER}, not transferring, ignored`);
     if (digest === undefined) return missing(params, source, `file is not readable: ${source}`, `file is not readable: ${source}`);
 
+    checkLimit('E_LIMIT', 'transfer', `the size of ${source}`, at.target.sizeBytes);
+
     const dest = await destination(params, source, context);
     const old = await readIfThere(dest);
     if (old && hex('sha256', old) === digest)
       return { changed: false, md5sum: hex('md5', old), file: source, dest, checksum: hex('sha1', old) };
-    const bytes = (await context.observe<Buffer | undefined>({ kind: content, subject: params.src })) ?? Buffer.alloc(0);
+    const bytes = (await context.observe<Buffer | undefined>({ kind: largeContent, subject: params.src })) ?? Buffer.alloc(0);
     if (params.validate_checksum && hex('sha256', bytes) !== digest)
       throw new KplayError('E_STATE', 'checksum mismatch', {
         detail: `${source} changed while it was fetched`,

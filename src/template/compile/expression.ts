@@ -154,6 +154,7 @@ export const compileFilter = ({ name, input, args }: FilterExpression, compilati
     const missing = passesUndefinedOn ? firstUndefined([value, ...values], named) : undefined;
     if (missing) return missing;
     const result = textClass?.(value, frame) ?? filter(value, values, named, frame.instance.context);
+    if (result !== value) frame.instance.context.budget.sized(result);
     // Ansible's filters give no range and no view of a dict away: a list of what is in it.
     return result instanceof RangeOrView && result.typeName !== 'set' ? [...result] : result;
   };
@@ -256,7 +257,12 @@ const compilers: Compilers = {
   test: compileTest,
 };
 
+/** Beside filters, these make values that are larger than their operands. */
+const GROWING: ReadonlySet<Expression['kind']> = new Set(['list', 'tuple', 'dict', 'operation', 'concat', 'call']);
+
 /** Turns an expression into a closure; done once for each source text. */
-export const compileExpression = (node: Expression, compilation: ExpressionCompilation): Evaluate =>
+export const compileExpression = (node: Expression, compilation: ExpressionCompilation): Evaluate => {
   // The table's type says that each kind has the compiler of its own node.
-  (compilers[node.kind] as (node: Expression, compilation: ExpressionCompilation) => Evaluate)(node, compilation);
+  const evaluate = (compilers[node.kind] as (node: Expression, compilation: ExpressionCompilation) => Evaluate)(node, compilation);
+  return GROWING.has(node.kind) ? frame => frame.instance.context.budget.sized(evaluate(frame)) : evaluate;
+};

@@ -5,6 +5,7 @@ import type { Value } from '../../value/value.ts';
 import type { StatementOf, Target } from '../language/ast.ts';
 import { compileExpression, compileFilter, type Evaluate, type ExpressionCompilation } from './expression.ts';
 import { type Assign, renderBody, type Execute, isOutputSuppressed, executeAll, type TemplateCompilation } from '../compiled-template.ts';
+import { checkItems } from '../budget.ts';
 import { Loop, Namespace } from '../objects.ts';
 import { requireAllDefined } from '../result.ts';
 import type { Frame } from '../evaluation.ts';
@@ -63,11 +64,14 @@ export const compileFor = (node: StatementOf<'for'>, compilation: TemplateCompil
       return isTruthy(check(inner));
     });
   const repeat = (frame: Frame, out: Value[], given: Value, depth: number): void => {
-    const items = test ? kept(frame, iterate(given), test) : iterate(given);
+    const { budget } = frame.instance.context;
+    const all = iterate(given);
+    budget.spend(all.length);
+    const items = test ? kept(frame, all, test) : all;
     if (items.length === 0) return executeAll(otherwise, frame.inner(), out);
     const recurse = (deeper: Value): Value => {
       const pieces: Value[] = [];
-      repeat(frame, pieces, deeper, depth + 1);
+      budget.call(() => repeat(frame, pieces, deeper, depth + 1));
       return frame.instance.context.joinPieces(pieces);
     };
     const loop = usesLoop ? new Loop(items, depth, node.recursive ? recurse : undefined) : undefined;
@@ -79,6 +83,7 @@ export const compileFor = (node: StatementOf<'for'>, compilation: TemplateCompil
       }
       assign(inner, items[at] ?? null);
       if (!executeTurn(body, inner, out)) break;
+      checkItems('the output of a loop', out.length);
     }
   };
   return (frame, out) => repeat(frame, out, source(frame), 0);
@@ -137,6 +142,6 @@ export const compileFilterBlock = ({ filter, body }: StatementOf<'filter-block'>
 export const compileOutput = ({ value }: StatementOf<'output'>, compilation: ExpressionCompilation): Execute => {
   const evaluate = compileExpression(value, compilation);
   return (frame, out) => {
-    if (!isOutputSuppressed(frame)) out.push(requireAllDefined(evaluate(frame)));
+    if (!isOutputSuppressed(frame)) out.push(requireAllDefined(frame.instance.context.budget.sized(evaluate(frame))));
   };
 };

@@ -30,6 +30,11 @@ const required = (frame: Frame, name: Value): Template => {
   return template;
 };
 
+const renderNested = (frame: Frame, template: Template, withContext: boolean, out: Value[]): Frame => {
+  const { context } = frame.instance;
+  return context.budget.call(() => renderInto(new Instance(context, template, withContext ? { outer: frame } : { seesScope: false }), out));
+};
+
 export const compileInclude = (node: StatementOf<'include'>, compilation: ExpressionCompilation): Execute => {
   const name = compileExpression(node.template, compilation);
   return (frame, out) => {
@@ -37,18 +42,15 @@ export const compileInclude = (node: StatementOf<'include'>, compilation: Expres
     const wanted = name(frame);
     for (const candidate of isSequence(wanted) ? wanted : [wanted]) {
       const template = load(frame, candidate);
-      if (template)
-        return renderInto(new Instance(frame.instance.context, template, node.withContext ? { outer: frame } : { seesScope: false }), out);
+      if (template) return renderNested(frame, template, node.withContext, out);
     }
     if (!node.ignoreMissing) throw notFound(wanted);
   };
 };
 
 /** The names another template sets at its top; without context it sees no variables. */
-const moduleOf = (frame: Frame, name: Value, withContext: boolean): TemplateModule => {
-  const instance = new Instance(frame.instance.context, required(frame, name), withContext ? { outer: frame } : { seesScope: false });
-  return new TemplateModule(renderInto(instance, []).names);
-};
+const moduleOf = (frame: Frame, name: Value, withContext: boolean): TemplateModule =>
+  new TemplateModule(renderNested(frame, required(frame, name), withContext, []).names);
 export const compileFrom = (node: StatementOf<'from'>, compilation: ExpressionCompilation): Execute => {
   const name = compileExpression(node.template, compilation);
   return frame => {

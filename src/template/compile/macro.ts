@@ -44,7 +44,7 @@ class Macro extends PyObject {
       throw evaluationError(`macro '${this.#name}' takes not more than ${parameters.length} argument(s)`);
     if (usesKwargs) frame.names.set('kwargs', new Map(left));
     else for (const name of left.keys()) throw evaluationError(`macro '${this.#name}' takes no keyword argument '${name}'`);
-    return renderBody(body, frame);
+    return frame.instance.context.budget.call(() => renderBody(body, frame));
   }
   #default(name: string, at: number, frame: Frame): Value {
     const { parameters, defaults } = this.#code;

@@ -1,3 +1,4 @@
+import { checkItems, checkProduct } from '../budget.ts';
 import { getItem } from '../../value/access.ts';
 import { integerArgument } from '../../value/call.ts';
 import { requireDefined, evaluationError } from '../../value/errors.ts';
@@ -16,15 +17,30 @@ const zipped = (lists: readonly (readonly Value[])[], size: number, fill: Value)
       }),
     ),
   );
-const product = (lists: readonly (readonly Value[])[]): Value[] =>
-  lists.reduce<Value[][]>((rows, list) => rows.flatMap(row => list.map(item => [...row, item])), [[]]).map(row => Tuple.fromItems(row));
+const product = (lists: readonly (readonly Value[])[]): Value[] => {
+  checkProduct(lists);
+  return lists
+    .reduce<Value[][]>((rows, list) => rows.flatMap(row => list.map(item => [...row, item])), [[]])
+    .map(row => Tuple.fromItems(row));
+};
+/** Rows of `size` out of `count` items. */
+const checkChoices = (kind: 'combinations' | 'permutations', count: number, size: number): void => {
+  if (size < 0) throw evaluationError('r must be non-negative');
+  if (size > count) return;
+  const factors = kind === 'combinations' ? Math.min(size, count - size) : size;
+  let rows = 1;
+  for (let at = 0; at < factors; at++) rows = (rows * (count - at)) / (kind === 'combinations' ? at + 1 : 1);
+  checkItems(`the list of ${kind}`, rows * (size + 1));
+};
 const combinations = (items: readonly Value[], size: number): Value[][] => {
   if (size === 0) return [[]];
-  return items.flatMap((item, at) => combinations(items.slice(at + 1), size - 1).map(rest => [item, ...rest]));
+  const firsts = items.slice(0, Math.max(0, items.length - size + 1));
+  return firsts.flatMap((item, at) => combinations(size === 1 ? [] : items.slice(at + 1), size - 1).map(rest => [item, ...rest]));
 };
 const permutations = (items: readonly Value[], size: number): Value[][] => {
   if (size === 0) return [[]];
-  return items.flatMap((item, at) => permutations(items.toSpliced(at, 1), size - 1).map(rest => [item, ...rest]));
+  if (size > items.length) return [];
+  return items.flatMap((item, at) => permutations(size === 1 ? [] : items.toSpliced(at, 1), size - 1).map(rest => [item, ...rest]));
 };
 
 const flatten = (items: readonly Value[], levels: number | undefined, skipNulls: boolean): Value[] =>
@@ -36,6 +52,9 @@ const flatten = (items: readonly Value[], levels: number | undefined, skipNulls:
   });
 
 const batch = (items: readonly Value[], size: number, fill: Value): Value[] => {
+  // Jinja never fills a batch of such a size: all items go into one.
+  if (size < 1) return items.length === 0 ? [] : [...(size === 0 ? [[]] : []), [...items]];
+  if (fill !== null) checkItems('the batch', size);
   const rows: Value[][] = [];
   for (let at = 0; at < items.length; at += size) rows.push(items.slice(at, at + size));
   const last = rows.at(-1);
@@ -44,6 +63,7 @@ const batch = (items: readonly Value[], size: number, fill: Value): Value[] => {
 };
 /** Jinja's slice: `count` columns, the first ones longer by one. */
 const columns = (items: readonly Value[], count: number, fill: Value): Value[] => {
+  checkItems('the list of slices', count);
   const size = Math.floor(items.length / count);
   const longer = items.length % count;
   return Array.from({ length: count }, (_, at) => {
@@ -88,16 +108,24 @@ export const shapeFilters: Filters = {
   },
   product: (input, args, named) => {
     const lists = [input, ...args].map(iterate);
-    return product(Array.from({ length: integerArgument(named.get('repeat'), 1) }, () => lists).flat());
+    const repeat = integerArgument(named.get('repeat'), 1);
+    checkItems('the product', repeat * lists.length);
+    return product(Array.from({ length: repeat }, () => lists).flat());
   },
   combinations: defineFilter(
     ['r'],
-    (input, [size]) => combinations(iterate(input), integerArgument(size, 0)).map(row => Tuple.fromItems(row)),
+    (input, [r]) => {
+      const [items, size] = [iterate(input), integerArgument(r, 0)];
+      checkChoices('combinations', items.length, size);
+      return combinations(items, size).map(row => Tuple.fromItems(row));
+    },
     1,
   ),
-  permutations: defineFilter(['r'], (input, [size]) => {
+  permutations: defineFilter(['r'], (input, [r]) => {
     const items = iterate(input);
-    return permutations(items, integerArgument(size, items.length)).map(row => Tuple.fromItems(row));
+    const size = integerArgument(r, items.length);
+    checkChoices('permutations', items.length, size);
+    return permutations(items, size).map(row => Tuple.fromItems(row));
   }),
   flatten: defineFilter(['levels', 'skip_nulls'], (input, [levels, skip = true]) =>
     flatten(iterate(input), levels === undefined || levels === null ? undefined : integerArgument(levels, 0), isTruthy(skip)),

@@ -16,6 +16,13 @@ export const walk = (node: object, visit: (node: Statement | Expression | Target
   for (const child of children(node)) walk(child, visit);
 };
 
+/** Whether more than `levels` nodes lie inside each other. */
+export const isDeeperThan = (node: object, levels: number): boolean => {
+  if ('kind' in node && node.kind === 'constant') return false;
+  const left = 'kind' in node ? levels - 1 : levels;
+  return left < 0 || children(node).some(child => isDeeperThan(child, left));
+};
+
 const IMPLICIT = ['loop', 'self', 'super', 'caller', 'varargs', 'kwargs'] as const;
 /** Names that targets bind: a target is a plain name where a value would be an expression. */
 const targetNames = (target: Target): readonly string[] => {

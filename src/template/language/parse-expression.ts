@@ -10,7 +10,7 @@ export class ExpressionParser extends OperandParser {
     let result = this.#or();
     while (this.stream.skipKeyword('if')) {
       const test = this.#or();
-      const no = this.stream.skipKeyword('else') ? this.expression() : undefined;
+      const no = this.stream.skipKeyword('else') ? this.stream.nested(() => this.expression()) : undefined;
       result = { kind: 'choice', test, yes: result, ...(no && { no }) };
     }
     return result;
@@ -48,7 +48,7 @@ export class ExpressionParser extends OperandParser {
     return left;
   }
   #not(): Expression {
-    return this.stream.skipKeyword('not') ? { kind: 'not', operand: this.#not() } : this.#compare();
+    return this.stream.skipKeyword('not') ? { kind: 'not', operand: this.stream.nested(() => this.#not()) } : this.#compare();
   }
   #compare(): Expression {
     const first = this.#sum();

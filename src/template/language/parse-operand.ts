@@ -49,6 +49,9 @@ export abstract class OperandParser {
 
   /** A sign, or a primary with what follows it. */
   unary(withFilters = true): Expression {
+    return this.stream.nested(() => this.#signed(withFilters));
+  }
+  #signed(withFilters: boolean): Expression {
     const { stream } = this;
     let node: Expression;
     if (stream.skipOperator('-')) node = { kind: 'negative', operand: this.unary(false) };

@@ -1,7 +1,9 @@
+import { LIMITS } from '../../model/limits/limits.ts';
 import type { Expression, FilterExpression, Signature, Statement, Target } from './ast.ts';
 import { ExpressionParser } from './parse-expression.ts';
 import { isConstantName, type KnownPlugins } from './parse-operand.ts';
 import type { Token } from './lexer.ts';
+import { isDeeperThan } from './names.ts';
 import { TokenStream } from './token-stream.ts';
 
 type Tag = (line: number) => Statement;
@@ -16,10 +18,12 @@ class Parser {
   readonly #tags: Readonly<Record<string, Tag>>;
   /** The tags that are open, innermost last, for the message when one is never closed. */
   readonly #open: string[] = [];
+  readonly #mayBeDeep: boolean;
 
   constructor(tokens: readonly Token[], known: KnownPlugins, file?: string) {
     this.#stream = new TokenStream(tokens, file);
     this.#known = known;
+    this.#mayBeDeep = tokens.length > LIMITS.expressionChain.max;
     this.#expressions = new ExpressionParser(this.#stream, known);
     this.#tags = {
       if: line => this.#if(line),
@@ -64,6 +68,9 @@ class Parser {
         body.push(this.#statement(token.line));
         stream.expect('block-end');
       }
+      // A chain is parsed by a loop, but is a deep tree to all that comes after.
+      if (this.#open.length === 0 && this.#mayBeDeep && isDeeperThan(body.at(-1)!, LIMITS.expressionChain.max))
+        stream.exceeded('expressionChain', 'a chain of operators, filters or attributes', token);
     }
   }
   #statement(line: number): Statement {
@@ -71,7 +78,7 @@ class Parser {
     const tag = this.#tags[token.text];
     if (!tag || (EXTENSIONS.includes(token.text) && !this.#known.tag(token.text))) return this.#unknown(token);
     this.#open.push(token.text);
-    const statement = tag(line);
+    const statement = this.#stream.nested(() => tag(line));
     this.#open.pop();
     return statement;
   }
@@ -249,7 +256,7 @@ class Parser {
   }
   #oneTarget(): Target {
     if (!this.#stream.skipOperator('(')) return { kind: 'name', name: this.#assignable() };
-    const inner = this.#target();
+    const inner = this.#stream.nested(() => this.#target());
     this.#stream.expectOperator(')');
     return inner;
   }

@@ -1,3 +1,4 @@
+import { LIMITS, limitText } from '../../model/limits/limits.ts';
 import type { Token, TokenType } from './lexer.ts';
 import { syntaxError } from './syntax.ts';
 
@@ -15,6 +16,7 @@ export class TokenStream {
   readonly file: string | undefined;
   readonly #tokens: readonly Token[];
   #at = 0;
+  #depth = 0;
   constructor(tokens: readonly Token[], file?: string) {
     this.#tokens = tokens;
     this.file = file;
@@ -66,6 +68,16 @@ export class TokenStream {
   }
   expectOperator(text: string): void {
     this.expect('operator', text);
+  }
+  /** Every recursion of the parser goes through here. */
+  nested<T>(parse: () => T): T {
+    if (++this.#depth > LIMITS.expressionDepth.max) this.exceeded('expressionDepth', 'the nesting of brackets and blocks');
+    const parsed = parse();
+    this.#depth--;
+    return parsed;
+  }
+  exceeded(name: 'expressionDepth' | 'expressionChain', subject: string, token: Token = this.current): never {
+    return this.fail(`${subject} exceeds the limit of ${limitText(name)} (${LIMITS[name].hint})`, token);
   }
   described(token = this.current): string {
     return NAMES[token.type] ?? token.text;

@@ -40,10 +40,12 @@ const templated = (terms: readonly Value[], context: EvaluationContext): readonl
 
 /** They raise what Ansible expects of lookups. */
 const HANDLE_ERRORS: ReadonlySet<string> = new Set(['file', 'first_found', 'ini']);
-const isHandled = ({ code }: KplayError, name: string): boolean =>
-  code !== 'E_TEMPLATE' || findLookup(name) === undefined || HANDLE_ERRORS.has(withoutCollection(name));
+const UNHANDLED = 'An unhandled exception occurred while running the lookup plugin';
+/** An error is wrapped once: each wrapping doubles the message, and lookups may be nested hundreds deep. */
+const isHandled = ({ code, message }: KplayError, name: string): boolean =>
+  code !== 'E_TEMPLATE' || message.startsWith(UNHANDLED) || findLookup(name) === undefined || HANDLE_ERRORS.has(withoutCollection(name));
 const unhandled = ({ message }: KplayError, name: string): string =>
-  `An unhandled exception occurred while running the lookup plugin '${name}'. Error was a <class 'ansible.errors.AnsibleError'>, original message: ${message}`;
+  `${UNHANDLED} '${name}'. Error was a <class 'ansible.errors.AnsibleError'>, original message: ${message}`;
 
 /** lookup(name, …): answers joined by commas when they are text, the sole one as it is, a list with `wantlist`. */
 export const lookup = (name: string, terms: readonly Value[], named: NamedArguments, context: EvaluationContext): Value => {

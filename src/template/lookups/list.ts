@@ -1,3 +1,4 @@
+import { checkItems, checkProduct } from '../budget.ts';
 import { evaluationError, messageOf } from '../../value/errors.ts';
 import { percentFormat } from '../../value/text/percent.ts';
 import { isMapping, pairsOf, isSequence, isText, typeName } from '../../value/kinds.ts';
@@ -29,9 +30,12 @@ const pairs = (term: Value): Value[] => {
 
 const nested: Lookup = terms => {
   if (terms.length === 0) throw evaluationError('with_nested requires at least one element in the nested list');
-  return terms
-    .map(term => (isSequence(term) ? [...term] : [term]))
-    .reduce<Value[][]>((rows, list) => rows.flatMap(row => list.map(item => [...row, ...(isSequence(item) ? item : [item])])), [[]]);
+  const lists = terms.map(term => (isSequence(term) ? [...term] : [term]));
+  checkProduct(lists);
+  return lists.reduce<Value[][]>(
+    (rows, list) => rows.flatMap(row => list.map(item => [...row, ...(isSequence(item) ? item : [item])])),
+    [[]],
+  );
 };
 const together: Lookup = terms => {
   if (terms.length === 0) throw evaluationError('with_together requires at least one element in each list');
@@ -73,9 +77,9 @@ const oneSequence = (term: string, named: ReadonlyMap<string, Value>): Value[] =
   if (stride > 0 && end < start) throw evaluationError('to count backwards make stride negative');
   if (stride < 0 && end > start) throw evaluationError("to count forward don't make stride negative");
   if (format.split('%').length !== 2) throw evaluationError(`bad formatting string: ${format}`);
-  const result: Value[] = [];
-  if (stride !== 0) for (let at = start; stride > 0 ? at <= end : at >= end; at += stride) result.push(percentFormat(format, at));
-  return result;
+  const length = stride === 0 ? 0 : Math.floor((end - start) / stride) + 1;
+  checkItems('the sequence', length);
+  return Array.from({ length }, (_, at) => percentFormat(format, start + at * stride));
 };
 const sequence: Lookup = (terms, named, { native }) =>
   (native && terms.length === 0 ? [''] : terms).flatMap(term => oneSequence(str(term), named));

@@ -1,4 +1,5 @@
 import { isAbsolute, join } from 'node:path';
+import { checkItems } from '../budget.ts';
 import { integerArgument, type NamedArguments } from '../../value/call.ts';
 import { evaluationError } from '../../value/errors.ts';
 import { isSequence, isTruthy } from '../../value/kinds.ts';
@@ -66,6 +67,7 @@ const made = (given: NamedArguments, context: EvaluationContext): string => {
   const wanted = given.get('length');
   const size =
     wanted === undefined ? DEFAULT_LENGTH : typeof wanted === 'string' ? Number(wanted) : integerArgument(wanted, DEFAULT_LENGTH);
+  checkItems('the length of the password', size);
   return Array.from({ length: size }, () => chars[draw(chars.length)] ?? '').join('');
 };
 /** With a salt and a variant for the algorithm that is asked for. */

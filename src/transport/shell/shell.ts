@@ -1,3 +1,4 @@
+import { LIMITS, limitError } from '../../model/limits/limits.ts';
 import type { Clock } from '../../model/clock.ts';
 import { KplayError } from '../../model/errors.ts';
 import type { Request, Response } from '../../model/session.ts';
@@ -40,8 +41,9 @@ export class Shell {
     this.#options = options;
     const { channel, nonce } = options;
     const begin = (id: number, pid: number): void => this.#inFlight.find(each => each.id === id)?.pid.resolve(pid);
-    const out = new OutputSplitter(nonce, { begin, end: (...end) => this.#endStream('out', ...end) });
-    const err = new OutputSplitter(nonce, { begin, end: (...end) => this.#endStream('err', ...end) });
+    const accepts = (id: number, sizeBytes: number): boolean => this.#acceptsOutput(id, sizeBytes);
+    const out = new OutputSplitter(nonce, { begin, accepts, end: (...end) => this.#endStream('out', ...end) });
+    const err = new OutputSplitter(nonce, { begin, accepts, end: (...end) => this.#endStream('err', ...end) });
     channel.stdout.on('data', (chunk: Buffer) => out.push(chunk)).resume();
     channel.stderr.on('data', (chunk: Buffer) => err.push(chunk)).resume();
     channel.stdin.on('error', error => this.#lose(error.message));
@@ -120,6 +122,15 @@ export class Shell {
         else resolve();
       });
     });
+  }
+
+  /** Stops a request that prints too much. Quiet ones are kplay's own probes, which carry whole files and become no strings. */
+  #acceptsOutput(id: number, sizeBytes: number): boolean {
+    const request = this.#inFlight.find(each => each.id === id);
+    const limit = request?.quiet ? 'transfer' : 'output';
+    if (sizeBytes <= LIMITS[limit].max) return true;
+    if (request) this.#stop(request, limitError('E_LIMIT', limit, `The command was ended on ${this.#options.host}: its output`));
+    return false;
   }
 
   #endStream(stream: 'out' | 'err', id: number, rc: number, bytes: Buffer): void {

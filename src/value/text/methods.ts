@@ -70,11 +70,13 @@ const splitRight = (text: string, by: Value | undefined, maxsplit: Value | undef
 
 const BREAKS = '\n\r\v\f\u001c\u001d\u001e\u0085\u2028\u2029';
 const LINE = new RegExp(`[^${BREAKS}]*(?:\\r\\n|[${BREAKS}])|[^${BREAKS}]+$`, 'g');
-const LINE_END = new RegExp(`(?:\\r\\n|[${BREAKS}])$`);
+const LINE_END = new RegExp(`\\r\\n|[${BREAKS}]`);
 /** Python's str.splitlines. */
 export const splitLines = (text: string, keepEnds = false): string[] => {
-  const lines = text.match(LINE) ?? [];
-  return keepEnds ? lines : lines.map(line => line.replace(LINE_END, ''));
+  if (keepEnds) return text.match(LINE) ?? [];
+  const lines = text.split(LINE_END);
+  if (lines.at(-1) === '') lines.pop();
+  return lines;
 };
 
 export const title = (text: string): string =>

@@ -37,6 +37,14 @@ describe.each(shells)('a persistent shell on $name', ({ argv }) => {
     await other.close();
   });
 
+  test('ends a command whose output has no end, and goes on', async () => {
+    const file = join(dir, 'endless');
+    const endless = connection.run({ script: sh`trap '' PIPE; cat /dev/zero >&2 & echo $! >${file}; wait` });
+    await expect(endless).rejects.toMatchObject({ code: 'E_LIMIT', message: expect.stringContaining('limit of 128 MiB') });
+    expect((await started(file)).filter(isAlive)).toEqual([]);
+    expect(await text('echo next')).toBe('next\n');
+  });
+
   test('keeps stdout, stderr and status apart', async () => {
     const { rc, stdout, stderr } = await connection.run({ script: 'echo out; echo err >&2; printf more; exit 7' });
     expect([rc, stdout.toString(), stderr.toString()]).toEqual([7, 'out\nmore', 'err\n']);

@@ -1,3 +1,4 @@
+import { withRuntimeLimits } from '../../../model/limits/limits.ts';
 import { type ErrorCode, KplayError } from '../../../model/errors.ts';
 import type { Outcome, Status, TaskInfo } from '../../../model/event.ts';
 import { isFields } from '../../../model/json.ts';
@@ -58,7 +59,8 @@ export const isUnreachable = ({ fields }: Result): boolean => truthy(fields['unr
 const UNREACHABLE: ReadonlySet<string> = new Set(['E_CONNECT', 'E_AUTH', 'E_HOST_KEY', 'E_LINK_LOST', 'E_ROUTE']);
 
 /** A known error as a failed or unreachable result; anything else is a bug, and rethrown. */
-export const failure = (error: unknown): Result => {
+export const failure = (thrown: unknown): Result => {
+  const error = withRuntimeLimits(thrown);
   if (!(error instanceof KplayError) || error.code === 'E_INTERRUPTED') throw error;
   const { code, message, detail, hint, fields } = error;
   const unreachable = UNREACHABLE.has(code);
