@@ -1,3 +1,4 @@
+import { LIMITS, limitText } from '../../model/limits/limits.ts';
 import { KplayError } from '../../model/errors.ts';
 import { noteHostFolder, TEMP_PREFIX, makeTempFolder } from '../../shell/temp-files.ts';
 import { raw, sh } from '../../shell/sh.ts';
@@ -113,6 +114,21 @@ const BODY_ON_DISK = `${makeTempFolder('much', 'large')}
 trap 'rm -rf "$d" "$much"' EXIT
 : >"$much/b"; ln -sf "$much/b" "$d/b"`;
 
+/**
+ * A body that will be held in memory is cut off on the host already, where an endless one would fill the disk. ulimit counts blocks of 512
+ * bytes.
+ */
+const BODY_LIMITED = `trap '' XFSZ; ulimit -f ${LIMITS.content.max / 512} 2>/dev/null`;
+
+/** A transfer that stalled or broke off is no answer, whatever its status was: half a file must never be installed. */
+const unlessBroken = (size: 'little' | 'much'): string => sh`if [ -n "$broken" ]; then
+  status=-1; : >"$d/h"
+  if ${raw(size === 'little' ? sh`[ "$(wc -c <"$d/b")" -ge ${LIMITS.content.max} ]` : 'false')}; then
+    echo ${`the response exceeds the limit of ${limitText('content')}: save it to a file with dest or get_url`} >"$d/e"
+  elif [ "$tool" != curl ] && [ -s "$d/b" ]; then echo 'the transfer timed out or broke off' >"$d/e"; fi
+  : >"$d/b"
+fi`;
+
 /** What `file:` names is on the host itself; it answers as a server would. */
 const readFile = (url: string): string => sh`: && {
   if cat -- ${decodeURIComponent(new URL(url).pathname)} >"$d/b" 2>"$d/e"; then
@@ -130,14 +146,16 @@ export const httpScript = (request: HttpRequest, saveScript: string, size: 'litt
   const [wget, busybox] = [wgetConfig(request), busyboxArguments(request)];
   const stdin = body === 'stdin';
   return sh`${raw(PREPARE)}
-${raw(size === 'much' ? BODY_ON_DISK : '')}
+${raw(size === 'much' ? BODY_ON_DISK : BODY_LIMITED)}
 newer=; ${raw(newerThan === undefined ? ':' : sh`newer=${newerThan}; [ -f "$newer" ] || newer=`)}
-tool=; status=-1; url=${url}
+tool=; broken=; status=-1; url=${url}
 if ${raw(url.startsWith('file:') ? readFile(url) : 'false')}; then tool=file
 elif command -v curl >/dev/null 2>&1; then
   tool=curl
   printf '%s\n' ${curlConfig(request)} >"$d/c"
   out=$(curl -K "$d/c" ${raw('${newer:+-z "$newer"}')} -D "$d/h" -o "$d/b" -w '%{http_code} %{url_effective}' ${raw(stdin ? '' : '</dev/null')} 2>"$d/e")
+  # Partial file, write error, timeout, receive error, HTTP/2 errors.
+  case $? in 18 | 23 | 28 | 56 | 16 | 92) broken=1 ;; esac
   status=${raw('${out%% *}')}; url=${raw('${out#* }')}
   [ "$status" != 000 ] || status=-1
 elif ${raw(wget === undefined ? 'false' : 'wget --version >/dev/null 2>&1')}; then
@@ -145,15 +163,19 @@ elif ${raw(wget === undefined ? 'false' : 'wget --version >/dev/null 2>&1')}; th
   ${raw(stdin ? 'cat >"$d/body"' : ':')}
   printf '%s\n' ${(wget ?? []).join('\n')} >"$d/c"
   wget --config="$d/c" -S -O "$d/b" --method=${method} ${raw(stdin ? '--body-file="$d/body"' : '')} ${url} 2>"$d/e" </dev/null
+  # File error, network failure.
+  case $? in 3 | 4) broken=1 ;; esac
   sed -n 's/^  //p' "$d/e" >"$d/h"
 elif ${raw(busybox === undefined ? 'false' : 'command -v wget >/dev/null 2>&1 && ! wget --version >/dev/null 2>&1')}; then
   tool=busybox
   ${raw(stdin ? 'cat >"$d/body"' : ':')}
   # Some builds crash on -T.
   slow=; ! command -v timeout >/dev/null 2>&1 || slow='timeout '${request.timeoutSeconds}
-  $slow wget -S -O "$d/b" ${busybox ?? []} ${raw(stdin ? '--post-file "$d/body"' : '')} ${url} 2>"$d/e" </dev/null
+  $slow wget -S -O "$d/b" ${busybox ?? []} ${raw(stdin ? '--post-file "$d/body"' : '')} ${url} 2>"$d/e" </dev/null ||
+    grep -q 'server returned error' "$d/e" || broken=1
   sed -n 's/^  //p' "$d/e" >"$d/h"
 fi
+${raw(unlessBroken(size))}
 printf '%s %s %s %s\0' "$tool" "$status" "$(($(date +%s) - start))" "$url"
 cat "$d/e"; printf '\0'; cat "$d/h"; printf '\0'
 ${raw(saveScript)}`;

@@ -16,6 +16,12 @@ const answers = {
     else response.end('one\ntwo\n');
   },
   '/big': (_, response) => response.end('big\n'.repeat(10_000)),
+  '/stalls': (_, response) => response.writeHead(200, { 'Content-Length': 100 }).write('half'),
+  '/breaks': (_, response) => response.writeHead(200, { 'Content-Length': 100 }).write('half', () => response.destroy()),
+  '/endless': (_, response) => {
+    const chunk = Buffer.alloc(1 << 20);
+    response.on('drain', () => response.write(chunk)).write(chunk);
+  },
   '/missing': (_, response) => {
     response.writeHead(404, { 'Content-Type': 'application/json' });
     response.end('{"why": "gone"}');

@@ -4,7 +4,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { getUrl } from '../../../src/tasks/network/get_url.ts';
-import { busybox, dash, runOnce, type Shell } from '../_converge.ts';
+import { httpProbe } from '../../../src/tasks/network/http-probe.ts';
+import { plainGet } from '../../../src/tasks/network/http.ts';
+import { busybox, dash, look, runOnce, type Shell } from '../_converge.ts';
 import { webServer } from './_web.ts';
 
 const fresh = (): string => mkdtempSync(join(tmpdir(), 'kplay-get-'));
@@ -19,9 +21,22 @@ const only = (...names: readonly string[]): Shell => {
 const base = await webServer();
 const hex = (algorithm: string, text: string): string => createHash(algorithm).update(text).digest('hex');
 
+test('a response that is read into memory is cut off on the host', () => {
+  const request = { ...plainGet(`${base}/endless`), useProxy: false };
+  const response = look({ kind: httpProbe, subject: JSON.stringify(request) });
+  expect(response).toMatchObject({ status: -1, message: expect.stringContaining('limit of 120 MiB') });
+});
+
 describe.for([dash, only('wget'), busybox])('with $name', shell => {
   const get = async (path: string, args: object, check = false) =>
     runOnce(getUrl, { url: base + path, use_proxy: false, ...args }, { shell, mode: { check, diff: false } });
+
+  test.for(['/stalls', '/breaks'])('a download that %s leaves the file as it was', async path => {
+    const dest = join(fresh(), 'file');
+    writeFileSync(dest, 'old');
+    await expect(get(path, { dest, force: true, timeout: 1 })).rejects.toThrow('Request failed');
+    expect(readFileSync(dest, 'utf8')).toBe('old');
+  });
 
   test('a file is fetched, and is no change when it is the same', async () => {
     const dest = join(fresh(), "it's a file");
