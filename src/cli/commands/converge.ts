@@ -33,7 +33,8 @@ const runJob = async (names: readonly string[], flags: ConvergeFlags, system: Sy
   for (const file of [...files, ...passwordFilesOf(passwordSources(flags, config, system.cwd))])
     refuseWorldReadable(resolve(system.cwd, file));
   // Nobody reads the warnings of a job: with half an inventory it does nothing.
-  const run = { ...(await runSettings(names, flags, config, system)), anyUnparsedFails: true };
+  const given = await runSettings(names, flags, config, system);
+  const run = { ...given, anyUnparsedFails: true, ...(given.inventory.length > 0 && { allUnparsedFail: true }) };
   const settings: ConvergeSettings = {
     run,
     maxChanged: flags.maxChanged ?? { percent: 10 },

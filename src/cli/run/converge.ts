@@ -1,4 +1,5 @@
 import type { Clock } from '../../model/clock.ts';
+import { KplayError } from '../../model/errors.ts';
 import type { Event, Untimed } from '../../model/event.ts';
 import { changesOnly } from '../../report/changes-only.ts';
 import type { Report } from '../../report/report.ts';
@@ -89,6 +90,9 @@ const checkForDrift = async ({ run, maxChanged }: ConvergeSettings, io: Io, depe
       throw error;
     },
   );
+  // Without an inventory, only plays for localhost make sense. Any other job would succeed for ever and check nothing.
+  if (checked.exitCode === 0 && checked.hosts.size === 0 && run.inventory.length === 0)
+    throw new KplayError('E_INVENTORY', 'there is no inventory, so no host was checked', { hint: 'name one with -i, or in ansible.cfg' });
   const reason = checked.exitCode === 0 ? tooManyChanges(checked, maxChanged) : REASONS[checked.exitCode];
   if (checked.exitCode === 0 && reason === undefined) return checked;
   show();

@@ -31,6 +31,15 @@ const site = (drifted: readonly string[] = [], text = SITE, hosts = inventory())
 };
 const nightly = (dir: string, ...more: readonly string[]) => kplay(dir, ['converge', 'site.yml', '-i', 'hosts', ...more]);
 
+test('an inventory that does not exist is an error, and so is having none', async () => {
+  const dir = site(['b']);
+  expect(await kplay(dir, ['converge', 'site.yml', '-i', 'hots'])).toMatchObject({ code: 1, stderr: expect.stringContaining('hots') });
+  expect(await kplay(dir, ['converge', 'site.yml'])).toMatchObject({ code: 1, stderr: expect.stringContaining('there is no inventory') });
+  expect(await kplay(site([], '- {hosts: localhost, gather_facts: false, tasks: [ping: ]}'), ['converge', 'site.yml'])).toMatchObject({
+    code: 0,
+  });
+});
+
 describe('what becomes of drift', () => {
   test('none: nothing is said, not even a warning', async () => {
     expect(await nightly(site(), '--tags', 'all,none')).toEqual({ code: 0, stdout: '', stderr: '' });
