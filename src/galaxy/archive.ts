@@ -1,14 +1,15 @@
 import { Parser, type ReadEntry } from 'tar';
 import { KplayError } from '../model/errors.ts';
+import { decompress } from './decompress.ts';
 import { type Entry, type Tree, foldersOf, linksOutside } from './tree.ts';
 
 /**
- * What a tar archive holds, packed by gzip or not. Fails with E_GALAXY where it is none, or where anything in it would leave the folder that it is unpacked
- * to, or is neither file, folder nor link. `name` is for messages.
+ * What a tar archive holds, compressed or not. Fails with E_GALAXY where it is none, or where anything in it would leave the folder that
+ * it is unpacked to, or is neither file, folder nor link. `name` is for messages.
  */
 export const readArchive = async (archive: Uint8Array, name: string): Promise<Tree> => {
   const refuse = (why: string): KplayError => new KplayError('E_GALAXY', `${name} is not unpacked: ${why}`);
-  const members = await membersOf(archive).catch((error: Error) => {
+  const members = await membersOf(await decompress(archive, name)).catch((error: Error) => {
     throw refuse(`it is no tar archive (${error.message.replace(/^TAR_\w+: /, '')})`);
   });
   const entries = new Map<string, Entry>();

@@ -2,7 +2,7 @@ import { withoutLogin } from './address.ts';
 import type { CollectionFiles } from './collection-files.ts';
 import { type InstalledCollection, fetchCollections, fetchPublished, installedCollection, originNote } from './collections.ts';
 import type { Installation } from './install.ts';
-import type { LockEntry } from './lock.ts';
+import { type LockEntry, wantedKey } from './lock.ts';
 import type { CollectionRequirement } from './requirements.ts';
 import type { Candidate, Wanted } from './resolve.ts';
 import type { GalaxyServer } from './server.ts';
@@ -40,7 +40,7 @@ export class CollectionChoices {
   async request(requirement: CollectionRequirement): Promise<void> {
     const { type, name = '', source = '', version = '*' } = requirement;
     const { lock, say, serverOf } = this.#installation;
-    const key = JSON.stringify([type, name, withoutLogin(source), version]);
+    const key = wantedKey([type, name, source, version]);
     if (type === 'galaxy') {
       if (source !== '') this.#servers.set(name, [serverOf(source)]);
       return this.#want(name, version, key);

@@ -22,7 +22,7 @@ export const fetchCollections = async (
   switch (type) {
     case 'git': {
       const { url, folder, revision } = repositoryOf(source, version);
-      using checkout = await checkOut(url, commit ?? revision, around.cwd, around.signal);
+      using checkout = await checkOut(url, commit ?? revision, around);
       return collectionsIn(join(checkout.folder, folder), shown).map(files => ({ ...files, source: shown, commit: checkout.commit }));
     }
     case 'url': {

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
+import { checkLimit, LIMITS } from '../model/limits/limits.ts';
 import type { Clock } from '../model/clock.ts';
 import { KplayError } from '../model/errors.ts';
 import { loginOf, withoutLogin } from './address.ts';
@@ -10,6 +11,8 @@ export interface Surroundings {
   readonly cwd: string;
   readonly signal: AbortSignal;
   readonly clock: Clock;
+  /** A transfer is given up after so long without data. */
+  readonly stallSeconds: number;
 }
 type RequestHeaders = Readonly<Record<string, string>>;
 
@@ -17,19 +20,21 @@ type RequestHeaders = Readonly<Record<string, string>>;
 const BUSY = [429, 500, 502, 503, 504, 520];
 const WAITS_MS = [500, 2000, 5000];
 
-/** The content of an address; undefined where there is none (404). Any other refusal is E_GALAXY, no answer E_CONNECT. */
-export const download = async (url: string, { signal, clock }: Surroundings, headers: RequestHeaders = {}): Promise<Buffer | undefined> => {
+/**
+ * The content of an address; undefined where there is none (404). Any other refusal is E_GALAXY, no answer E_CONNECT, a stall E_TIMEOUT.
+ */
+export const download = async (url: string, around: Surroundings, headers: RequestHeaders = {}): Promise<Buffer | undefined> => {
   if (url.startsWith('file:')) return readLocal(fileURLToPath(url));
   const address = withoutLogin(url);
   const login = loginOf(url);
   const allHeaders = { ...headers, ...(login && { authorization: basicLogin(login.name, login.password) }) };
   for (let asked = 0; ; asked += 1) {
-    const { status, body } = await ask(address, allHeaders, signal);
+    const { status, body } = await ask(address, allHeaders, around);
     if (status === 404) return undefined;
     if (status < 300) return body;
     const waitMs = BUSY.includes(status) ? WAITS_MS[asked] : undefined;
     if (waitMs === undefined) throw refused(address, status, body);
-    await clock.wait(waitMs, signal);
+    await around.clock.wait(waitMs, around.signal);
   }
 };
 
@@ -39,21 +44,49 @@ export const basicLogin = (name: string, password: string): string => `Basic ${B
 export const ask = async (
   address: string,
   headers: RequestHeaders,
-  signal: AbortSignal,
+  { signal: interrupted, stallSeconds }: Surroundings,
   form?: URLSearchParams,
 ): Promise<{ readonly status: number; readonly body: Buffer }> => {
+  const stalled = new AbortController();
+  const hint = LIMITS.galaxyStall.hint;
+  const timer = setTimeout(
+    () => stalled.abort(new KplayError('E_TIMEOUT', `${address} timed out: no data for ${stallSeconds} s`, { hint })),
+    stallSeconds * 1000,
+  );
+  const signal = AbortSignal.any([interrupted, stalled.signal]);
   try {
     const response = await fetch(address, { headers, signal, ...(form && { method: 'POST', body: form }) });
-    return { status: response.status, body: Buffer.from(await response.arrayBuffer()) };
+    timer.refresh();
+    return { status: response.status, body: await readLimited(response.body ?? [], address, () => timer.refresh()) };
   } catch (error) {
     signal.throwIfAborted();
+    if (error instanceof KplayError) throw error;
     const { message, cause } = error as Error;
     const { code, message: why = message } = (cause ?? {}) as NodeJS.ErrnoException;
     throw new KplayError('E_CONNECT', `${address} cannot be read: ${why || code}`, {
       hint: 'is the address right, and does this machine reach it? HTTPS_PROXY names a proxy, NODE_EXTRA_CA_CERTS an authority of your own',
     });
+  } finally {
+    clearTimeout(timer);
   }
 };
+
+/** All bytes of a stream, which is closed as soon as they are too many. `name` is for the message. */
+export const readLimited = async (
+  stream: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
+  name: string,
+  onData?: () => void,
+): Promise<Buffer> => {
+  const chunks: Uint8Array[] = [];
+  let sizeBytes = 0;
+  for await (const chunk of stream) {
+    checkLimit('E_GALAXY', 'galaxyArchive', `the size of ${name}`, (sizeBytes += chunk.length));
+    chunks.push(chunk);
+    onData?.();
+  }
+  return Buffer.concat(chunks);
+};
+
 const refused = (address: string, status: number, body: Buffer): KplayError =>
   new KplayError('E_GALAXY', `${address} answers with ${status}`, {
     detail: body.toString().slice(0, 1000),

@@ -8,6 +8,7 @@ import { buffer, text } from 'node:stream/consumers';
 import { KplayError } from '../model/errors.ts';
 import { reasonIn } from '../model/text/reason.ts';
 import { loginOf, withoutLogin } from './address.ts';
+import type { Surroundings } from './download.ts';
 
 /** A clone of a repository, with one of its versions checked out. It goes when it is disposed of. */
 export interface Checkout extends Disposable {
@@ -21,7 +22,11 @@ export interface Checkout extends Disposable {
  * Clones by the machine's own git, which knows the user's keys and proxies. `version` is a branch, a tag or a commit; without it, what the repository itself
  * checks out. Fails with E_GALAXY.
  */
-export const checkOut = async (url: string, version: string | undefined, cwd: string, signal: AbortSignal): Promise<Checkout> => {
+export const checkOut = async (
+  url: string,
+  version: string | undefined,
+  { cwd, signal, stallSeconds }: Surroundings,
+): Promise<Checkout> => {
   const address = withoutLogin(url);
   // Git takes what begins with a dash for an option.
   if (version?.startsWith('-')) throw new KplayError('E_GALAXY', `"${version}" is no version of ${address}`);
@@ -33,7 +38,7 @@ export const checkOut = async (url: string, version: string | undefined, cwd: st
     throw new KplayError('E_GALAXY', `git cannot get ${version ?? 'anything'} from ${address}: ${reasonIn(failure)}`, { detail: failure });
   };
   try {
-    await git(['clone', '--quiet', '--', address, folder]);
+    await git(['-c', 'http.lowSpeedLimit=1', '-c', `http.lowSpeedTime=${stallSeconds}`, 'clone', '--quiet', '--', address, folder]);
     if (version !== undefined) await git(['-C', folder, 'checkout', '--quiet', version, '--']);
     const commit = (await git(['-C', folder, 'rev-parse', 'HEAD'])).toString().trim();
     return { folder, commit, archive: () => git(['-C', folder, 'archive', '--format=tar', 'HEAD']), [Symbol.dispose]: remove };

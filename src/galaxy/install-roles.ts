@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { KplayError } from '../model/errors.ts';
 import { withoutLogin } from './address.ts';
 import type { Installation } from './install.ts';
-import { type Entries, type LockEntry, refuseOther } from './lock.ts';
+import { type Entries, type LockEntry, refuseOther, wantedKey } from './lock.ts';
 import type { Placement } from './place.ts';
 import type { RoleRequirement } from './requirements.ts';
 import { dependenciesOf, fetchRole, installedRole, isRole, withInstallInfo } from './roles.ts';
@@ -34,7 +34,7 @@ const installRole = async (
   const { name, src, scm = '', version = '' } = role;
   const folder = join(options.rolesPath, nameChecked(role));
   const source = withoutLogin(src);
-  const wanted = JSON.stringify([source, scm, version]);
+  const wanted = wantedKey([src, scm, version]);
   const locked = lock.roles[name]?.wanted === wanted ? lock.roles[name] : undefined;
   const there = installedRole(folder);
   const isForced = options.force === 'all' || (options.force === 'requested' && isRequested);

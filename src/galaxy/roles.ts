@@ -35,7 +35,7 @@ export const fetchRole = async (
   if (scm !== undefined) {
     if (scm !== 'git')
       throw new KplayError('E_GALAXY', `${name} lies in a repository of ${scm}, and kplay knows only git`, { at: role.at });
-    using checkout = await checkOut(src, locked?.commit ?? role.version, around.cwd, around.signal);
+    using checkout = await checkOut(src, locked?.commit ?? role.version, around);
     return { ...fetched, commit: checkout.commit, tree: roleIn(await readArchive(await checkout.archive(), src), name) };
   }
   const path = resolve(around.cwd, src);
@@ -44,12 +44,12 @@ export const fetchRole = async (
     return { ...fetched, tree: roleIn(tree, name) };
   }
   const published = src.includes('://')
-    ? { url: src }
+    ? { version, url: src }
     : await publishedRole({ ...role, ...(locked && { version: locked.version }) }, server);
   const archive = await download(published.url, around);
   if (!archive) throw new KplayError('E_GALAXY', `there is no role at ${withoutLogin(published.url)}`, { at: role.at });
   const source = withoutLogin(published.url);
-  return { ...fetched, ...published, source, tree: roleIn(await readArchive(archive, source), name) };
+  return { version: published.version, source, tree: roleIn(await readArchive(archive, source), name) };
 };
 
 const publishedRole = async ({ src, version, at }: RoleRequirement, server: GalaxyServer): Promise<{ version: string; url: string }> => {

@@ -1,4 +1,5 @@
 import * as z from 'zod';
+import { checkLimit } from '../model/limits/limits.ts';
 import { KplayError } from '../model/errors.ts';
 import { parseJson } from '../model/json.ts';
 import { loginOf, withoutLogin } from './address.ts';
@@ -90,7 +91,8 @@ export class GalaxyServer {
   async versions(name: string): Promise<readonly string[]> {
     const versions: string[] = [];
     let next: string | null | undefined = `${await this.#collection(name)}versions/?limit=100`;
-    while (next) {
+    for (let pages = 1; next; pages++) {
+      checkLimit('E_GALAXY', 'galaxyPages', `the list of versions of ${name}`, pages);
       const page: z.infer<typeof VERSIONS> | undefined = await this.#get(next, VERSIONS);
       versions.push(...(page?.data ?? page?.results ?? []).map(({ version }) => version));
       const link: string | null | undefined = page?.links?.next;
@@ -122,7 +124,8 @@ export class GalaxyServer {
     if (!role) return undefined;
     const versions: { name: string; url?: string }[] = [];
     let next: string | null | undefined = `${api}roles/${role.id}/versions/?page_size=50`;
-    while (next) {
+    for (let pages = 1; next; pages++) {
+      checkLimit('E_GALAXY', 'galaxyPages', `the list of versions of ${name}`, pages);
       const page: z.infer<typeof ROLE_VERSIONS> | undefined = await this.#get(next, ROLE_VERSIONS);
       versions.push(...(page?.results ?? []).map(({ name: version, download_url: url }) => ({ name: version, ...(url && { url }) })));
       next = page?.next_link && new URL(page.next_link, next).href;
@@ -159,6 +162,7 @@ export class GalaxyServer {
       for (const url of [given, `${given}api/`]) {
         const answer = ROOT.safeParse(await this.#json(url).catch((error: unknown) => void (refusal ??= error)));
         if (answer.success) return { url, versions: answer.data.available_versions };
+        if (refusal instanceof KplayError && refusal.code === 'E_TIMEOUT') break;
       }
       throw refusal ?? new KplayError('E_GALAXY', `${this.settings.url} is no Galaxy server`, { hint: 'name one with --server' });
     })());
@@ -186,7 +190,7 @@ export class GalaxyServer {
     if (token === undefined) return undefined;
     if (authUrl === undefined) return `Token ${token}`;
     const form = new URLSearchParams({ grant_type: 'refresh_token', client_id: clientId, refresh_token: token });
-    const { status, body } = await ask(authUrl, {}, this.#around.signal, form);
+    const { status, body } = await ask(authUrl, {}, this.#around, form);
     const answer = z.object({ access_token: z.string() }).safeParse(parseJson(body.toString()));
     if (answer.success) return `Bearer ${answer.data.access_token}`;
     throw new KplayError('E_GALAXY', `${authUrl} gives no token for ${this.settings.url} (${status})`, {

@@ -1,8 +1,10 @@
+import { execFileSync } from 'node:child_process';
 import { appendFileSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import { kplayHere } from '../cli/_in-process.ts';
 import type { Ran } from '../cli/_kplay.ts';
+import { serve } from '../http/_server.ts';
 import { type Files, ONLY_HERE, commit, folderWith, galaxy, packed, published, repository, source, write } from './_sources.ts';
 
 const install = (dir: string, args: readonly string[], env: Files = {}): Promise<Ran> =>
@@ -63,7 +65,62 @@ describe('a role that is there', () => {
   });
 });
 
+test.for(['bzip2', 'xz'])('a role may be compressed with %s', async program => {
+  const archive = execFileSync('tar', ['-c', `--${program}`, '-f', '-', '-C', folderWith(role('one')), '.']);
+  const dir = folderWith({ 'requirements.yml': '[{src: web.tar, name: web}]\n' });
+  writeFileSync(join(dir, 'web.tar'), archive.subarray(0, -9));
+  expect(await install(dir, FILE)).toMatchObject({ code: 1, stderr: expect.stringContaining(program) });
+  writeFileSync(join(dir, 'web.tar'), archive);
+  expect(await install(dir, [...FILE, '-p', 'mine'])).toMatchObject({ code: 0 });
+  expect(told(dir, 'mine/web/tasks/main.yml')).toBe('# one\n');
+  const listed = await kplayHere(dir, ['galaxy', 'role', 'list', '-p', 'mine'], { ANSIBLE_ROLES_PATH: join(dir, 'roles') });
+  expect(listed.stdout).toBe(`# ${dir}/mine\n- web, (unknown version)\n`);
+});
+
+test('a server that stalls, or lists pages without end, is given up', async () => {
+  const server = await serve(({ url = '' }, response) => {
+    if (url === '/body.tar.gz') response.writeHead(200).write('some');
+    if (url === '/loop/') response.end('{"available_versions": {"v3": "v3/"}}');
+    if (url.startsWith('/loop/v3/')) response.end(JSON.stringify({ data: [], links: { next: url } }));
+  }, false);
+  onTestFinished(() => void server.stop());
+  const url = `http://127.0.0.1:${server.port}`;
+  const stalls = [[`${url}/body.tar.gz`], [`${url}/head.tar.gz`], ['-s', url, 'acme.web']];
+  for (const ran of await Promise.all(stalls.map(args => install(folderWith({}), ['--timeout', '1', ...args]))))
+    expect(ran).toMatchObject({ code: 1, stderr: expect.stringContaining('no data for 1 s') });
+  expect((await install(folderWith({}), ['-s', `${url}/loop/`, 'acme.a:>=1.0.0'])).stderr).toContain('limit of 1,000 pages');
+});
+
 describe('the lock file', () => {
+  const withLogins = async (): Promise<{ readonly dir: string; readonly args: readonly string[] }> => {
+    const roles = { 'acme.web': { '1.0.0': packed(folderWith(role('one'))) } };
+    const { url } = await galaxy({ roles, collections: { 'acme.a': { '1.0.0': source('acme.a', '1.0.0') } } });
+    const login = url.replace('//', '//ci:p@SECRET@');
+    const byUrl = { name: 'byurl', src: `${login}/roles/acme.web/1.0.0.tar.gz?private_token=SECRET` };
+    const requirements = { roles: [{ name: 'acme.web' }, byUrl], collections: [{ name: 'acme.a', source: login }] };
+    return { dir: folderWith({ 'requirements.yml': JSON.stringify(requirements) }), args: [...FILE, '-s', url] };
+  };
+  test('is read again whatever the sources are, and holds no password or token', async () => {
+    const { dir, args } = await withLogins();
+    expect(await install(dir, args)).toMatchObject({ code: 0 });
+    const lock = told(dir, 'requirements.lock.json');
+    expect(lock).not.toContain('SECRET');
+    for (const more of [[], ['--force']]) expect(await install(dir, [...args, ...more])).toMatchObject({ code: 0, stderr: '' });
+    expect(told(dir, 'requirements.lock.json')).toBe(lock);
+  });
+  test('of an earlier version, with `url` and credentials, still locks, and loses the credentials', async () => {
+    const { dir, args } = await withLogins();
+    await install(dir, args);
+    const lock = told(dir, 'requirements.lock.json');
+    const earlier = lock
+      .replaceAll('private_token=', '$&SECRET')
+      .replaceAll(/"source": "http:\/\/(.*\/roles\/.*)",/g, '$& "url": "http://ci:SECRET@$1",');
+    write(dir, { 'requirements.lock.json': earlier.replace(/("byurl"[^}]*"digest": ")[^"]*/, '$1other') });
+    expect((await install(dir, [...args, '--force'])).stderr).toContain('is not what the lock file says');
+    write(dir, { 'requirements.lock.json': earlier });
+    expect(await install(dir, [...args, '--force'])).toMatchObject({ code: 0 });
+    expect(told(dir, 'requirements.lock.json')).toBe(lock);
+  });
   test('gives a second machine the same commit, until --upgrade', async () => {
     const repo = repository({ v1: role('one') });
     const requirements = `[{src: "git+file://${repo}", name: web, version: main}]\n`;

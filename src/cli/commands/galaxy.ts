@@ -39,7 +39,8 @@ export const installFromGalaxy = async (
   const { signal, dispose } = listenForInterruption(system.signals, () => undefined, system.stdout);
   useProxy(system);
   try {
-    const around: Surroundings = { cwd: system.cwd, signal, clock: realClock };
+    const stallSeconds = (flags.galaxyTimeout ?? config.galaxyTimeout) || DEFAULTS.galaxyTimeout;
+    const around: Surroundings = { cwd: system.cwd, signal, clock: realClock, stallSeconds };
     const settings = serverSettings(flags, config, system);
     const servers = settings.map(one => new GalaxyServer(one, around));
     const found = file === undefined ? await requirementsNamed(names, kind, servers, around) : readRequirements(file, system.cwd);
@@ -74,8 +75,15 @@ export const installFromGalaxy = async (
 };
 
 /** `kplay galaxy list`, of one kind or both: lines that can be searched for, as ansible-galaxy prints them for roles. */
-export const listInstalled = async (name: string | undefined, kind: Kind | undefined, system: System): Promise<number> => {
-  const { rolesPath, collectionsPath } = galaxyPaths(await loadConfig(system.cwd, system.env));
+export const listInstalled = async (
+  name: string | undefined,
+  kind: Kind | undefined,
+  path: string | undefined,
+  system: System,
+): Promise<number> => {
+  const configured = galaxyPaths(await loadConfig(system.cwd, system.env));
+  const withPath = (paths: readonly string[]): readonly string[] => (path === undefined ? paths : [...new Set([path, ...paths])]);
+  const [rolesPath, collectionsPath] = [withPath(configured.rolesPath), withPath(configured.collectionsPath)];
   const places = [
     ...(kind === 'collections' ? [] : rolesPath.map(folder => ({ folder, all: rolesIn(folder) }))),
     ...(kind === 'roles'

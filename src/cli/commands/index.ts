@@ -106,7 +106,9 @@ const galaxyInstall = (kind: 'roles' | 'collections' | undefined): CommandDefini
 const galaxyList = (kind: 'roles' | 'collections' | undefined): CommandDefinition => ({
   usage: 'list [name]',
   summary: `list installed ${kind ?? 'roles and collections'} with their versions`,
-  run: async (system, name: string | undefined) => (await import('./galaxy.ts')).listInstalled(name, kind, system),
+  options: [galaxy.galaxyList],
+  run: async (system, name: string | undefined, flags: GalaxyFlags) =>
+    (await import('./galaxy.ts')).listInstalled(name, kind, flags.path ?? flags.pathToo, system),
 });
 const GALAXY_COMMANDS: readonly CommandDefinition[] = [
   galaxyInstall(undefined),

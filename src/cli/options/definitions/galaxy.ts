@@ -1,3 +1,4 @@
+import { LIMITS } from '../../../model/limits/limits.ts';
 import { group } from '../option.ts';
 import * as type from '../value-types.ts';
 
@@ -27,6 +28,12 @@ export const galaxyInstall = group(
   'What to install:',
 );
 
+/** `kplay galaxy list`. */
+export const galaxyList = group({
+  path: { type: type.path, flag: '-p, --path <directory>', help: 'list what is there too, before roles_path and collections_path' },
+  pathToo: { type: type.path, flag: '--roles-path, --collections-path <directory>', help: 'the same', isHidden: true, conflicts: ['path'] },
+});
+
 export const galaxyServer = group(
   {
     server: {
@@ -36,6 +43,14 @@ export const galaxyServer = group(
       ansible: ['galaxy', 'server', 'ANSIBLE_GALAXY_SERVER'],
       docs: 'the Galaxy server, where there is no list',
       default: 'https://galaxy.ansible.com/api/',
+    },
+    galaxyTimeout: {
+      type: type.atLeast(1),
+      flag: '--timeout <seconds>',
+      help: 'give up a download after so long without data',
+      ansible: ['galaxy', 'server_timeout', 'ANSIBLE_GALAXY_SERVER_TIMEOUT'],
+      docs: 'seconds without data after which a download from Galaxy is given up',
+      default: LIMITS.galaxyStall.max,
     },
     serverList: {
       type: type.list,
