@@ -3,7 +3,7 @@ import { KplayError } from '../../model/errors.ts';
 import type { Change, Fields, Mode } from '../../model/module.ts';
 import { type Algorithm, ALGORITHMS, digests } from '../../probes/digest.ts';
 import { type Stat, stat } from '../../probes/stat.ts';
-import { argsOf, bool, dict, int, list, optional, path, str } from '../arguments/args.ts';
+import { argsOf, bool, dict, int, list, listOf, optional, path, str } from '../arguments/args.ts';
 import {
   accountProbes,
   attributeArgs,
@@ -17,7 +17,8 @@ import {
   pathFields,
 } from '../files/attributes.ts';
 import { defineModule } from '../arguments/define.ts';
-import { type HttpResponse, type HttpRequest, httpScript, parseResponse } from './http.ts';
+import type { HttpResponse } from './http.ts';
+import { parseAnswer, type RedirectedRequest, requestScript } from './redirect.ts';
 import { httpProbe } from './http-probe.ts';
 import { parseSavedFile, saveFileScript } from './saved-file.ts';
 
@@ -44,7 +45,7 @@ const args = argsOf(() => ({
   decompress: bool.default(true).describe('Taken: no compressed answer is asked for.'),
   ciphers: optional(list).describe('Taken and ignored.'),
   use_gssapi: bool.default(false).describe('Taken and ignored.'),
-  unredirected_headers: list.default([]).describe('Taken and ignored.'),
+  unredirected_headers: listOf(str).default([]).describe('Headers that are not sent after a redirect.'),
   ...attributeArgs,
 })).superRefine(({ url, checksum }, context) => {
   if (!/^(?:https?|file):\/\//i.test(url)) context.addIssue(`unknown url type: ${url}`);
@@ -72,7 +73,7 @@ const checksumOf = ({ checksum }: Args): readonly [algorithm: Algorithm, digest:
 /** The last part of the URL's path. */
 const nameOf = (url: string): string => new URL(url).pathname.split('/').at(-1) || 'index.html';
 
-const requestOf = (params: Args, url: string, method: string, newerThan: string | undefined): HttpRequest => ({
+const requestOf = (params: Args, url: string, method: string, newerThan: string | undefined): RedirectedRequest => ({
   url,
   method,
   headers: [
@@ -80,6 +81,8 @@ const requestOf = (params: Args, url: string, method: string, newerThan: string 
     ...(params.force ? ([['Cache-Control', 'no-cache']] as const) : []),
   ],
   follow: true,
+  unredirected: params.unredirected_headers,
+  isLoginHeader: params.force_basic_auth,
   validateCerts: params.validate_certs,
   timeoutSeconds: params.timeout,
   useProxy: params.use_proxy,
@@ -176,7 +179,7 @@ export const getUrl = defineModule<Seen, Plan>()({
     if (!planned.fetches) return [{ script: applyAttributes(at.path, planned.attributes) }];
     const [algorithm = 'sha256'] = checksumOf(params) ?? [];
     const saveScript = saveFileScript({ at, algorithm, digest: planned.wanted, attributes: planned.attributes, backup: params.backup });
-    return [{ script: httpScript(requestOf(params, params.url, 'GET', planned.newerThan), saveScript, 'much') }];
+    return [{ script: requestScript(requestOf(params, params.url, 'GET', planned.newerThan), saveScript, 'much') }];
   },
 
   result(params, { at }, { fetches, changes }, outputs): Fields {
@@ -186,7 +189,7 @@ export const getUrl = defineModule<Seen, Plan>()({
       const moved = changes.length > 0 ? 'file already exists but file attributes changed' : 'file already exists';
       return { ...idle, changed: changes.length > 0, msg: fetches ? '' : moved };
     }
-    const answer = parseResponse(outputs[0].stdout);
+    const answer = parseAnswer(outputs[0].stdout);
     const { became, dest, old, now, md5, backup, node } = parseSavedFile(answer);
     if (became === 'refused') throw requestError(params, answer);
     const length = answer.headers.findLast(([name]) => name.toLowerCase() === 'content-length')?.[1] ?? 'unknown';

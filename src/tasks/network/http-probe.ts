@@ -1,7 +1,8 @@
 import { randomUUID } from 'node:crypto';
 import { KplayError } from '../../model/errors.ts';
 import type { ProbeKind } from '../../model/probe.ts';
-import { type HttpRequest, type HttpResponse, httpScript, parseResponse } from './http.ts';
+import type { HttpResponse } from './http.ts';
+import { parseAnswer, type RedirectedRequest, requestScript } from './redirect.ts';
 
 /** One request for each subject, which is that request as JSON. */
 export const httpProbe: ProbeKind<HttpResponse> = {
@@ -9,7 +10,9 @@ export const httpProbe: ProbeKind<HttpResponse> = {
   looksAt: 'outside',
   script: subjects => {
     const boundary = randomUUID();
-    const asks = subjects.map(subject => `(\n${httpScript(JSON.parse(subject) as HttpRequest, 'cat "$d/b"')}\n)\necho ${boundary}`);
+    const asks = subjects.map(
+      subject => `(\n${requestScript(JSON.parse(subject) as RedirectedRequest, 'cat "$d/b"')}\n)\necho ${boundary}`,
+    );
     return `echo ${boundary}\n${asks.join('\n')}`;
   },
   parse(stdout, subjects) {
@@ -19,7 +22,7 @@ export const httpProbe: ProbeKind<HttpResponse> = {
       const end = stdout.indexOf(boundary, from);
       const answer = stdout.subarray(from, end);
       from = end + boundary.length;
-      return end < 0 ? new KplayError('E_PROBE', 'the web server could not be asked') : parseResponse(answer);
+      return end < 0 ? new KplayError('E_PROBE', 'the web server could not be asked') : parseAnswer(answer);
     });
   },
 };

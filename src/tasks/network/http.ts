@@ -7,6 +7,8 @@ import { COPY_DEST_ATTRIBUTES } from '../files/atomic-write.ts';
 /** An HTTP request, for any of the programs that can make it. */
 export interface HttpRequest {
   readonly url: string;
+  /** A shell variable that has the URL to ask instead. */
+  readonly urlVariable?: string;
   readonly method: string;
   readonly headers: readonly (readonly [name: string, value: string])[];
   /** The body is on stdin; undefined: there is none. `file`: it is in a file of the target instead. */
@@ -14,6 +16,8 @@ export interface HttpRequest {
   readonly user?: string;
   readonly password?: string;
   readonly follow: boolean;
+  /** Rules out busybox' wget, which always follows redirects. */
+  readonly mustNotFollow?: boolean;
   readonly validateCerts: boolean;
   readonly timeoutSeconds: number;
   readonly caPath?: string;
@@ -47,7 +51,7 @@ const curlConfig = (request: HttpRequest): string => {
   const { method, body } = request;
   const natural = method === 'GET' ? body === undefined : method === 'POST' && body !== undefined;
   const lines: (string | undefined)[] = [
-    `url = ${curlQuote(request.url)}`,
+    request.urlVariable === undefined ? `url = ${curlQuote(request.url)}` : undefined,
     method === 'HEAD' ? 'head' : natural ? undefined : `request = ${curlQuote(method)}`,
     ...request.headers.map(([name, value]) => `header = ${curlQuote(value === '' ? `${name};` : `${name}: ${value}`)}`),
     body === undefined ? undefined : `data-binary = ${curlQuote(body === 'stdin' ? '@-' : `@${body.file}`)}`,
@@ -91,6 +95,7 @@ const wgetConfig = (request: HttpRequest): readonly string[] | undefined => {
 /** busybox' wget supports GET and POST only, no client certificates, and no bodies of errors; headers must be arguments. */
 const busyboxArguments = (request: HttpRequest): readonly string[] | undefined => {
   const { method, body, user } = request;
+  if (request.mustNotFollow) return undefined;
   if (!(method === 'GET' && body === undefined) && !(method === 'POST' && body === 'stdin')) return undefined;
   if (user !== undefined || request.unixSocket !== undefined || request.clientCert !== undefined || request.caPath !== undefined)
     return undefined;
@@ -129,6 +134,8 @@ const unlessBroken = (size: 'little' | 'much'): string => sh`if [ -n "$broken" ]
   : >"$d/b"
 fi`;
 
+const APPEND_URL = sh`printf '%s\n' "$url" | sed 's/[\\"]/\\&/g; s/.*/url = "&"/' >>"$d/c"`;
+
 /** What `file:` names is on the host itself; it answers as a server would. */
 const readFile = (url: string): string => sh`: && {
   if cat -- ${decodeURIComponent(new URL(url).pathname)} >"$d/b" 2>"$d/e"; then
@@ -142,17 +149,18 @@ const readFile = (url: string): string => sh`: && {
  * in $d/b; with `\0` between.
  */
 export const httpScript = (request: HttpRequest, saveScript: string, size: 'little' | 'much' = 'little'): string => {
-  const { url, method, body, newerThan } = request;
+  const { url, urlVariable, method, body, newerThan } = request;
   const [wget, busybox] = [wgetConfig(request), busyboxArguments(request)];
   const stdin = body === 'stdin';
   return sh`${raw(PREPARE)}
 ${raw(size === 'much' ? BODY_ON_DISK : BODY_LIMITED)}
 newer=; ${raw(newerThan === undefined ? ':' : sh`newer=${newerThan}; [ -f "$newer" ] || newer=`)}
-tool=; broken=; status=-1; url=${url}
+tool=; broken=; status=-1; url=${urlVariable === undefined ? url : raw(`$${urlVariable}`)}
 if ${raw(url.startsWith('file:') ? readFile(url) : 'false')}; then tool=file
 elif command -v curl >/dev/null 2>&1; then
   tool=curl
   printf '%s\n' ${curlConfig(request)} >"$d/c"
+  ${raw(urlVariable === undefined ? ':' : APPEND_URL)}
   out=$(curl -K "$d/c" ${raw('${newer:+-z "$newer"}')} -D "$d/h" -o "$d/b" -w '%{http_code} %{url_effective}' ${raw(stdin ? '' : '</dev/null')} 2>"$d/e")
   # Partial file, write error, timeout, receive error, HTTP/2 errors.
   case $? in 18 | 23 | 28 | 56 | 16 | 92) broken=1 ;; esac
@@ -162,7 +170,7 @@ elif ${raw(wget === undefined ? 'false' : 'wget --version >/dev/null 2>&1')}; th
   tool=wget
   ${raw(stdin ? 'cat >"$d/body"' : ':')}
   printf '%s\n' ${(wget ?? []).join('\n')} >"$d/c"
-  wget --config="$d/c" -S -O "$d/b" --method=${method} ${raw(stdin ? '--body-file="$d/body"' : '')} ${url} 2>"$d/e" </dev/null
+  wget --config="$d/c" -S -O "$d/b" --method=${method} ${raw(stdin ? '--body-file="$d/body"' : '')} "$url" 2>"$d/e" </dev/null
   # File error, network failure.
   case $? in 3 | 4) broken=1 ;; esac
   sed -n 's/^  //p' "$d/e" >"$d/h"
@@ -171,7 +179,7 @@ elif ${raw(busybox === undefined ? 'false' : 'command -v wget >/dev/null 2>&1 &&
   ${raw(stdin ? 'cat >"$d/body"' : ':')}
   # Some builds crash on -T.
   slow=; ! command -v timeout >/dev/null 2>&1 || slow='timeout '${request.timeoutSeconds}
-  $slow wget -S -O "$d/b" ${busybox ?? []} ${raw(stdin ? '--post-file "$d/body"' : '')} ${url} 2>"$d/e" </dev/null ||
+  $slow wget -S -O "$d/b" ${busybox ?? []} ${raw(stdin ? '--post-file "$d/body"' : '')} "$url" 2>"$d/e" </dev/null ||
     grep -q 'server returned error' "$d/e" || broken=1
   sed -n 's/^  //p' "$d/e" >"$d/h"
 fi

@@ -11,7 +11,8 @@ import { escapeGlob } from '../../shell/expand.ts';
 import { nodeFields } from '../files/attributes.ts';
 import { any, argsOf, bool, choice, dict, int, list, listOf, optional, path, str } from '../arguments/args.ts';
 import { definePrepared } from '../arguments/define.ts';
-import { type HttpResponse, httpScript, parseResponse } from './http.ts';
+import type { HttpResponse } from './http.ts';
+import { parseAnswer, requestScript, withoutLogin } from './redirect.ts';
 import { type SavedBody, saveBodyScript, parseSavedBody } from './saved-body.ts';
 
 const args = argsOf(() => ({
@@ -52,7 +53,7 @@ const args = argsOf(() => ({
   unix_socket: optional(path).describe('Ask through this socket.'),
   use_gssapi: bool.default(false).describe('Taken and ignored.'),
   ciphers: optional(list).describe('Taken and ignored.'),
-  unredirected_headers: list.default([]).describe('Taken and ignored.'),
+  unredirected_headers: listOf(str).default([]).describe('Headers that are not sent after a redirect.'),
   decompress: bool.default(true).describe('Taken: no compressed answer is asked for.'),
 })).superRefine(({ method, body, src }, context) => {
   if (!/^[A-Z]+$/.test(method.toUpperCase()))
@@ -141,7 +142,8 @@ const cookieFields = (headers: HttpResponse['headers']): Fields => {
 const JSON_TYPE = /^[^/;]+\/(?:[^;+]*\+)?(?:json|javascript)\s*(?:;|$)/i;
 
 const resultFields = (params: UriArgs, answer: HttpResponse, kept: SavedBody): Fields => {
-  const { status, url, headers, elapsedSeconds } = answer;
+  const { status, headers, elapsedSeconds } = answer;
+  const [url, asked] = [withoutLogin(answer.url), withoutLogin(params.url)];
   const fields = headerFields(headers);
   const type = String(fields['content_type'] ?? '');
   const content = kept.body.toString(/charset="?(iso-8859-1|latin-?1)/i.test(type) ? 'latin1' : 'utf8');
@@ -157,11 +159,11 @@ const resultFields = (params: UriArgs, answer: HttpResponse, kept: SavedBody): F
         : `HTTP Error ${status}: ${answer.reason}`;
   return {
     ...fields,
-    ...(typeof fields['location'] === 'string' ? { location: new URL(fields['location'], params.url).href } : {}),
+    ...(typeof fields['location'] === 'string' ? { location: withoutLogin(new URL(fields['location'], asked).href) } : {}),
     changed: isOk && kept.isWritten,
     ...(isGood ? cookieFields(headers) : {}),
     elapsed: elapsedSeconds,
-    redirected: sameUrl(url) !== sameUrl(params.url),
+    redirected: sameUrl(url) !== sameUrl(asked),
     status,
     url,
     ...(kept.path === undefined || status === -1 ? {} : { path: kept.path, ...nodeFields(kept.node) }),
@@ -204,7 +206,7 @@ export const uri = definePrepared<Seen, Prepared>()({
 
   analyze: (ready, seen) =>
     skipReason(ready, seen) === undefined
-      ? [{ key: 'request', before: null, after: `${ready.args.method.toUpperCase()} ${ready.args.url}` }]
+      ? [{ key: 'request', before: null, after: `${ready.args.method.toUpperCase()} ${withoutLogin(ready.args.url)}` }]
       : [],
 
   act(ready) {
@@ -216,6 +218,8 @@ export const uri = definePrepared<Seen, Prepared>()({
       method: params.method.toUpperCase(),
       headers: headersOf(ready),
       follow: follows(params),
+      unredirected: params.unredirected_headers,
+      isLoginHeader: params.force_basic_auth,
       validateCerts: params.validate_certs,
       timeoutSeconds: params.timeout,
       useProxy: params.use_proxy,
@@ -231,12 +235,8 @@ export const uri = definePrepared<Seen, Prepared>()({
       ...(unix_socket === undefined ? {} : { unixSocket: unix_socket }),
       ...(dest === undefined || params.force ? {} : { newerThan: dest }),
     };
-    return [
-      {
-        script: httpScript(request, saveBodyScript(params), params.dest === undefined ? 'little' : 'much'),
-        ...(body === undefined ? {} : { stdin: body }),
-      },
-    ];
+    const script = requestScript(request, saveBodyScript(params), dest === undefined ? 'little' : 'much');
+    return [{ script, ...(body === undefined ? {} : { stdin: body }) }];
   },
 
   result(ready, seen, _changes, outputs) {
@@ -244,7 +244,7 @@ export const uri = definePrepared<Seen, Prepared>()({
     const [output] = outputs ?? [];
     if (output === undefined)
       return { changed: false, stdout: skipReason(ready, seen) ?? '', stdout_lines: splitLines(skipReason(ready, seen) ?? '') };
-    const answer = parseResponse(output.stdout);
+    const answer = parseAnswer(output.stdout);
     return resultFields(ready.args, answer, parseSavedBody(answer.saved));
   },
 });

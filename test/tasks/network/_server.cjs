@@ -55,8 +55,17 @@ const answers = {
     });
   },
 };
+/** `/go/302?to=…` redirects; `/a/…` answers with what a redirect may change of a request. */
+const redirecting = async (request, response) => {
+  const { method, headers, url } = request;
+  const { pathname, searchParams } = new URL(url, 'http://x');
+  const body = await require('node:stream/consumers').text(request);
+  const status = Number(/^\/go\/(\d+)$/.exec(pathname)?.[1] ?? 200);
+  response.writeHead(status, { 'content-type': 'application/json', ...(status !== 200 && { location: searchParams.get('to') }) });
+  response.end(JSON.stringify({ method, pathname, body, auth: headers.authorization, key: headers['x-key'], other: headers['x-other'] }));
+};
 const server = createServer((request, response) => {
-  const answer = answers[request.url];
+  const answer = /^\/(?:go|a)\b/.test(request.url) ? redirecting : answers[request.url];
   if (answer) answer(request, response);
   else response.writeHead(500).end();
 });
