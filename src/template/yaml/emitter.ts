@@ -16,7 +16,7 @@ export interface YamlLayout {
   readonly explicitEnd: boolean;
   /** Texts of several lines are literal blocks; `readable` ones lose what would keep them from it. */
   readonly blocks?: 'exact' | 'readable';
-  /** What is held in several places is written once and referred to there; what is encrypted stays so. */
+  /** What is held in several places is written once and referred to there. */
   readonly references?: boolean;
 }
 
@@ -107,7 +107,7 @@ class Emitter {
       if (anchor.written) return;
       anchor.written = true;
     }
-    if (value instanceof VaultedText && this.#layout.references) return this.#encrypted(value.ciphertext);
+    if (value instanceof VaultedText) return this.#encrypted(value.ciphertext);
     const scalar = scalarOf(value);
     if (scalar) return this.#scalar(scalar, place);
     if (Array.isArray(value)) return this.#sequence(value, place);
@@ -116,7 +116,7 @@ class Emitter {
   }
   #inFlow(children: readonly Value[]): boolean {
     if (this.#flowLevel > 0 || children.length === 0 || this.#layout.flow === 'all') return true;
-    return this.#layout.flow === 'leaves' && children.every(child => scalarOf(child) !== undefined);
+    return this.#layout.flow === 'leaves' && children.every(child => !(child instanceof VaultedText) && scalarOf(child) !== undefined);
   }
 
   #sequence(items: readonly Value[], { inMapping }: Place): void {
@@ -223,10 +223,10 @@ class Emitter {
     }
     if (breaks) this.#newLine();
   }
-  /** As it was written: a literal block. */
+  /** As it was written: a literal block, where one may stand. */
   #encrypted(ciphertext: string): void {
     this.#indicator('!vault', { space: true });
-    this.#indented(true, false, () => this.#literal(ciphertext));
+    this.#indented(true, false, () => (this.#flowLevel > 0 ? this.#double(ciphertext, true) : this.#literal(ciphertext)));
   }
   /** Its head says how deep it stands, where it begins with white space, and which of its last line breaks count. */
   #literal(text: string): void {
