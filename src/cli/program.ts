@@ -1,4 +1,5 @@
 import { Command, CommanderError, Option } from 'commander';
+import { escapeControls } from '../model/text/controls.ts';
 import { COMMANDS, type CommandDefinition, nameOf } from './commands/index.ts';
 import { EXAMPLES, EXIT_CODES, PURPOSE } from './docs/about.ts';
 import { EXIT } from './exit-codes.ts';
@@ -32,7 +33,7 @@ export const runCli = async (argv: readonly string[], system: System): Promise<n
     const known = asKplayError(error);
     const dashed = argv.find(word => DASHED.test(word));
     const told = dashed === undefined ? known : extendError(known, { hint: `${dashed} begins with a dash: options begin with hyphens` });
-    system.stderr.write(errorText(told, readSource));
+    system.stderr.write(escapeControls(errorText(told, readSource)));
     return exitCodeOf(known);
   }
 };

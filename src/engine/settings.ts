@@ -3,6 +3,7 @@ import type { VarsPlugins } from '../vars/host.ts';
 import type { Clock } from '../model/clock.ts';
 import type { Emit, Origin } from '../model/event.ts';
 import type { Catalog } from '../model/catalog.ts';
+import type { Secrets } from '../model/secrets.ts';
 import type { Address, Connector } from '../model/session.ts';
 import type { Inventory } from '../inventory/inventory.ts';
 import type { CompileOptions, Files } from '../playbook/options.ts';
@@ -108,6 +109,8 @@ export interface RunOptions extends FactRules {
   readonly guards: ReadonlyMap<string, string>;
   /** `guard@host`: refusals that the user has overridden. */
   readonly overrides: ReadonlySet<string>;
+  /** The run adds the secrets that it meets. */
+  readonly secrets: Secrets;
   /** Left out: nothing is noted, and the run cannot be resumed. */
   readonly journal?: Journal;
   /** Left out: this process has all hosts. */

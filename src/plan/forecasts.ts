@@ -1,5 +1,6 @@
 import type { Turn } from '../engine/task/overseer.ts';
-import type { Plain } from '../model/module.ts';
+import type { Fields, Plain } from '../model/module.ts';
+import { withLeaves } from '../model/secrets.ts';
 import type { Plan, PlannedTask, Proof, Prospect } from '../model/plan.ts';
 import { taskName } from '../playbook/select.ts';
 import { Forecast, type Heading } from './forecast.ts';
@@ -36,10 +37,16 @@ export class Forecasts {
   plan(recap: readonly string[], censor: (text: string) => string): Plan {
     const hosts = [...new Set([...recap, ...this.#hosts])];
     const order = new Map(hosts.map((host, index) => [host, index]));
-    const tasks = [...this.#entries].map(([id, { forecasts, name, ...entry }]): PlannedTask => {
+    const tasks = [...this.#entries].map(([id, { forecasts, name, play, ...entry }]): PlannedTask => {
       const sorted = forecasts.toSorted((a, b) => (order.get(a.host) ?? 0) - (order.get(b.host) ?? 0));
       const equal = Map.groupBy(sorted, forecast => JSON.stringify(forecast.prospect));
-      return { id, ...entry, name: censor(name), prospects: [...equal.values()].map(group => prospectOf(group, censor)) };
+      return {
+        id,
+        play: censor(play),
+        ...entry,
+        name: censor(name),
+        prospects: [...equal.values()].map(group => prospectOf(group, censor)),
+      };
     });
     return { hosts, tasks };
   }
@@ -49,12 +56,16 @@ const prospectOf = (group: readonly Forecast[], censor: (text: string) => string
   const proven = group.filter(({ proofs }) => proofs.length > 0);
   const proofs: Record<string, readonly Proof[]> = Object.fromEntries(proven.map(({ host, proofs: own }) => [host, own]));
   const { changes, until, message, guard, ...prospect } = group[0]!.prospect;
-  const censored = <T>(value: T): T =>
-    JSON.parse(JSON.stringify(value), (_key, inner: Plain) => (typeof inner === 'string' ? censor(inner) : inner)) as T;
+  const censored = <T>(value: T): T => {
+    const leaf = (inner: string | number): Plain => (censor(String(inner)) === String(inner) ? inner : censor(String(inner)));
+    return Object.fromEntries(
+      Object.entries(value as Fields).map(([key, item]) => [key, key === 'diff' ? censored(item) : withLeaves(item, leaf)]),
+    ) as T;
+  };
   return {
     ...prospect,
     changes: changes.map(({ key, ...values }) => ({ key: key === 'content' || key === 'state' ? key : censor(key), ...censored(values) })),
-    ...(until && { until: 'task' in until ? { ...until, task: censor(until.task) } : until }),
+    ...(until && { until: 'task' in until ? { ...until, task: censor(until.task) } : censored(until) }),
     ...(message !== undefined && { message: censor(message) }),
     ...(guard && { guard: censored(guard) }),
     hosts: group.map(({ host }) => host),

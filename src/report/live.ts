@@ -2,7 +2,7 @@ import { Listr, ListrLogger, ProcessOutput } from 'listr2';
 import type { Event } from '../model/event.ts';
 import { LiveLines } from './live-lines.ts';
 import { LiveModel } from './live-model.ts';
-import { painter } from './paint.ts';
+import { forTerminal, painter, terminalWriter } from './paint.ts';
 import type { PlainOptions } from './plain.ts';
 import type { Report } from './report.ts';
 
@@ -26,7 +26,8 @@ const REFRESH_MS = 500;
  * changed, failures, differences, debug messages, a line for each play that is over, and the recap.
  */
 export const liveReport = (screen: Screen, options: LiveOptions): Report => {
-  const { warn = text => void screen.write(text), color, now = Date.now } = options;
+  const write = terminalWriter(screen, options.color);
+  const { warn = write, color, now = Date.now } = options;
   let play: LiveModel | undefined;
   let drawing: Drawing | undefined;
   // What is printed and who asks take turns with what is drawn.
@@ -39,7 +40,7 @@ export const liveReport = (screen: Screen, options: LiveOptions): Report => {
         return await work();
       } finally {
         const shown = play;
-        if (shown) drawing = new Drawing(() => textOf(shown, screen, now()), screen, color);
+        if (shown) drawing = new Drawing(() => forTerminal(textOf(shown, screen, now()), color), screen, color);
       }
     });
     turn = done.catch(() => undefined);
@@ -53,7 +54,7 @@ export const liveReport = (screen: Screen, options: LiveOptions): Report => {
     unprinted.push(work);
     if (unprinted.length === 1) void aside(printAll);
   };
-  const lines = new LiveLines(text => print(() => void screen.write(text)), { ...options, warn: text => print(() => warn(text)) });
+  const lines = new LiveLines(text => print(() => write(text)), { ...options, warn: text => print(() => warn(text)) });
   const timer = setInterval(() => lines.release(now()), REFRESH_MS).unref();
   const finish = (): void => {
     if (!play) return;
@@ -61,7 +62,7 @@ export const liveReport = (screen: Screen, options: LiveOptions): Report => {
     const { line, failed } = play.summary(now(), screen.columns - '✔ '.length);
     play = undefined;
     const paint = painter(color);
-    print(() => void screen.write(`${failed ? paint('failed', '✖') : paint('ok', '✔')} ${line}\n`));
+    print(() => write(`${failed ? paint('failed', '✖') : paint('ok', '✔')} ${line}\n`));
   };
   const handle = (event: Event): void => {
     if (event.type === 'play-start') {

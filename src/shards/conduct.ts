@@ -12,7 +12,7 @@ export interface Seat {
   readonly wire: Wire<ToShard, FromShard>;
   readonly order: Part;
 }
-export interface Conducting extends Pick<RunOptions, 'run' | 'origin' | 'inventory' | 'emit' | 'clock' | 'signal'> {
+export interface Conducting extends Pick<RunOptions, 'run' | 'origin' | 'inventory' | 'emit' | 'clock' | 'signal' | 'secrets'> {
   /** A shard has decrypted something, which reports must hide. */
   readonly onDecrypted: (opened: OpenedText) => void;
 }
@@ -33,7 +33,7 @@ export const conduct = async (seats: readonly Seat[], options: Conducting): Prom
     Object.fromEntries([...inventory.hosts.keys()].flatMap(host => (counts.has(host) ? [[host, counts.get(host)!]] : [])));
   const emit: Emit = event =>
     stats.emit(event.type === 'playbook-end' ? { ...event, hosts: inOrder(new Map(Object.entries(event.hosts))) } : event);
-  const table = new Table(seats, new MergedEvents(seats.length, emit), options.onDecrypted);
+  const table = new Table(seats, new MergedEvents(seats.length, emit), options);
   const interrupt = (): void => table.tellAll({ type: 'interrupt' });
   signal.throwIfAborted();
   signal.addEventListener('abort', interrupt);
@@ -54,13 +54,13 @@ class Table {
   readonly events: MergedEvents;
   failure: { readonly error: KplayError; readonly exitCode: number } | undefined;
   readonly #seats: readonly Seat[];
-  readonly #onDecrypted: Conducting['onDecrypted'];
+  readonly #options: Conducting;
   readonly #said = new Map<Seat, object>();
 
-  constructor(seats: readonly Seat[], events: MergedEvents, onDecrypted: Conducting['onDecrypted']) {
+  constructor(seats: readonly Seat[], events: MergedEvents, options: Conducting) {
     this.#seats = seats;
     this.events = events;
-    this.#onDecrypted = onDecrypted;
+    this.#options = options;
   }
 
   tellAll(message: ToShard): void {
@@ -75,7 +75,8 @@ class Table {
         return this.#end(message.exitCode, message.error && new KplayError(message.error.code, message.error.message, message.error));
       if (message.type === 'ready') wire.send({ type: 'order', order });
       else if (message.type === 'event') this.events.handle(order.index, message.event);
-      else if (message.type === 'decrypted') this.#onDecrypted(message.opened);
+      else if (message.type === 'decrypted') this.#options.onDecrypted(message.opened);
+      else if (message.type === 'secret') this.#options.secrets.add(message.name, message.value, message.origin);
       else this.#meet(seat, message.said);
     }
     return this.#end(1, lost(order));

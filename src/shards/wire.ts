@@ -5,6 +5,7 @@ import type { ErrorCode, ErrorFacts } from '../model/errors.ts';
 import type { Event, Untimed } from '../model/event.ts';
 import { parseJson, parsePlain } from '../model/json.ts';
 import type { OpenedText } from '../vault/vault.ts';
+import type { AddedSecret } from '../model/secrets.ts';
 
 /** From the controller. `stop`: another shard has ended, so there is no next meeting. */
 export type ToShard =
@@ -15,6 +16,7 @@ export type FromShard =
   | { readonly type: 'ready' }
   | { readonly type: 'event'; readonly event: Untimed<Event> }
   | { readonly type: 'meet'; readonly said: object }
+  | ({ readonly type: 'secret' } & AddedSecret)
   | { readonly type: 'decrypted'; readonly opened: OpenedText }
   | { readonly type: 'end'; readonly exitCode: number; readonly error?: ToldError };
 export interface ToldError extends Pick<ErrorFacts, 'at' | 'detail' | 'hint'> {

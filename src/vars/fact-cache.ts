@@ -1,4 +1,4 @@
-import { chmodSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { makeDirectory } from '../model/files/make-directory.ts';
 import { fileAt } from '../model/file-at.ts';
@@ -15,6 +15,8 @@ export interface FactCacheSettings {
   /** Older files do not count; 0: all do. */
   readonly maxAgeMs: number;
   readonly now: () => number;
+  /** Whether a text holds a secret. */
+  readonly hasSecret: (text: string) => boolean;
   /** Told what cannot be read or written; the facts are then those of this run only. */
   readonly warn: (message: string) => void;
 }
@@ -26,6 +28,7 @@ export interface FactCacheSettings {
 export class FactCache {
   readonly #settings: FactCacheSettings;
   #isWritable = true;
+  readonly #warnedOf = new Set<string>();
   constructor(settings: FactCacheSettings) {
     this.#settings = settings;
   }
@@ -46,17 +49,16 @@ export class FactCache {
     return new Map();
   }
 
-  /** Replaces the file in one step. What Vault encrypted is left out: it would be plain text on the disk, or a host's word for what to decrypt. */
+  /** Replaces the file in one step. A fact with a secret in it is left out whole: redacted, a later run would take it for the real value. */
   write(host: string, facts: Vars): void {
     const file = this.#fileOf(host);
     if (file === undefined || !this.#isWritable) return;
-    const kept = new Map<Value, Value>([...facts].filter(([, value]) => !isSecret(value)));
+    const kept = this.#withoutSecrets(facts);
     const { folder, warn } = this.#settings;
     const unfinished = join(folder, `.${process.pid}.new`);
     try {
       makeDirectory(folder);
-      writeFileSync(unfinished, toJson(kept, { indent: 4, sortKeys: true }));
-      chmodSync(unfinished, 0o644);
+      writeFileSync(unfinished, toJson(kept, { indent: 4, sortKeys: true }), { mode: 0o600 });
       renameSync(unfinished, file);
     } catch (error) {
       this.#isWritable = false;
@@ -69,6 +71,20 @@ export class FactCache {
     if (file !== undefined) rmSync(file, { force: true });
   }
 
+  #withoutSecrets(facts: Vars): Map<Value, Value> {
+    const { hasSecret, warn } = this.#settings;
+    const kept = new Map<Value, Value>(facts);
+    for (const [name, value] of facts) {
+      if (!isSecret(value, hasSecret)) continue;
+      kept.delete(name);
+      // The module's own facts are incomplete now, so `gathering: smart` has to gather them again.
+      if (name.startsWith('ansible_')) for (const mark of GATHERED) kept.delete(mark);
+      if (!this.#warnedOf.has(name)) warn(`the fact ${name} holds a secret and is not cached: later runs have to set or gather it again`);
+      this.#warnedOf.add(name);
+    }
+    return kept;
+  }
+
   /** None for a host whose name is a path. */
   #fileOf(host: string): string | undefined {
     const { folder, prefix } = this.#settings;
@@ -76,8 +92,10 @@ export class FactCache {
   }
 }
 
-const isSecret = (value: Value): boolean => {
-  if (Array.isArray(value)) return value.some(isSecret);
-  return value instanceof Map ? [...value.values()].some(isSecret) : value instanceof VaultedText;
+const GATHERED = ['module_setup', '_ansible_facts_gathered'];
+
+const isSecret = (value: Value, hasSecret: (text: string) => boolean): boolean => {
+  if (Array.isArray(value) || value instanceof Map) return [...value].some(item => isSecret(item, hasSecret));
+  return value instanceof VaultedText || (value !== null && typeof value !== 'boolean' && hasSecret(String(value)));
 };
 const whyOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));

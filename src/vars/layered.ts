@@ -21,7 +21,7 @@ export interface Layer {
 }
 
 /** Evaluates the templates in a value: `Templar.resolve` for variables. */
-export type Resolve = (value: Value, scope: Scope) => Value;
+export type Resolve = (value: Value, scope: Scope, name?: string) => Value;
 
 /** Layers of variables seen as one. */
 export interface LayeredScope extends Scope {
@@ -188,7 +188,7 @@ class LayeredVariables implements LayeredScope {
     checkLimit('E_TEMPLATE', 'templateDepth', `the chain of variables that leads to ${name}`, this.#evaluating.size + 1);
     this.#evaluating.add(name);
     try {
-      return this.#resolve(value, this);
+      return this.#resolve(value, this, name);
     } catch (error) {
       // Ansible hands on an undefined value, so that `default` and `is defined` may still look at it.
       if (error instanceof KplayError && error.code === 'E_UNDEFINED') return new Undefined(`${str(value)}: ${error.message}`, false, name);

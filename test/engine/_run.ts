@@ -18,6 +18,7 @@ import type { TemplateIo } from '../../src/template/io.ts';
 import { anyModule } from '../../src/tasks/arguments/define.ts';
 import { fakeModules } from './_modules.ts';
 import { BREAKS, type Rule } from './_rules.ts';
+import { Secrets } from '../../src/model/secrets.ts';
 
 export interface Options {
   readonly window?: number;
@@ -112,6 +113,7 @@ export const runOn = async (
     clock: world.clock,
     guards: options.guards ?? new Map(),
     overrides: new Set(),
+    secrets: options.journal?.secrets ?? new Secrets(),
     ...(options.journal && { journal: options.journal }),
     emit: event => events.push({ time: '', ...event } as Event),
     signal: options.signal ?? new AbortController().signal,

@@ -39,7 +39,14 @@ const NOT_QUICK: readonly string[] = ['test/engine/task/lookahead.test.ts', 'tes
 /** How many cases generated tests try in the faster tiers. The full count is each test's own default. */
 const CASE_COUNTS: Readonly<Record<Tier, Readonly<Record<string, string>>>> = {
   quick: { KPLAY_LIMIT_RUNS: '25', KPLAY_SHARD_RUNS: '30' },
-  ci: { KPLAY_LIMIT_RUNS: '25', KPLAY_CHAIN_RUNS: '20', KPLAY_RANDOM_PLANS: '4', KPLAY_RANDOM_PLAYBOOKS: '25', KPLAY_SHARD_RUNS: '60' },
+  ci: {
+    KPLAY_SECRET_RUNS: '2',
+    KPLAY_LIMIT_RUNS: '25',
+    KPLAY_CHAIN_RUNS: '20',
+    KPLAY_RANDOM_PLANS: '4',
+    KPLAY_RANDOM_PLAYBOOKS: '25',
+    KPLAY_SHARD_RUNS: '60',
+  },
   e2e: {},
 };
 

@@ -12,9 +12,21 @@ const NOW = Date.parse('2026-02-01T12:00:00Z');
 const cacheIn = (folder: string, more: { readonly prefix?: string; readonly maxAgeMs?: number } = {}) => {
   const warnings: string[] = [];
   const warn = (message: string): void => void warnings.push(message);
-  return { warnings, cache: new FactCache({ folder, prefix: '', maxAgeMs: 0, now: () => NOW, warn, ...more }) };
+  return {
+    warnings,
+    cache: new FactCache({ folder, prefix: '', maxAgeMs: 0, now: () => NOW, hasSecret: text => text.includes('hush-hush'), warn, ...more }),
+  };
 };
 const newFolder = (): string => mkdtempSync(join(tmpdir(), 'kplay-facts-'));
+
+test('a fact with a secret is left out whole, and gathered facts that lack one do not count as gathered', () => {
+  const { cache, warnings } = cacheIn(newFolder());
+  const facts = new Map<string, Value>([['module_setup', true], ['kept', 1], ['join', [new Map([['a', 'x hush-hush']])]]]); // prettier-ignore
+  cache.write('h1', facts);
+  cache.write('h2', new Map([...facts, ['ansible_env', new Map([['hush-hush', 1]])]]));
+  expect(['h1', 'h2'].map(host => [...cache.read(host).keys()])).toEqual([['kept', 'module_setup'], ['kept']]);
+  expect(warnings).toEqual([expect.stringContaining('the fact join holds a secret'), expect.stringContaining('ansible_env')]);
+});
 
 test('any facts come back as they were', () => {
   const { cache } = cacheIn(join(newFolder(), 'made/when/needed'), { prefix: 'of_' });
@@ -93,6 +105,6 @@ describe.runIf(oracleBin)('Ansible', () => {
     expect(cache.read('h2')).toEqual(cache.read('h1'));
     const [ours, theirs] = ['of_h1', 'of_h2'].map(name => join(folder, name));
     expect(readFileSync(ours!, 'utf8')).toBe(readFileSync(theirs!, 'utf8'));
-    expect(statSync(ours!).mode).toBe(statSync(theirs!).mode);
+    expect(statSync(ours!).mode & 0o777).toBe(0o600);
   });
 });

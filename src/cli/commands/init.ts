@@ -19,6 +19,7 @@ import { hostSettings } from '../options/settings.ts';
 import { HostLinks } from '../run/host-links.ts';
 import { withReports } from '../run/reports.ts';
 import type { System } from '../system.ts';
+import { escapeControls } from '../../model/text/controls.ts';
 
 export type InitFlags = Options & ValuesOf<typeof newCluster.options>;
 
@@ -35,7 +36,7 @@ export const initCluster = async (name: string, words: readonly string[], flags:
     const results = await survey.inspect(targets);
     const failed = results.filter(result => 'error' in result);
     if (failed.length > 0) {
-      system.stderr.write(errorText(unreachableError(failed, targets.length), () => undefined));
+      system.stderr.write(escapeControls(errorText(unreachableError(failed, targets.length), () => undefined)));
       return EXIT.unreachable;
     }
     const reached = results.filter(result => 'host' in result);

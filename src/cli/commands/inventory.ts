@@ -1,4 +1,3 @@
-import { writeFileSync } from 'node:fs';
 import { KplayError } from '../../model/errors.ts';
 import { loadConfig } from '../options/config.ts';
 import type { inventoryFormat } from '../options/definitions/commands.ts';
@@ -8,6 +7,7 @@ import { inventorySettings } from '../options/settings.ts';
 import type { InventoryFormat, InventoryView } from '../run/inventory-text.ts';
 import type { System } from '../system.ts';
 import { openingText } from './version.ts';
+import { writePrivately } from '../private-file.ts';
 
 type InventoryFlags = Options & ValuesOf<typeof inventoryFormat.options>;
 
@@ -47,7 +47,7 @@ const viewOf = ({ list, graph, host, vars = false }: InventoryFlags, group = 'al
 
 const writeOutput = (file: string, text: string): void => {
   try {
-    writeFileSync(file, text);
+    writePrivately(file, text);
   } catch (cause) {
     throw new KplayError('E_FILE', `Unable to write to destination file (${file})`, { cause });
   }

@@ -10,6 +10,7 @@ import type { ValuesOf } from '../options/option.ts';
 import { hostSettings } from '../options/settings.ts';
 import { withReports } from '../run/reports.ts';
 import type { System } from '../system.ts';
+import { escapeControls } from '../../model/text/controls.ts';
 
 export type OperateFlags = Options & ValuesOf<typeof operating.options> & DeclaredFlags;
 
@@ -21,7 +22,7 @@ export const operateClusters = async (flags: OperateFlags, system: System): Prom
   const kubeconfig = kubeconfigOf(flags, system.env);
   return await withReports(settings, 'none', system, async io => {
     const [{ operate }, { handsOf }] = await Promise.all([import('../../operate/operate.ts'), import('../operate/hands.ts')]);
-    const log = (message: string): void => io.write(`${realClock.now().toISOString()} ${message}\n`);
+    const log = (message: string): void => io.write(`${realClock.now().toISOString()} ${escapeControls(message)}\n`);
     const hands = handsOf({ flags, config, system, io, inventories, kubeconfig, namespace, log });
     const identity = `${hostname()}-${process.pid}-${randomBytes(3).toString('hex')}`;
     await withDeclared(kubeconfig, io.signal, api =>

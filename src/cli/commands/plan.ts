@@ -1,6 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { resolve } from 'node:path';
 import { KplayError } from '../../model/errors.ts';
+import { escapeControls } from '../../model/text/controls.ts';
 import { HEAD, keptOptions, type PlanFile, readPlan, refuseUnwritable } from '../../plan/file.ts';
 import { isRefused, planText } from '../../report/plan/text.ts';
 import { EXIT } from '../exit-codes.ts';
@@ -29,8 +30,8 @@ export const planPlaybooks = async (
   return await withReports(settings, 'none', system, async io => {
     for (const message of config.warnings) io.emit({ type: 'warning', message });
     const how = { diff, runsReadOnly, salt: randomBytes(16).toString('base64url') };
-    const { exitCode, plan } = await makePlan({ ...settings, verbosity: 0 }, how, io);
-    if (!plan) return exitCode;
+    const { exitCode, plan, shown } = await makePlan({ ...settings, verbosity: 0 }, how, io);
+    if (!plan || !shown) return exitCode;
     const fromHere = (given: string): string => (isFile(given) ? `@${resolve(system.cwd, given.slice(1))}` : given);
     const options = keptOptions({
       ...flags,
@@ -41,7 +42,7 @@ export const planPlaybooks = async (
     const givenVars = extraVars.filter(one => !isFile(one)).length;
     const file: PlanFile = { ...HEAD, madeAt: new Date().toISOString(), playbooks: [...playbooks], options, givenVars, ...how, ...plan };
     const view = { color, columns: system.stdout.columns, cwd: system.cwd, showsAll: verbosity > 0 };
-    io.write(asJson ? `${JSON.stringify(file)}\n` : planText(plan, view));
+    io.write(asJson ? `${escapeControls(JSON.stringify(file))}\n` : planText(shown, view));
     if (output !== undefined) writePlan(output, file);
     return exitCode === 0 && plan.tasks.some(({ prospects }) => prospects.some(isRefused)) ? EXIT.refused : exitCode;
   });

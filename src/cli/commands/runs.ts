@@ -12,6 +12,7 @@ import type { ValuesOf } from '../options/option.ts';
 import { viewSettings } from '../options/settings.ts';
 import { withReports } from '../run/reports.ts';
 import type { System } from '../system.ts';
+import { escapeControls } from '../../model/text/controls.ts';
 
 type Search = ValuesOf<typeof runsView.options> & { readonly most: number };
 
@@ -28,7 +29,7 @@ export const listRuns = async (words: readonly string[], search: Search, { env, 
     }
   }
   if (search.asJson) for (const run of found) stdout.write(`${JSON.stringify(summaryOf(run))}\n`);
-  else if (found.length > 0) stdout.write(tableOf([HEADINGS, ...found.map(rowOf)]));
+  else if (found.length > 0) stdout.write(escapeControls(tableOf([HEADINGS, ...found.map(rowOf)])));
   else stderr.write(`No such run in ${journalFolder(env)}.\n`);
   return 0;
 };

@@ -15,6 +15,8 @@ import { runScenario, type Testing } from '../scenario/run.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import { listenForInterruption } from '../signals.ts';
 import type { System } from '../system.ts';
+import { escapeControls } from '../../model/text/controls.ts';
+import { terminalWriter } from '../../report/paint.ts';
 
 type TestFlags = Options & ValuesOf<typeof scenarios.options>;
 
@@ -29,7 +31,7 @@ export const testScenarios = async (names: readonly string[], typed: TestFlags, 
   }
   const config = forLabs(await loadConfig(system.cwd, system.env));
   const settings = await hostSettings(flags, config, system);
-  const report = scenarioReport(text => void system.stdout.write(text), { color: settings.color, cwd: system.cwd });
+  const report = scenarioReport(terminalWriter(system.stdout, settings.color), { color: settings.color, cwd: system.cwd });
   // A run says itself that it stops.
   const { signal, dispose } = listenForInterruption(system.signals, () => undefined, system.stdout);
   try {
@@ -59,7 +61,7 @@ const resultOf = async (scenario: Scenario, testing: Testing): Promise<ScenarioR
     const error = asKplayError(thrown);
     // Whatever failed then, failed for that.
     testing.signal.throwIfAborted();
-    testing.system.stderr.write(errorText(error, readSource));
+    testing.system.stderr.write(escapeControls(errorText(error, readSource)));
     return { exitCode: exitCodeOf(error), problem: error.message, tasks: [] };
   });
   return { ...result, name: scenario.name, durationMs: performance.now() - startedAt };

@@ -16,6 +16,8 @@ const TEXTS: ReadonlySet<string> = new Set([
   'custom',
   'result',
   'changes',
+  'file',
+  'skipReason',
 ]);
 const QUIET: ReadonlySet<Outcome['status']> = new Set(['ok', 'changed', 'skipped']);
 
@@ -28,7 +30,7 @@ export const eventLines = (secrets: Secrets, tellsResults: boolean): ((event: Un
   const shortened = (task: TaskInfo): TaskInfo | number => {
     if (known.has(task.id)) return task.id;
     known.add(task.id);
-    return { ...task, name: secrets.mask(task.name) };
+    return { ...task, name: secrets.mask(task.name), ...(task.tags && { tags: secrets.masked(task.tags) }) };
   };
   const kept = ({ result, changes, durationMs, ...outcome }: Outcome): object => ({
     ...outcome,

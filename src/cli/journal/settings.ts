@@ -58,7 +58,8 @@ const NOT_KEPT: ReadonlySet<string> = new Set([
 ] satisfies (keyof Options)[]);
 
 /** Whether all of `-e` is files that can be read again. Anything else may be a secret, and is not written. */
-export const isInFiles = ({ extraVars = [] }: Options): boolean => extraVars.every(given => /^@(?!\/dev\/(?!shm)|\/proc\/)/.test(given));
+export const isInFiles = ({ extraVars = [] }: Pick<Options, 'extraVars'>): boolean =>
+  extraVars.every(given => /^@(?!\/dev\/(?!shm)|\/proc\/)/.test(given));
 
 export const keptFlags = (flags: Options): Options => ({
   ...Object.fromEntries(Object.entries(flags).filter(([name, value]) => !NOT_KEPT.has(name) && !/sshpass/.test(String(value)))),

@@ -7,12 +7,10 @@ import { Questions } from '../../engine/journal/questions.ts';
 import type { RunOptions } from '../../engine/settings.ts';
 import { KplayError } from '../../model/errors.ts';
 import type { Counts, Emit } from '../../model/event.ts';
-import { Secrets } from '../../model/secrets.ts';
 import { EXIT } from '../exit-codes.ts';
 import { exitCodeOf } from '../known-errors.ts';
 import type { RunSettings } from '../options/settings.ts';
 import { userName } from '../run/inventory-lock.ts';
-import { addGivenSecrets, withVault } from '../run/known-secrets.ts';
 import { nameOf, removeOldLogs } from '../run/run-logs.ts';
 import { eventLines } from './events.ts';
 import { JournalFile } from './file.ts';
@@ -26,11 +24,9 @@ type Run = (options: RunOptions) => Promise<number>;
 
 /** Runs playbooks and writes their journal. A new run goes on without one where it cannot be written; a resumed one does not begin. */
 export const runJournalled = async (settings: Journalled, given: RunOptions, run: Run): Promise<number> => {
-  const { run: id, resuming, flags, folder } = settings.journalling;
+  const { run: id, resuming, folder } = settings.journalling;
   const options = { ...given, run: id };
   const warn = (message: string): void => given.emit({ type: 'warning', message });
-  const secrets = withVault(new Secrets(), settings.vault);
-  addGivenSecrets(secrets, options, isInFiles(flags));
   const resumed = resuming && resumedOf(resuming, settings, options);
   const head = headOf(settings, options);
   let file: JournalFile;
@@ -42,7 +38,7 @@ export const runJournalled = async (settings: Journalled, given: RunOptions, run
     return await run(options);
   }
   if (resuming) warn(`going on with run ${id}, begun ${resuming.sittings[0]!.head.time}: what it had done is told again, not done again`);
-  const work = (): Promise<number> => writing(file, head, { ...options, journal: new Journal(file, secrets, resumed) }, run);
+  const work = (): Promise<number> => writing(file, head, { ...options, journal: new Journal(file, given.secrets, resumed) }, run);
   // Who resumes has the lock since before reading.
   const exitCode = await (resuming ? work() : withRunLock(id, work));
   try {

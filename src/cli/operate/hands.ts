@@ -21,6 +21,8 @@ import { Project } from '../run/project.ts';
 import { removeOldLogs, runLog } from '../run/run-logs.ts';
 import type { System } from '../system.ts';
 import { tunnelOver } from './tunnel.ts';
+import { withoutControls } from '../../model/text/controls.ts';
+import { redactText } from '../../report/redact.ts';
 
 interface HandsOptions {
   readonly flags: OperateFlags;
@@ -81,7 +83,7 @@ export const handsOf = (options: HandsOptions): Hands => {
           const diagnose: Io['diagnose'] = found => found.forEach(({ severity, message }) => severity === 'error' && failures.add(message));
           const work = (): Promise<number> => runPlaybooks(settings, { ...io, emit, diagnose, signal, resultsUnread: false });
           const exitCode = await withInventoryLock(settings.inventory, 'run', work);
-          return exitCode === 0 ? undefined : (failures.first ?? `exit code ${exitCode}`);
+          return exitCode === 0 ? undefined : withoutControls(redactText(failures.first ?? `exit code ${exitCode}`, settings.secrets));
         } finally {
           await report.close();
           removeOldLogs(logs, KEPT_LOGS, realClock.now());

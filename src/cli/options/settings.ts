@@ -1,10 +1,12 @@
 import { existsSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
 import type { OverseenOptions } from '../../engine/task/overseer.ts';
+import { Secrets } from '../../model/secrets.ts';
 import type { SemanticsVersion } from '../../model/semantics.ts';
 import { Vault } from '../../vault/vault.ts';
 import type { JournalSettings } from '../journal/settings.ts';
 import { findPlaybook } from '../run/find-playbook.ts';
+import { openSecrets } from '../run/known-secrets.ts';
 import type { System } from '../system.ts';
 import { declineInKeeper, readPassword } from '../vault/password.ts';
 import { openVault } from '../vault/secrets.ts';
@@ -34,6 +36,8 @@ export interface Settings extends InventorySettings {
   readonly color: boolean;
   readonly password?: string;
   readonly becomePassword?: string;
+  /** The one registry of this command, for all that it stores or sends. */
+  readonly secrets: Secrets;
 }
 
 /** `kplay run`. */
@@ -78,13 +82,22 @@ export const hostSettings = async (
   // The keeper runs what asks for kept connections, and nothing else; --step may read stdin, which it has not.
   if (system.keeper && ((merged.keepMs ?? 0) === 0 || merged.step)) system.keeper.decline();
   const asked = readsPasswords ? await passwords(merged, flags, system) : {};
-  return { ...(await inventorySettings(flags, config, system, folder)), ...asked, color: isColored(merged, system) };
+  const settings = { ...(await inventorySettings(flags, config, system, folder)), ...asked };
+  return { ...settings, secrets: openSecrets(settings), color: isColored(merged, system) };
 };
 
 /** For showing a run that is over. No config has a say: its callbacks would tell of the run a second time. */
 export const viewSettings = (flags: Options, system: System): Settings => {
   const merged = { ...DEFAULTS, ...flags };
-  return { ...merged, ...galaxyPaths(merged), semantics: '2.18', inventory: [], vault: new Vault(), color: isColored(merged, system) };
+  return {
+    ...merged,
+    ...galaxyPaths(merged),
+    semantics: '2.18',
+    inventory: [],
+    vault: new Vault(),
+    secrets: new Secrets(),
+    color: isColored(merged, system),
+  };
 };
 
 /** Vault passwords are asked for whatever is to be done: nothing can be read without them. */

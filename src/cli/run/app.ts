@@ -5,6 +5,7 @@ import { DEFAULT_GUARDS } from '../../guard/required-permits.ts';
 import type { Inventory } from '../../inventory/inventory.ts';
 import { KplayError } from '../../model/errors.ts';
 import type { Fields } from '../../model/module.ts';
+import { escapeControls } from '../../model/text/controls.ts';
 import { nearest } from '../../model/text/nearest.ts';
 import { listPlaybook } from '../../playbook/listing.ts';
 import { type CompileOptions, type Files, filesOf } from '../../playbook/options.ts';
@@ -17,13 +18,14 @@ import type { Value } from '../../value/value.ts';
 import { realClock } from '../clock.ts';
 import { EXIT } from '../exit-codes.ts';
 import type { Io } from '../io.ts';
-import { requireExtraVars } from '../journal/settings.ts';
+import { isInFiles, requireExtraVars } from '../journal/settings.ts';
 import { runJournalled } from '../journal/write.ts';
 import { tuneV8 } from '../startup/v8-tuning.ts';
 import { usesShippedRoles } from '../variables/shipped.ts';
 import { openFactCache } from './kept-facts.ts';
 import { connectionDefaults, connectorOf } from './connections.ts';
 import { tellOfInventory } from './inventory-remarks.ts';
+import { addAnswers, addExtraVars } from './known-secrets.ts';
 import { originOf } from './origin.ts';
 import { Project } from './project.ts';
 import { askPrompts } from './prompts.ts';
@@ -35,12 +37,14 @@ export const runPlaybooks = async (settings: RunSettings, io: Io): Promise<numbe
   const { journalling, runElsewhere } = settings;
   const start: Start = options => (journalling ? runJournalled({ ...settings, journalling }, options, startRun) : startRun(options));
   let isCompiled = false;
+  settings.secrets.resetNames();
   // What Python says is seen where kplay was typed.
   const project = new Project(settings, {
     folders: settings.playbooks.map(folderOf),
     onPython: () => void (isCompiled || io.keeper?.decline()),
   });
   try {
+    addExtraVars(settings.secrets, project.extraVars, isInFiles(settings));
     if (journalling) requireExtraVars(journalling, project.extraVars);
     return await checkAndRun(settings, project, io, () => (isCompiled = true), runElsewhere ?? start);
   } finally {
@@ -114,6 +118,7 @@ const checkAndRun = async (settings: RunSettings, project: Project, io: Io, onCo
       warn: message => io.emit({ type: 'warning', message }),
     },
   );
+  addAnswers(settings.secrets, answers);
   using stepper = settings.step ? new Stepper(io) : undefined;
   const asGiven = runOptions(settings, project, playbooks, compiled[0]!.options, io);
   const options = isRunbook ? (await import('../variables/typed-run.ts')).withTypedVariables(asGiven, project.vault) : asGiven;
@@ -210,6 +215,7 @@ const runOptions = (
 /** `kplay exec`: compiles and runs a playbook of one task. */
 export const runTask = async (settings: Settings, hosts: string, task: Fields, io: Io): Promise<number> => {
   const project = new Project(settings);
+  addExtraVars(settings.secrets, project.extraVars, isInFiles(settings));
   const folder = settings.playbookDir ?? process.cwd();
   const file = `${folder}/<command line>`;
   const text = JSON.stringify([{ name: 'ad-hoc', hosts, gather_facts: false, tasks: [task] }]);
@@ -245,7 +251,7 @@ export const gatherFacts = (settings: Settings, host: string, io: Io): Promise<n
     if (event.type !== 'outcome') return;
     const { result, message } = event.outcome;
     const facts = result['ansible_facts'];
-    if (facts !== undefined) io.write(`${JSON.stringify(facts, null, 2)}\n`);
+    if (facts !== undefined) io.write(`${escapeControls(JSON.stringify(facts, null, 2))}\n`);
     else throw new KplayError('E_CONNECT', `${host}: ${message ?? 'no facts'}`);
   };
   return runTask(settings, host, { action: 'setup' }, { ...io, emit });

@@ -2,13 +2,13 @@ import { accessSync, constants, existsSync, realpathSync, statSync } from 'node:
 import { dirname } from 'node:path';
 import { KplayError } from '../../model/errors.ts';
 import type { Write } from '../../report/report.ts';
-import { replaceFile } from '../replace-file.ts';
+import { PRIVATE, replaceFile } from '../replace-file.ts';
 
 /**
  * Replaces the file in one step, so that no reader gets half of it. Fails at once with E_FILE if it cannot be written; a disk that is full by the end of the
- * run is only warned of. Without a `mode` the umask counts.
+ * run is only warned of.
  */
-export const atomicFileWriter = (name: string, warn: (message: string) => void, mode?: number): Write => {
+export const atomicFileWriter = (name: string, warn: (message: string) => void, mode = PRIVATE): Write => {
   const file = writableFile(name);
   return text => {
     try {

@@ -1,4 +1,5 @@
 import type { Event, Outcome } from '../../model/event.ts';
+import { COLOR, escapeControls } from '../../model/text/controls.ts';
 import { lineWidth } from '../../model/text/wrap-text.ts';
 import { CallbackPlugins, type Printed } from '../../python/callback-plugins.ts';
 import { InstalledAnsible } from '../../python/installation.ts';
@@ -17,16 +18,22 @@ export const openPlugins = (
 ): Report | undefined => {
   // What plugins do besides printing is done where kplay was typed.
   keeper?.decline();
-  const warn = (message: string): void => void stderr.write(`[WARNING]: ${message}\n`);
+  const warn = (message: string): void => void stderr.write(`[WARNING]: ${escapeControls(message)}\n`);
   const { python } = new InstalledAnsible(env, settings.ansiblePython);
   if (python === undefined) {
     warn('callback plugins need ansible-core, which is not installed here: they are left out');
     return undefined;
   }
   const plugins = new CallbackPlugins(python, { ...env, ...(settings.color && stdout.isTTY === true && { ANSIBLE_FORCE_COLOR: '1' }) });
+  // A plugin's colours cannot be told from a host's, and are the only controls that pass.
+  const escaped = (text: string): string =>
+    text
+      .split(COLOR)
+      .map((part, at) => (at % 2 === 1 && settings.color ? part : escapeControls(part)))
+      .join('');
   const print = ({ out, err }: Printed): void => {
-    if (out !== '') stdout.write(out);
-    if (err !== '') stderr.write(err);
+    if (out !== '') stdout.write(escaped(out));
+    if (err !== '') stderr.write(escaped(err));
   };
   const { verbosity, check = false, diff, collectionsPath: collections } = settings;
   print(plugins.start({ check, diff, verbosity, columns: lineWidth(stdout.columns), folders, collections, lines }));

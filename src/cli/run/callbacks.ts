@@ -1,8 +1,8 @@
-import { writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { makeDirectory } from '../../model/files/make-directory.ts';
 import { controllerUser } from '../../model/identity.ts';
 import type { Status } from '../../model/event.ts';
+import { escapeControls } from '../../model/text/controls.ts';
 import { lineWidth } from '../../model/text/wrap-text.ts';
 import { hostLogsReport } from '../../report/callbacks/host-logs.ts';
 import { junitReport } from '../../report/callbacks/junit.ts';
@@ -10,13 +10,16 @@ import { logReport } from '../../report/callbacks/log.ts';
 import { retryReport } from '../../report/callbacks/retry-file.ts';
 import { profileRolesReport, profileTasksReport, timerReport } from '../../report/callbacks/timing.ts';
 import type { PlainOptions } from '../../report/plain.ts';
-import type { Report, Write } from '../../report/report.ts';
+import { terminalWriter } from '../../report/paint.ts';
+import { redacted } from '../../report/redact.ts';
+import type { Report } from '../../report/report.ts';
 import { asHeadedYaml, asJson, asYaml, type ResultFormat, withStreamsBelow, type WriteYaml } from '../../report/callbacks/result-format.ts';
 import { toYaml } from '../../template/yaml/emitter.ts';
 import { str } from '../../value/repr.ts';
 import { fromPlain } from '../../value/value.ts';
 import type { Settings } from '../options/settings.ts';
 import { fromHome, yesNo } from '../options/value-types.ts';
+import { writePrivately } from '../private-file.ts';
 import type { System } from '../system.ts';
 import { holdsPlugins } from './plugin-folder.ts';
 import { logFile } from './run-logs.ts';
@@ -74,9 +77,9 @@ export const lineOptions = (settings: Settings): Omit<PlainOptions, 'verbosity' 
 
 /** The reports that Ansible's settings ask for besides the lines themselves: callbacks, a log, a file of hosts to try again. `isRun`: not an ad-hoc command. `tells`: no plugin does what callbacks do. */
 export const openCallbacks = (settings: Settings, isRun: boolean, tells: boolean, system: System): readonly Report[] => {
-  const { callbacksEnabled, json, logPath, logVerbosity, retryFilesEnabled, retryFilesFolder: folder, verbosity, diff } = settings;
+  const { callbacksEnabled, json, logPath, logVerbosity, retryFilesEnabled, retryFilesFolder: folder, verbosity, diff, secrets } = settings;
   const { stdout, stderr } = system;
-  const write: Write = text => void (json ? stderr : stdout).write(text);
+  const write = terminalWriter(json ? stderr : stdout, false);
   // As in Ansible, what cannot be written is no error.
   const attempt = <T>(what: string, work: () => T): T | undefined => {
     try {
@@ -89,11 +92,12 @@ export const openCallbacks = (settings: Settings, isRun: boolean, tells: boolean
   const save = (path: string, text: string, flag = 'w'): void =>
     attempt(path, () => {
       makeDirectory(dirname(path));
-      writeFileSync(path, text, { flag });
+      writePrivately(path, escapeControls(text), flag);
     });
   const open: Readonly<Record<string, () => Report>> = {
-    junit: () => junit(system, save),
-    log_plays: () => hostLogsReport((host, text) => save(join(settings.hostLogFolder, host.replaceAll('/', '_')), text, 'a')),
+    junit: () => redacted([junit(system, save)], secrets),
+    log_plays: () =>
+      redacted([hostLogsReport((host, text) => save(join(settings.hostLogFolder, host.replaceAll('/', '_')), text, 'a'))], secrets),
     profile_roles: () => profileRolesReport(write),
     profile_tasks: () => profileTasksReport(write, lineWidth(stdout.columns)),
     timer: () => timerReport(write),
@@ -101,10 +105,11 @@ export const openCallbacks = (settings: Settings, isRun: boolean, tells: boolean
   const log =
     logPath === undefined
       ? undefined
-      : attempt(logPath, () => logFile(logPath, message => void stderr.write(`[WARNING]: ${message}\n`), 'a', 0o666));
+      : attempt(logPath, () => logFile(logPath, message => void stderr.write(`[WARNING]: ${message}\n`), 'a'));
+  const logOptions = { verbosity: Math.max(verbosity, logVerbosity), diff, user: controllerUser(), pid: process.pid };
   return [
     ...(isRun && tells ? callbacksEnabled.flatMap(name => open[name]?.() ?? []) : []),
-    ...(log ? [logReport(log, { verbosity: Math.max(verbosity, logVerbosity), diff, user: controllerUser(), pid: process.pid })] : []),
+    ...(log ? [redacted([logReport(log, logOptions)], secrets)] : []),
     ...(isRun && retryFilesEnabled ? [retryReport(write, { writeFile: save, ...(folder !== undefined && { folder }) })] : []),
   ];
 };

@@ -1,15 +1,34 @@
 import type { RunOptions } from '../../engine/settings.ts';
 import { KplayError } from '../../model/errors.ts';
+import { isFields } from '../../model/json.ts';
 import type { Plain } from '../../model/module.ts';
-import { namesSecret, type Secrets } from '../../model/secrets.ts';
+import { namesSecret, Secrets } from '../../model/secrets.ts';
+import { mayNameSecret, namedValuesIn } from '../../model/secrets/patterns.ts';
 import { toPlain } from '../../value/plain.ts';
 import type { Value } from '../../value/value.ts';
 import { withCiphertext } from '../../value/vaulted.ts';
 import type { Vault } from '../../vault/vault.ts';
 import { parseYaml } from '../../yaml/parse.ts';
 
+interface Sources {
+  readonly vault: Vault;
+  readonly password?: string;
+  readonly becomePassword?: string;
+  readonly extraVars: readonly string[];
+}
+
+/** A command's registry, with what is known before any file is parsed. */
+export const openSecrets = ({ vault, password, becomePassword, extraVars }: Sources): Secrets => {
+  const secrets = withVault(new Secrets(), vault);
+  secrets.add('password', password ?? null, 'given');
+  secrets.add('become password', becomePassword ?? null, 'given');
+  // An error in `-e` may quote it.
+  secrets.add('command line', extraVars.flatMap(namedValuesIn), 'guessed');
+  return secrets;
+};
+
 /** Its passwords, and all that it decrypts, before and from now on. */
-export const withVault = (secrets: Secrets, vault: Vault): Secrets => {
+const withVault = (secrets: Secrets, vault: Vault): Secrets => {
   for (const { label, password } of vault.secrets) secrets.add(`vault password ${label}`, Buffer.from(password).toString(), 'given');
   vault.watch(({ digest, text, where }) => {
     // By the ciphertext, so that a name stands for the same secret whenever it is known at all.
@@ -32,12 +51,20 @@ const valuesIn = (text: string, file: string): Plain => {
 };
 const plainOf = (value: Value): Plain => toPlain(withCiphertext(value));
 
-/** Passwords, answers to prompts, and the variables of `-e`: all of those unless they are in files. */
-export const addGivenSecrets = (secrets: Secrets, { connection, answers, extraVars }: RunOptions, isInFiles: boolean): void => {
-  secrets.add('password', connection.password ?? null, 'given');
-  secrets.add('become password', connection.becomePassword ?? null, 'given');
-  for (const [prompt, answer] of answers ?? []) secrets.add(`prompt ${prompt.name}`, plainOf(answer), prompt.private ? 'given' : 'met');
-  for (const [name, value] of extraVars)
-    if (namesSecret(name) || !isInFiles) secrets.add(`-e ${name}`, plainOf(value), namesSecret(name) ? 'given' : 'met');
-    else secrets.addLikely(`-e ${name}`, plainOf(value));
+/** Any value that was typed after `-e` may be a secret; in files only what looks like one. */
+export const addExtraVars = (secrets: Secrets, extraVars: RunOptions['extraVars'], isInFiles: boolean): void => {
+  for (const [name, value] of extraVars) {
+    const plain = plainOf(value);
+    if (namesSecret(name) || !isInFiles) secrets.add(`-e ${name}`, plain, namesSecret(name) ? 'given' : 'possible');
+    secrets.addLikely(`-e ${name}`, plain, 'met');
+    secrets.add(`-e ${name} value`, underSecretNames({ [name]: plain }), 'guessed');
+  }
+};
+const underSecretNames = (value: Plain): readonly Plain[] => {
+  if (Array.isArray(value)) return value.flatMap(underSecretNames);
+  return isFields(value) ? Object.entries(value).flatMap(([key, item]) => (mayNameSecret(key) ? [item] : underSecretNames(item))) : [];
+};
+
+export const addAnswers = (secrets: Secrets, answers: NonNullable<RunOptions['answers']>): void => {
+  for (const [prompt, answer] of answers) secrets.add(`prompt ${prompt.name}`, plainOf(answer), prompt.private ? 'given' : 'possible');
 };

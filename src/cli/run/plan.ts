@@ -1,7 +1,6 @@
 import { isNotYetKnown, type OverseenOptions } from '../../engine/task/overseer.ts';
 import { KplayError } from '../../model/errors.ts';
 import type { Deviation, Plan } from '../../model/plan.ts';
-import { Secrets } from '../../model/secrets.ts';
 import { deviationsOf } from '../../plan/deviations.ts';
 import { type PlanFile, planJson } from '../../plan/file.ts';
 import { Follower } from '../../plan/follower.ts';
@@ -12,7 +11,6 @@ import type { Io } from '../io.ts';
 import type { RunSettings } from '../options/settings.ts';
 import { followed, PRIVATE, replaceFile } from '../replace-file.ts';
 import { runPlaybooks } from './app.ts';
-import { withVault } from './known-secrets.ts';
 
 const MOST_DEVIATIONS = 5;
 
@@ -21,9 +19,9 @@ export const makePlan = async (
   { journalling: _journalling, ...settings }: RunSettings,
   options: PlannerOptions,
   io: Io,
-): Promise<{ readonly exitCode: number; readonly plan?: Plan }> => {
+): Promise<{ readonly exitCode: number; readonly plan?: Plan; readonly shown?: Plan }> => {
   const planner = new Planner(options);
-  const { redactShort: hide } = withVault(new Secrets(), settings.vault);
+  const { redactShort: hide } = settings.secrets;
   let hosts: readonly string[] | undefined;
   const emit: Io['emit'] = event => {
     if (event.type === 'recap') hosts = Object.keys(event.hosts);
@@ -42,7 +40,9 @@ export const makePlan = async (
       hint: 'give the value with -e, or plan the playbooks one after the other',
     });
   });
-  return hosts === undefined || exitCode === EXIT.interrupted ? { exitCode } : { exitCode, plan: planner.plan(hosts, hide) };
+  if (hosts === undefined || exitCode === EXIT.interrupted) return { exitCode };
+  // The screen may show a version that `-e` gave; the file has no value of `-e`.
+  return { exitCode, plan: planner.plan(hosts, settings.secrets.redactAll), shown: planner.plan(hosts, hide) };
 };
 
 export const writePlan = (path: string, plan: PlanFile): void => replaceFile(followed(path), planJson(plan), PRIVATE);
@@ -59,7 +59,7 @@ export const followPlan = async (path: string, plan: PlanFile, settings: RunSett
   const deviations = deviationsOf(plan, now.plan);
   if (deviations.length > 0) throw refusal(path, deviations, cwd);
   writePlan(path, { ...plan, appliedAt: new Date().toISOString() });
-  const { redactShort: hide } = withVault(new Secrets(), settings.vault);
+  const { redactShort: hide } = settings.secrets;
   const explain = (deviation: Deviation): KplayError =>
     new KplayError('E_PLAN', hide(`not as planned: ${deviationLines(deviation, cwd).join('\n')}`), {
       hint: 'this was not done: see what is left with kplay plan',

@@ -1,5 +1,7 @@
 import type { Diagnostic } from '../../model/errors.ts';
 import type { Emit, Event } from '../../model/event.ts';
+import { escapeControls } from '../../model/text/controls.ts';
+import { terminalWriter } from '../../report/paint.ts';
 import type { PlainOptions } from '../../report/plain.ts';
 import type { Report, Write } from '../../report/report.ts';
 import type { Io } from '../io.ts';
@@ -59,10 +61,10 @@ export const withReports = async (
   }
 };
 
-/** Questions come in turn with what a report draws. */
+/** Questions come in turn with what a report draws. That of `pause` may quote a host. */
 const withAside = (terminal: System['terminal'], reports: readonly Report[]): System['terminal'] => {
-  const aside = reports.find(report => report.aside)?.aside;
-  return aside ? { ...terminal, ask: (...question) => aside(() => terminal.ask(...question)) } : terminal;
+  const aside = reports.find(report => report.aside)?.aside ?? (ask => ask());
+  return { ...terminal, ask: (question, ...how) => aside(() => terminal.ask(escapeControls(question), ...how)) };
 };
 
 /** Without -v only a failure shows what a task returned. */
@@ -97,8 +99,8 @@ const printsAsRun = ({ loadsCallbacks, stdoutCallback }: Settings, style: Output
 
 const openMainReport = async (settings: Settings, style: OutputStyle, { env, stdout, stderr }: System): Promise<Report | undefined> => {
   const { json, verbosity, diff, color, customStats, stdoutCallback } = settings;
-  const write: Write = stdoutCallback === 'null' && style === 'lines' && !json ? () => undefined : text => void stdout.write(text);
-  const warn = (text: string): void => void stderr.write(text);
+  const write: Write = stdoutCallback === 'null' && style === 'lines' && !json ? () => undefined : terminalWriter(stdout, color && !json);
+  const warn = terminalWriter(stderr, color);
   const columns = stdout.columns === undefined ? {} : { columns: stdout.columns };
   const options: PlainOptions = {
     ...(await import('./callbacks.ts')).lineOptions(settings),
@@ -141,11 +143,11 @@ const openProfileReport = async (
 ): Promise<Report> => {
   const { profileReport } = await import('../../report/profile.ts');
   const [stream, isColored] = style === 'lines' && !json ? [stdout, color] : [stderr, color && stderr.isTTY === true];
-  return profileReport(text => void stream.write(text), { color: isColored, processUsage });
+  return profileReport(terminalWriter(stream, isColored), { color: isColored, processUsage });
 };
 
 const diagnosticsPrinter = async ({ stderr }: System, color: boolean): Promise<Io['diagnose']> => {
   const { diagnosticsText } = await import('../../report/diagnostics.ts');
   return (diagnostics: readonly Diagnostic[]) =>
-    void stderr.write(diagnosticsText(diagnostics, readSource, color && stderr.isTTY === true));
+    terminalWriter(stderr, color)(diagnosticsText(diagnostics, readSource, color && stderr.isTTY === true));
 };

@@ -1,12 +1,16 @@
-import { accessSync, constants, closeSync, openSync, readdirSync, rmSync, statSync, writeSync } from 'node:fs';
+import { accessSync, constants, closeSync, readdirSync, rmSync, statSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
 import { makeDirectory } from '../../model/files/make-directory.ts';
 import { KplayError } from '../../model/errors.ts';
 import type { Event } from '../../model/event.ts';
+import type { Secrets } from '../../model/secrets.ts';
+import { escapeControls } from '../../model/text/controls.ts';
 import { jsonReport } from '../../report/json.ts';
 import { type PlainOptions, plainReport } from '../../report/plain.ts';
+import { redacted } from '../../report/redact.ts';
 import type { Report } from '../../report/report.ts';
 import type { Retention } from '../options/value-types.ts';
+import { openPrivately } from '../private-file.ts';
 
 /** `2026-11-21T03-00-00Z-<run>`, so that names sort by time. */
 const NAME = /^(\d{4}-\d\d-\d\dT)(\d\d)-(\d\d)-(\d\dZ)-[0-9a-f]+\.(?:ndjson|log|html)$/;
@@ -14,11 +18,13 @@ export const isLogName = (name: string): boolean => NAME.test(name) && name.ends
 export const nameOf = (time: string, run: string): string => `${time.replace(/\.\d+/, '').replaceAll(':', '-')}-${run}`;
 const startTimeOf = (run: string): number => Date.parse(`${run}.log`.replace(NAME, '$1$2:$3:$4'));
 
+type LogOptions = Pick<PlainOptions, 'verbosity' | 'diff'> & { readonly secrets: Secrets };
+
 /**
  * Logs all runs of one command: every event in `<name>.ndjson`, and uncoloured lines in `<name>.log`. Only their owner may read them. They are named for the first
  * run. A full disk ends the log and not the run. Throws E_FILE when the folder cannot be written to.
  */
-export const runLog = (dir: string, options: Pick<PlainOptions, 'verbosity' | 'diff'>, warn: (message: string) => void): Report => {
+export const runLog = (dir: string, { secrets, ...options }: LogOptions, warn: (message: string) => void): Report => {
   try {
     makeDirectory(dir, 0o700);
     accessSync(dir, constants.W_OK | constants.X_OK);
@@ -31,7 +37,8 @@ export const runLog = (dir: string, options: Pick<PlainOptions, 'verbosity' | 'd
   const open = (name: string): void => {
     const [events, lines] = [logFile(join(dir, `${name}.ndjson`), warn), logFile(join(dir, `${name}.log`), warn)];
     files.push(events, lines);
-    reports.push(jsonReport(events.write), withHeadAndExitCode(lines.write, plainReport(lines.write, { ...options, color: false })));
+    const text = withHeadAndExitCode(lines.write, plainReport(lines.write, { ...options, color: false }));
+    reports.push(redacted([jsonReport(events.write), text], secrets));
   };
   return {
     handle(event) {
@@ -61,8 +68,8 @@ interface LogFile {
   write(text: string): void;
   close(): void;
 }
-export const logFile = (path: string, warn: (message: string) => void, flags = 'wx', mode = 0o600): LogFile => {
-  let file: number | undefined = openSync(path, flags, mode);
+export const logFile = (path: string, warn: (message: string) => void, flags = 'wx'): LogFile => {
+  let file: number | undefined = openPrivately(path, flags);
   const close = (): void => {
     if (file !== undefined) closeSync(file);
     file = undefined;
@@ -71,7 +78,7 @@ export const logFile = (path: string, warn: (message: string) => void, flags = '
     write(text) {
       if (file === undefined) return;
       try {
-        writeSync(file, text);
+        writeSync(file, escapeControls(text));
       } catch (error) {
         close();
         warn(`the log ${path} ends here: ${String(error)}`);

@@ -50,7 +50,7 @@ export const runInShards = async (flags: ShardFlags, settings: RunSettings, opti
 export const conductOver = async (
   streams: readonly Duplex[],
   parts: readonly Part[],
-  { vault, ...settings }: RunSettings,
+  { vault, secrets, ...settings }: RunSettings,
   options: RunOptions,
   { cwd, env }: Here,
 ): Promise<number> => {
@@ -75,7 +75,7 @@ export const conductOver = async (
     order: { ...common, ...parts[at]! },
   }));
   try {
-    return await conduct(seats, { ...options, onDecrypted: opened => vault.learn(opened) });
+    return await conduct(seats, { ...options, secrets, onDecrypted: opened => vault.learn(opened) });
   } finally {
     for (const { wire } of seats) wire[Symbol.dispose]();
   }

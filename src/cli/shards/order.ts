@@ -6,7 +6,7 @@ import type { Env } from '../system.ts';
 
 /** All that a shard needs beside files. It is in memory only. */
 export interface Order extends Part {
-  readonly settings: Omit<RunSettings, 'vault' | 'oversee' | 'journalling' | 'runElsewhere'>;
+  readonly settings: Omit<RunSettings, 'vault' | 'secrets' | 'oversee' | 'journalling' | 'runElsewhere'>;
   readonly vaultPasswords: readonly { readonly label: string; readonly base64: string }[];
   readonly cwd: string;
   readonly env: Env;

@@ -9,6 +9,7 @@ import { realClock } from '../clock.ts';
 import type { Io } from '../io.ts';
 import { asKplayError, exitCodeOf } from '../known-errors.ts';
 import { runPlaybooks } from '../run/app.ts';
+import { openSecrets } from '../run/known-secrets.ts';
 import type { System } from '../system.ts';
 import { membersOf, type Order } from './order.ts';
 
@@ -34,9 +35,12 @@ const runOrder = (order: Order, member: Member<Order>, wire: Wire<FromShard, ToS
   const { settings, vaultPasswords, resultsUnread } = order;
   process.chdir(order.cwd);
   Object.assign(process.env, order.env);
-  const secrets = vaultPasswords.map(({ label, base64 }) => ({ label, password: Buffer.from(base64, 'base64') }));
-  const vault = new Vault(secrets, { match: settings.vaultIdMatch ?? false });
+  const passwords = vaultPasswords.map(({ label, base64 }) => ({ label, password: Buffer.from(base64, 'base64') }));
+  const vault = new Vault(passwords, { match: settings.vaultIdMatch ?? false });
   vault.watch(opened => wire.send({ type: 'decrypted', opened }));
+  const secrets = openSecrets({ ...settings, vault });
+  // The controller writes the reports. It has what was given, and each secret reaches it before the first event that holds it.
+  secrets.watch(added => added.origin !== 'given' && wire.send({ type: 'secret', ...added }));
   // What is said before the run, the controller has said itself.
   let hasBegun = false;
   const emit: Io['emit'] = event => {
@@ -51,7 +55,7 @@ const runOrder = (order: Order, member: Member<Order>, wire: Wire<FromShard, ToS
   };
   const terminal = { stdin: false, stderr: false, ask: () => Promise.reject(new KplayError('E_USAGE', 'a shard can ask nobody')) };
   const io: Io = { emit, resultsUnread, signal: member.signal, write: () => undefined, diagnose, terminal, version };
-  return runPlaybooks({ ...settings, vault, oversee }, io);
+  return runPlaybooks({ ...settings, vault, secrets, oversee }, io);
 };
 
 const LACKING = 'a pod may lack a file that is outside of the project: name it with --shard-with';

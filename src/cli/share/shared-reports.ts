@@ -1,13 +1,12 @@
 import { type Diagnostic, KplayError } from '../../model/errors.ts';
 import type { Event } from '../../model/event.ts';
-import { Secrets } from '../../model/secrets.ts';
 import { place, type Source } from '../../model/source.ts';
+import { withoutControls } from '../../model/text/controls.ts';
 import type { Report } from '../../report/report.ts';
-import { mayNameSecret, withoutSecrets } from '../../report/published/secrets.ts';
+import { mapTexts, redacted } from '../../report/redact.ts';
 import type { Settings } from '../options/settings.ts';
 import type { System } from '../system.ts';
 import { atomicFileWriter } from '../run/atomic-file.ts';
-import { withVault } from '../run/known-secrets.ts';
 
 export type Listener = Pick<Report, 'handle'>;
 
@@ -25,11 +24,14 @@ export const openSharedReports = async (settings: Settings, { stderr }: System, 
     ...(report === undefined ? [] : [(await import('../../report/published/html.ts')).htmlReport(atomicFileWriter(report, warn))]),
     ...(junit === undefined ? [] : [(await import('../../report/published/junit.ts')).junitReport(atomicFileWriter(junit, warn))]),
   ];
-  const secrets = secretsOf(settings);
-  const handle = (event: Event): void => {
-    const shown = secrets.isEmpty ? event : withoutSecrets(event, secrets.redact);
+  const show = (event: Event): void => {
+    // Once more: a colour code may have stood in the middle of a secret.
+    const shown = mapTexts(event, text =>
+      text.includes('\u001b') ? settings.secrets.redact(withoutControls(text)) : withoutControls(text),
+    );
     for (const one of [...reports, listener]) one?.handle(shown);
   };
+  const { handle } = redacted([{ handle: show, close: () => Promise.resolve() }], settings.secrets);
   return {
     handle,
     diagnosed: diagnostics => {
@@ -41,18 +43,6 @@ export const openSharedReports = async (settings: Settings, { stderr }: System, 
       for (const one of reports) await one.close();
     },
   };
-};
-
-/** `name=value` or `"name": "value"`. */
-const PAIR = /(\w+)["']?\s*[=:]\s*(?:"([^"]*)"|'([^']*)'|([^\s}]+?)(?=,?(?:[\s}]|$)))/g;
-
-/** Login passwords, what `-e` calls a password or a token, and what the vault decrypts. */
-const secretsOf = ({ vault, password = '', becomePassword = '', extraVars }: Settings): Secrets => {
-  const pairs = extraVars.flatMap(option => [...option.matchAll(PAIR)]);
-  const named = pairs.flatMap(([, name = '', ...values]) => (mayNameSecret(name) ? [values.join('')] : []));
-  const secrets = withVault(new Secrets(), vault);
-  secrets.add('typed', [password, becomePassword, ...named], 'given');
-  return secrets;
 };
 
 /** Without its detail, which may be all that a password program printed. */

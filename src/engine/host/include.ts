@@ -13,6 +13,7 @@ import type { Value } from '../../value/value.ts';
 import { TaintedVars } from '../../vars/precedence.ts';
 import type { Batch } from './batch.ts';
 import { unmet } from '../task/conditions.ts';
+import { learnFromItem } from '../task/secrets/learn.ts';
 import { HIDDEN_INCLUDED_ITEM, HIDDEN_ITEM, itemVars, labelOf, withNames } from '../task/loop.ts';
 import type { Round } from './lockstep.ts';
 import { combine, failure, named, NOTHING_SAID, outcomeOf, type Result, skipped, statusOf } from '../task/result/result.ts';
@@ -136,6 +137,7 @@ const ask = ({ batch, host }: HostRun, task: Task, info: TaskInfo): { readonly a
       const condition = unmet(task.when, inner, context.templating);
       const noLog = runner.keywords(host, task, inner).flag('noLog', context.options.noLog);
       const about = { ...NOTHING_SAID, noLog };
+      if (loop) learnFromItem(context.options.secrets, host.name, task, items[index]!, noLog);
       const label = loop && labelOf(loop, items[index]!, inner, context.templating);
       if (condition === undefined) {
         const item = noLog && label !== undefined ? HIDDEN_INCLUDED_ITEM : label;

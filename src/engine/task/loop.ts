@@ -16,7 +16,7 @@ export const itemsOf = (loop: Loop, action: string, scope: Scope, templar: Templ
   // first_found skips a name with an undefined variable in it.
   const terms =
     loop.style === 'first_found'
-      ? resolveWhereDefined(loop.items.value, scope, templar.resolve)
+      ? resolveWhereDefined(loop.items.value, scope, (value, inner) => templar.resolve(value, inner))
       : // Items are variables.
         templar.fact(loop.items.value, scope, at);
   if (terms instanceof Undefined) throw new KplayError('E_UNDEFINED', terms.message, { at });

@@ -1,5 +1,6 @@
 import { KplayError } from '../../model/errors.ts';
 import type { ModuleDefinition as Definition } from '../../model/catalog.ts';
+import type { Fields } from '../../model/module.ts';
 import type { Permits } from '../../guard/permits.ts';
 import type { Task } from '../../playbook/types.ts';
 import type { LayeredScope } from '../../vars/layered.ts';
@@ -31,6 +32,8 @@ import {
 import { withPackageManager } from '../package-manager.ts';
 import { type PlannedContext, plannedContext } from './execution-context.ts';
 import type { ExecutionContext, Machine } from '../remote/targets.ts';
+import { learnFromItem, learnFromResult } from './secrets/learn.ts';
+import { isNoLog } from './resume/execution.ts';
 import { journalled } from './resume/step.ts';
 import { AFRESH, type Start, withRetries } from './retries.ts';
 import type { TaskRun } from './task-run.ts';
@@ -113,7 +116,7 @@ export class TaskRunner {
 
   async #loop(taskRun: TaskRun, scope: LayeredScope): Promise<Result> {
     const { templating: templar } = this.context;
-    const { emit } = this.context.options;
+    const { emit, secrets } = this.context.options;
     const { value: items, tainted } = withTaint(scope, () => this.items(taskRun.task, scope));
     if (typeof items !== 'object') return skipped(items);
     const loop = withNames(taskRun.task.loop!, scope, templar);
@@ -125,6 +128,7 @@ export class TaskRunner {
       await this.context.yieldToEvents();
       const vars = itemVars(loop, items, index);
       const inner = known.over(scope).withTopLayer(vars, () => tainted);
+      learnFromItem(secrets, taskRun.host.name, taskRun.task, item, false);
       const execution = await this.#execution({ ...taskRun, begun: index + 1, hasFailedItem }, inner);
       if (execution.unevaluated && execution.fields['exception'] === undefined) return execution;
       const done = named(execution, vars);
@@ -132,6 +136,7 @@ export class TaskRunner {
       const after = withResult(taskRun.task, inner, done);
       const { result, label } = this.#labelled(taskRun, after, done, () => labelOf(loop, item, after, templar));
       results.push(result);
+      if (isHidden(result)) learnFromItem(secrets, taskRun.host.name, taskRun.task, item, true);
       hasFailedItem ||= isFailed(result) || isUnreachable(result);
       const outcome = outcomeOf(taskRun.info, taskRun.host.name, result, statusOf(result, false));
       emit({ type: 'item', outcome, item: isHidden(result) ? HIDDEN_ITEM : label });
@@ -175,7 +180,7 @@ export class TaskRunner {
   async #attempts(given: TaskRun, scope: LayeredScope): Promise<Result> {
     const { host } = given;
     const { templating: templar } = this.context;
-    const { journal, catalog, overseer } = this.context.options;
+    const { journal, catalog, overseer, secrets } = this.context.options;
     const condition = unmet(given.task.when, scope, templar);
     if (condition !== undefined) return skipped(condition);
     const task = withPackageManager(given.task, scope, value => templar.resolve(value, scope, given.task.at), catalog);
@@ -190,9 +195,15 @@ export class TaskRunner {
         if (definition.kind === 'action' && isUnevaluated(error)) throw error;
         return failure(error);
       });
-    const attempts = (start: Start): Promise<Result> => withRetries(this, taskRun, scope, once, start);
-    if (!journal || args instanceof KplayError) return attempts(AFRESH);
-    return journalled({ runner: this, taskRun, scope, definition, args }, journal, attempts);
+    if (args instanceof KplayError) return withRetries(this, taskRun, scope, once, AFRESH);
+    const execution = { runner: this, taskRun, scope, definition, args };
+    if (definition.kind === 'module') secrets.addLikely(host.name, args as Fields);
+    const attempts = async (start: Start): Promise<Result> => {
+      const result = await withRetries(this, taskRun, scope, once, start);
+      learnFromResult(secrets, host.name, task, result.fields, isNoLog(execution) || isHidden(result));
+      return result;
+    };
+    return journal ? journalled(execution, journal, attempts) : attempts(AFRESH);
   }
 
   /** Where kplay has no such connection, a plugin of Ansible's leads to the host, and so all that runs there is run by Ansible. */
@@ -221,7 +232,7 @@ export class TaskRunner {
     const measure = this.context.measure(host.name);
     const where = place.on(await this.context.targets.reach(address, measure, host.name), measure);
     const passwords = [address.password ?? null, where.become?.password ?? null];
-    if (passwords.some(Boolean)) this.context.options.journal?.secrets.add(`password of ${address.name}`, passwords, 'met');
+    if (passwords.some(Boolean)) this.context.options.secrets.add(`password of ${address.name}`, passwords, 'met');
     return where;
   }
   /** The machine that a task would run on, if it is connected already. What keeps that from being known is reported in the host's turn. */

@@ -11,7 +11,7 @@ import type { Play, Role, Task } from '../../playbook/types.ts';
 import { type Scope, TaintTracker } from '../../value/scope.ts';
 import type { Value } from '../../value/value.ts';
 import { readListedVars } from '../../vars/files.ts';
-import { type Layer, type LayeredScope, layeredScope, type Vars } from '../../vars/layered.ts';
+import { type Layer, type LayeredScope, layeredScope, type Resolve, type Vars } from '../../vars/layered.ts';
 import { HostVars, magicVariables, type MagicContext, type PlayContext } from '../../vars/magic.ts';
 import { layersByPrecedence, type VariableSources } from '../../vars/precedence.ts';
 import type { RunContext } from './run-context.ts';
@@ -19,6 +19,7 @@ import type { ControllerServices } from './controller.ts';
 import type { HostState } from './host-state.ts';
 import { fixedConnectionVariables, connectionVariables } from './connection-variables.ts';
 import { HostList } from './host-lists.ts';
+import { learnFromDefinitions, learnFromVariable, placeOf } from './secrets/learn.ts';
 import type { Templating } from './templating.ts';
 
 /** Roles that included this one or imported it, nearest first; not those that depend on it. */
@@ -50,7 +51,7 @@ export class Variables {
   readonly #strangers = new Map<string, Host>();
   readonly #hostvars: HostVars;
   readonly #tainted = new TaintTracker();
-  /** Where reserved names were looked for. What a task stores later is looked at when it is stored. */
+  /** Where reserved names and secrets were looked for. What a task stores later is looked at when it is stored. */
   readonly #lookedThrough = new WeakSet<Vars>();
 
   constructor(context: RunContext, play: Play) {
@@ -109,25 +110,26 @@ export class Variables {
     };
     const merges = this.#context.options.hashBehaviour === 'merge';
     const known = layersByPrecedence({ ...parts, merges });
-    for (const { vars } of known) this.#warnOfReserved(vars);
+    for (const one of known) this.#lookThrough(one, host);
     const layer = (vars: Vars): Layer => ({ vars, final: false, isTainted: () => false });
     const isGiven = (name: string): boolean => known.some(({ vars }) => vars.has(name));
     const vars = new Map(connectionVariables(host.name, task, this.#context.options.connection, isGiven));
     // A localhost that no inventory names.
     if (this.#context.options.inventory.host(host.name)?.implicit) vars.set('ansible_python_interpreter', '{{ ansible_playbook_python }}');
-    return this.#over([layer(this.#reachedAnyway), layer(vars), ...known], templar, about);
+    return this.#over([layer(this.#reachedAnyway), layer(vars), ...known], templar, about, () => `${host.name} ${placeOf(task)}`);
   }
 
-  #warnOfReserved(vars: Vars): void {
+  #lookThrough({ vars, final }: Layer, host: HostState): void {
     if (this.#lookedThrough.has(vars)) return;
     this.#lookedThrough.add(vars);
     this.#context.warnOfReserved(vars.keys());
+    if (!final) learnFromDefinitions(this.#context.options.secrets, host.name, vars);
   }
 
   /** A host's variables without any task, for delegation and guards. */
   hostScope(name: string): LayeredScope {
     const host = this.#context.hosts(name);
-    return this.#layered({ ...this.#ofHost(host), ...this.#ofPlay(host) }, this.#context.templating, { hostvars: this.#hostvars });
+    return this.#layered({ ...this.#ofHost(host), ...this.#ofPlay(host) }, this.#context.templating, { hostvars: this.#hostvars }, name);
   }
 
   /** Variables for the play's own keywords, without any host. */
@@ -135,7 +137,7 @@ export class Variables {
     const { extraVars, hashBehaviour } = this.#context.options;
     return layeredScope(
       layersByPrecedence({ playVars: [this.play.keywordVars, this.#answers()], extraVars, merges: hashBehaviour === 'merge' }),
-      (value, scope) => this.#context.templating.variable(value, scope),
+      this.#resolver(this.#context.templating, () => 'the play'),
       this.#magic({ hostvars: this.#hostvars }),
       this.#tainted,
     );
@@ -148,16 +150,26 @@ export class Variables {
     const version = host.version + this.#context.elsewhere.size;
     const { revision } = this.#context.options.inventory;
     if (known?.version === version && known.revision === revision) return known.scope;
-    const scope = this.#layered(this.#ofHost(host), this.#context.templating, {}).lenient();
+    const scope = this.#layered(this.#ofHost(host), this.#context.templating, {}, name).lenient();
     this.#views.set(name, { version, revision, scope });
     return scope;
   }
 
-  #layered(parts: VariableSources, templar: Templating, about: Partial<MagicContext>): LayeredScope {
-    return this.#over(layersByPrecedence({ ...parts, merges: this.#context.options.hashBehaviour === 'merge' }), templar, about);
+  #layered(parts: VariableSources, templar: Templating, about: Partial<MagicContext>, reader = 'the play'): LayeredScope {
+    const merges = this.#context.options.hashBehaviour === 'merge';
+    return this.#over(layersByPrecedence({ ...parts, merges }), templar, about, () => reader);
   }
-  #over(known: readonly Layer[], templar: Templating, about: Partial<MagicContext>): LayeredScope {
-    return layeredScope(known, (value, scope) => templar.variable(value, scope), this.#magic(about), this.#tainted);
+  #over(known: readonly Layer[], templar: Templating, about: Partial<MagicContext>, reader: () => string): LayeredScope {
+    return layeredScope(known, this.#resolver(templar, reader), this.#magic(about), this.#tainted);
+  }
+  #resolver(templar: Templating, reader: () => string): Resolve {
+    return (written, scope, name) => {
+      const value = templar.variable(written, scope);
+      // What looking ahead reads is read again in the task's turn.
+      if (name !== undefined && templar === this.#context.templating)
+        learnFromVariable(this.#context.options.secrets, reader(), name, value);
+      return value;
+    };
   }
 
   #ofHost(state: HostState, task?: Task): VariableSources {

@@ -38,7 +38,7 @@ const ESCAPES: Readonly<Record<string, Escape>> = {
   repr,
   'quoted repr': singleQuotedRepr,
   sh: text => text.replaceAll("'", "'\\''"),
-  yaml: replacing(/["\\\p{Cc}\u2028\u2029\ufeff]/gu, YAML, yamlCodePoint),
+  yaml: replacing(/["\\\p{Cc}\u2028\u2029\ufeff\u{10000}-\u{10ffff}]/gu, YAML, yamlCodePoint),
   'ascii yaml': replacing(/["\\]|[^ -~]/gu, YAML, yamlCodePoint),
   'quoted yaml': text => text.replaceAll("'", "''"),
   'url part': pythonUrl,

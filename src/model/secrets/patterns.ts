@@ -5,8 +5,8 @@ const POSSIBLE_SECRET_NAME =
   /pass(?:word|wd|phrase)|(?:^|_)pass$|secret|token|credential|(?:private|api|access)[_-]?key|authorization|cookie/i;
 
 export const namesSecret = (name: string): boolean => SECRET_NAME.test(name);
-/** Wider than `namesSecret`: also `password_hash`, `tokens` and `Authorization`. */
-export const mayNameSecret = (name: string): boolean => POSSIBLE_SECRET_NAME.test(name) || namesSecret(name);
+/** Also `password_hash`, `tokens` and `Authorization`. */
+export const mayNameSecret = (name: string): boolean => POSSIBLE_SECRET_NAME.test(name);
 
 const CREDENTIAL = /PRIVATE KEY-----|AGE-SECRET-KEY-|client-key-data|:\/\/[^\s/:@]*:[^\s/@]+@/;
 /** A private key, or a URL with a password. */

@@ -6,20 +6,6 @@ import type { Secrets } from '../../../model/secrets.ts';
 import { factsIn } from '../conditions.ts';
 import { censored, isChanged, isFailed, isSkipped, type Result } from '../result/result.ts';
 
-/** Fields that tell what was done and where, not what came of it. */
-const TELLS_NOTHING = /^(?:cmd|invocation|msg|path|dest|src|source|state|owner|group|mode|encoding|start|end|delta|stat|\w+_lines)$/;
-
-/** Learns the secrets of a result, which later tasks may pass on. Under no_log all that a playbook can read of it is one. */
-export const learnSecrets = (secrets: Secrets, host: string, task: Task, { fields }: Pick<Result, 'fields'>, isHidden: boolean): void => {
-  if (!isHidden) return secrets.addLikely(host, fields);
-  const name = `no_log of ${host}`;
-  secrets.add(name, factsIn(fields) ?? null, 'met');
-  if (task.register === undefined) return;
-  const { content, encoding } = fields;
-  secrets.add(`${name} ${task.register}`, Object.fromEntries(Object.entries(fields).filter(([key]) => !TELLS_NOTHING.test(key))), 'met');
-  if (encoding === 'base64') secrets.add(`${name} ${task.register}`, Buffer.from(String(content), 'base64').toString(), 'met');
-};
-
 /** What the journal keeps of a result: all of it only where the playbook can read it. Contents of files are left out. */
 export const endingOf = (secrets: Secrets, task: Task, result: Result, isHidden: boolean): Ending => {
   const { changes, diff, facts, note: _note, about: _about, ...rest } = result;

@@ -1,4 +1,3 @@
-import type { Fields } from '../../../model/module.ts';
 import { digest, writtenOf } from '../../journal/digest.ts';
 import type { Ending, StepName } from '../../journal/entry.ts';
 import type { Journal, Resumed } from '../../journal/journal.ts';
@@ -8,7 +7,7 @@ import { execute } from '../execute.ts';
 import { guardClientFor } from '../module-runtime.ts';
 import { failure, isChanged, isFailed, isHidden, isSkipped, isUnreachable, type Result } from '../result/result.ts';
 import { AFRESH, type Start } from '../retries.ts';
-import { assumedResult, endingOf, learnSecrets, resultOf } from './ending.ts';
+import { assumedResult, endingOf, resultOf } from './ending.ts';
 import { changesByActing, type Execution, isEvaluated, isNoLog, setsByChance, stepName } from './execution.ts';
 import { adoptJob, canAdopt, leftJobOf } from './left-job.ts';
 
@@ -19,12 +18,8 @@ type Attempts = (start: Start) => Promise<Result>;
  * registers, handlers, rescues and includes come out as they did.
  */
 export const journalled = async (execution: Execution, journal: Journal, attempts: Attempts): Promise<Result> => {
-  const { host, task } = execution.taskRun;
-  const noLog = isNoLog(execution);
-  if (!isEvaluated(execution) || setsByChance(execution)) return new Step(execution, journal, noLog).take(attempts);
-  const result = await attempts(AFRESH);
-  learnSecrets(journal.secrets, host.name, task, result, noLog);
-  return result;
+  if (isEvaluated(execution) && !setsByChance(execution)) return await attempts(AFRESH);
+  return await new Step(execution, journal, isNoLog(execution)).take(attempts);
 };
 
 class Step {
@@ -43,9 +38,8 @@ class Step {
   }
 
   async take(attempts: Attempts): Promise<Result> {
-    const { secrets, resumed } = this.#journal;
-    const { taskRun, args, definition } = this.#execution;
-    if (definition.kind === 'module') secrets.addLikely(this.#name.host, args as Fields);
+    const { resumed } = this.#journal;
+    const { taskRun } = this.#execution;
     this.#journal.begin(this.#name, taskRun.task);
     try {
       return (resumed && (await this.#fromPast(resumed))) ?? (await this.#run(attempts));
@@ -124,7 +118,6 @@ class Step {
       await announce();
     };
     const result = await attempts({ attempts: this.#past?.attempts ?? 0, hasChanged: this.#hasChanged(), between });
-    learnSecrets(journal.secrets, name.host, this.#execution.taskRun.task, result, this.#hides(result));
     // It may have run only for the secrets that its record lacks.
     const replayed = this.#holds() && !journal.hasActed(name.host) && !isUnreachable(result) ? this.#recorded() : undefined;
     return replayed ? this.#replay(replayed) : this.#end(result);

@@ -1,0 +1,22 @@
+import { closeSync, fchmodSync, fstatSync, openSync, writeFileSync } from 'node:fs';
+import { PRIVATE } from './replace-file.ts';
+
+/**
+ * Opens a file that may hold a secret. One that exists already is made private too, if it is this user's and no device: a log that
+ * another user owns was set up to be shared.
+ */
+export const openPrivately = (path: string, flags: string): number => {
+  const file = openSync(path, flags, PRIVATE);
+  const stat = fstatSync(file);
+  if (stat.isFile() && stat.uid === process.geteuid?.() && (stat.mode & 0o077) !== 0) fchmodSync(file, PRIVATE);
+  return file;
+};
+
+export const writePrivately = (path: string, text: string, flags = 'w'): void => {
+  const file = openPrivately(path, flags);
+  try {
+    writeFileSync(file, text);
+  } finally {
+    closeSync(file);
+  }
+};
