@@ -32,6 +32,17 @@
   roles:
     - migrate
 
+# All at once: with two VRRP modes, two hosts hold the VIP, and clients lose it when the one in their ARP cache lets go.
+- name: Switch keepalived to unicast VRRP
+  hosts: masters
+  gather_facts: false
+  tasks:
+    - name: Reload keepalived with its peers
+      include_role:
+        name: loadbalancer
+        tasks_from: peers
+      when: not ansible_check_mode
+
 # CoreDNS and the smoke test get their new images here.
 - import_playbook: k8s.yaml
   when: not ansible_check_mode

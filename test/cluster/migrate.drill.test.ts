@@ -33,6 +33,7 @@ const underLoad = async (name: string, start: () => Promise<Run>): Promise<Run> 
     `${name}: ${run.seconds.toFixed(0)} s, ${load.lost.length} of ${load.acknowledged} writes lost, ${asked.failed.length} of ${asked.asked} ` +
       `requests failed, longest gap ${asked.longestGapMs.toFixed(0)} ms at load ${crowd().toFixed(1)} a core`,
   );
+  if (asked.failed.length > 0) console.log(asked.failed.filter((_, index) => index % 5 === 0).join('\n'));
   expect([told(run), load.lost], told(run)).toEqual(['', []]);
   expect(asked.longestGapMs).toBeLessThan(5_000 * crowd());
   return run;

@@ -9,7 +9,8 @@ loadbalancer_alive_port: 8404
 # Where haproxy takes orders; another one must be said in the inventory, where guards see it.
 loadbalancer_admin_port: 8405
 # Whether VRRP goes to each peer's address. Multicast is not carried by every network, and clashes with other users of the same router ID.
-loadbalancer_unicast: "{{ kube_upstream }}"
+# Routers in different modes do not hear each other, so migrate.yaml switches all of them at once, at its end.
+loadbalancer_unicast: "{{ kube_upstream and not preflight_migrates | default(false) }}"
 # A program of keepalived's image, or of the host where keepalived has no image.
 loadbalancer_check: >-
   {{ '/bin/busybox wget -q -O' if loadbalancer_keepalived_image else '/usr/bin/curl --silent --fail --noproxy 127.0.0.1 --output' }}
