@@ -19,6 +19,7 @@
         name: pki
 
     - name: make it
+      guard: none
       shell: umask 077 && mkdir -p encryption && cd encryption && head -c 32 /dev/urandom | base64 >new && sync new && mv new key
       args:
         chdir: "{{ pki_dir }}"

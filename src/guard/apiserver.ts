@@ -3,6 +3,7 @@ import {
   type Guard,
   type Health,
   type HandOverDelay,
+  type Inspection,
   type Refused,
   type FinalVerdict,
   type Verdict,
@@ -27,7 +28,7 @@ const serversOf = async (group: string, ask: GuardClient): Promise<readonly Serv
 };
 /** Hosts may be reached at other addresses than those they register. */
 const isAmong = async (address: string, hosts: readonly string[], ask: GuardClient): Promise<boolean> => {
-  const views = await Promise.all(hosts.map(host => ask.view(host, PROGRAM)));
+  const views = await Promise.all(hosts.map(host => ask.view(host, PROGRAM, 'running')));
   return views.some(view => viewIn(view)?.addresses.has(address));
 };
 const PROGRAM = 'kube-apiserver';
@@ -80,11 +81,29 @@ const isServed = async (host: string, ask: GuardClient): Promise<boolean> => {
   return said === 'ready' || said === 'no rights';
 };
 
+const inspect = async (host: string, group: string, ask: GuardClient): Promise<Inspection | undefined> => {
+  const view = viewIn(await ask.view(host, PROGRAM, 'running'));
+  const port = portOf(host, ask);
+  if (view?.processes.length === 0 && !view.ports.has(Number(port))) return undefined;
+  const servers = await serversOf(group, ask);
+  const { own, down } = await look(host, servers, ask);
+  const around = { down, peers: { own: host, hosts: new Map(servers.map(server => [server.name, server.host])) } };
+  if (own !== 'ready') return { ...around, condition: own === 'not ready' ? 'failing' : 'unknown' };
+  const isReady = (from: string, place: string) => async (): Promise<boolean> => (await servingAt(from, place, ask)) === 'ready';
+  for (const { name, host: witness } of servers) {
+    if (witness === undefined || witness === host || down.includes(name)) continue;
+    const confirm = isReady(witness, `${bracketed(addressOf(host, ask))}:${port}`);
+    if (await confirm()) return { ...around, condition: 'reachable', confirm };
+  }
+  return { ...around, condition: 'healthy', confirm: isReady(host, `127.0.0.1:${port}`) };
+};
+
 /** One API server at a time: it may be taken down while all others take requests, once it is out of the load balancers. */
 export const apiserver: Guard = {
   name: 'apiserver',
   group: 'masters',
   exclusive: true,
+  component: { program: PROGRAM, title: 'the API server', inspect },
 
   async assess(host, group, ask, doubted = new Set()): Promise<Verdict> {
     const view = viewIn(await ask.view(host, PROGRAM));

@@ -11,6 +11,8 @@ export interface ClaimResult {
   readonly doubted: ReadonlySet<string>;
   /** Why another run may be at work all the same. */
   readonly unseen: Refused | undefined;
+  /** Another run was waited for, or has died at work. */
+  readonly hasMetOthers: boolean;
 }
 /** What this run has laid. */
 export interface OwnClaims {
@@ -27,6 +29,8 @@ export interface ClaimOptions {
   readonly clock: Clock;
   readonly signal: AbortSignal;
   readonly waiting: (reason: string) => void;
+  /** Ends the wait for another run early, with a refusal. */
+  readonly givesUp?: (reason: string) => Promise<boolean>;
 }
 
 /** Takes away what killed runs have left on the hosts of all registered parts, where their acts have ended. */
@@ -37,11 +41,12 @@ export const removeStaleClaims = async ({ permit, peers, ask }: Pick<ClaimOption
 };
 
 /** Lays this run's claim on the hosts of all registered parts. Whoever meets another one's withdraws, and tries again. */
-export const claim = async ({ permit, peers, ask, ownClaims, clock, signal, waiting }: ClaimOptions): Promise<ClaimResult | Refused> => {
+export const claim = async (options: ClaimOptions): Promise<ClaimResult | Refused> => {
+  const { permit, peers, ask, ownClaims, clock, signal, waiting, givesUp } = options;
   const parts = partsOf(peers);
   const needed = quorumOf(peers.hosts.size);
   const until = clock.tick() + RIVAL_MS;
-  for (;;) {
+  for (let hasWaited = false; ; hasWaited = true) {
     const before = new Set(ownClaims.hosts);
     const answers = await placeClaims(parts, permit, peers.own, ownClaims, ask);
     const kept = parts.filter(({ host }, index) => answers[index]?.isKept && before.has(host));
@@ -52,11 +57,12 @@ export const claim = async ({ permit, peers, ask, ownClaims, clock, signal, wait
       return {
         doubted: new Set(gone.filter(name => name !== peers.own && !reached.some(({ part }) => part === name))),
         unseen: reached.length >= needed ? undefined : unreached(permit, peers, reached, needed),
+        hasMetOthers: hasWaited || gone.length > 0,
       };
     }
     await withdraw(ownClaims, permit, ask);
     const reason = `${rival.by} is at work on ${rival.acting}`;
-    if (clock.tick() > until) {
+    if (clock.tick() > until || (await givesUp?.(reason))) {
       const hint = 'wait until it is done; what is left of a run that was killed ends with its last act';
       return { permit: 'refused', why: reason, hint };
     }

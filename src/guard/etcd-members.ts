@@ -21,8 +21,8 @@ export interface MemberHost {
   readonly noView: NoView | undefined;
   readonly access: Access;
 }
-export const memberHostOf = async (host: string, ask: GuardClient): Promise<MemberHost> => {
-  const result = await ask.view(host, 'etcd');
+export const memberHostOf = async (host: string, ask: GuardClient, only?: 'running'): Promise<MemberHost> => {
+  const result = await ask.view(host, 'etcd', only);
   const view = viewIn(result);
   return { host, view, noView: 'cause' in result ? result : undefined, access: accessOf(host, view, ask) };
 };

@@ -21,6 +21,27 @@ export interface Guard {
   health(host: string, group: string, ask: GuardClient, before: Granted): Promise<Health>;
   /** It is: what was handed over may come back. A courtesy, too. */
   takeBack?(host: string, group: string, ask: GuardClient): Promise<void>;
+  /** Set where actions that are not known to be harmless are paced. */
+  readonly component?: Component;
+}
+
+/** The program that each member of a group runs. */
+export interface Component {
+  readonly program: string;
+  /** What messages call it: `etcd`, `the API server`. */
+  readonly title: string;
+  /** Undefined on proof that it does not run on the host. */
+  inspect(host: string, group: string, ask: GuardClient): Promise<Inspection | undefined>;
+}
+/** From worst to best. `unknown`: it runs, and its health cannot be seen. `reachable`: it is healthy, and another member's host can connect to it. */
+export const CONDITIONS = ['failing', 'unknown', 'healthy', 'reachable'] as const;
+export interface Inspection {
+  readonly condition: (typeof CONDITIONS)[number];
+  /** Other members that are not healthy. */
+  readonly down: readonly string[];
+  readonly peers?: Peers;
+  /** One round trip that confirms the condition. False means: inspect again. */
+  readonly confirm?: () => Promise<boolean>;
 }
 
 /** Proof that the whole survives without this host. */
@@ -73,8 +94,10 @@ export interface GuardClient {
   /** A variable of a host, templated; undefined when it is not defined. */
   variable(host: string, name: string): string | undefined;
   http(from: string, question: Question): Promise<Reply>;
-  /** What a host shows of a program, whatever its ports answer. */
-  view(host: string, program: string): Promise<HostView | NoView>;
+  /** What a host shows of a program, whatever its ports answer. `running` is faster: it leaves `returning`, `stopped` and `pods` empty. */
+  view(host: string, program: string, only?: 'running'): Promise<HostView | NoView>;
+  /** False also where the host cannot be reached. */
+  hasFiles(host: string, paths: readonly string[]): Promise<boolean>;
   /** Has any run a claim on a host? */
   isClaimed(host: string, permit: string): Promise<boolean>;
   /** Lays this run's claim on a host, and tells of others'; undefined where the host cannot be reached. */
@@ -130,6 +153,10 @@ export interface Process {
   readonly config: string;
   /** The database that it has open is in no folder any more: it works until it ends, and then has nothing. */
   readonly hasLostData?: boolean;
+  /** That database, as the process names it. */
+  readonly database?: string;
+  /** What its flags, variables and configuration file name, and its data directory, as paths of the host. */
+  readonly hostPaths?: readonly string[];
 }
 
 /** What runs have written on a host: who they are, and on which host they act. */

@@ -1,65 +1,16 @@
-import type { Clock } from '../model/clock.ts';
 import { KplayError } from '../model/errors.ts';
-import { claim, type OwnClaims, withdraw } from './claiming.ts';
+import { claim, withdraw } from './claiming.ts';
 import type { GuardClient, Granted, Peers, Refused, FinalVerdict } from './guard.ts';
-import type { GuardUse } from './stale-claims.ts';
 import { PermitQueue } from './permit-queue.ts';
-import { type Groups, guardNamed, type IntendedAct, type Scope, type RequiredPermit, requiredPermits } from './required-permits.ts';
-
-const GATE_MS = 120_000;
-const SETTLE_MS = 10_000;
-const PAUSE_MS = 500;
-
-/** An act that may take something down. */
-export interface Act extends IntendedAct {
-  readonly ask: GuardClient;
-  /** Tells whoever watches what it waits for. */
-  readonly waiting: (reason: string) => void;
-}
-/** A permit, as a task's host has it for the host that is acted on. */
-interface HeldPermit extends RequiredPermit {
-  readonly ask: GuardClient;
-  /** As it was last asked for. */
-  granted: Granted;
-  readonly ownClaims: OwnClaims;
-  /** Lets the next host in. */
-  readonly free: () => void;
-  /** A run that was cut off got it: what was in service then counts. */
-  readonly isRetaken?: true;
-}
-
-/** A permit whose host has yet to be seen healthy, as a journal keeps it. */
-export interface OwedPermit extends Pick<Granted, 'down' | 'idle'> {
-  readonly guard: string;
-  readonly group: string;
-  readonly on: string;
-}
-/** Keeps permits beyond the end of a run. */
-export interface PermitLedger {
-  granted(host: string, permit: OwedPermit): void;
-  healthy(permit: Pick<OwedPermit, 'guard' | 'on'>): void;
-  /** Those of the run that is resumed, unless they were taken again. */
-  owed(): readonly OwedPermit[];
-}
-
-export interface PermitOptions extends Groups {
-  /** Of the whole run, by guard and group. */
-  readonly guardsUsed: Map<string, GuardUse>;
-  /** `guard@host`: refusals that somebody has taken upon themselves. */
-  readonly overrides: ReadonlySet<string>;
-  readonly onOverride: (message: string) => void;
-  readonly ledger?: PermitLedger | undefined;
-  readonly clock: Clock;
-  readonly signal: AbortSignal;
-  /** The host goes on alone, or rejoins the others. */
-  readonly alone: { detach(host: string): void; attach(host: string): void };
-}
+import { type Act, GATE_MS, type HeldPermit, type OwedPermit, PAUSE_MS, type PermitOptions, SETTLE_MS } from './permit-types.ts';
+import { guardNamed, type IntendedAct, type Scope, type RequiredPermit, requiredPermits } from './required-permits.ts';
 
 /** Disruption permits of one batch of a play, granted on what the hosts say when an act is due; of an exclusive guard, one at a time. */
 export class Permits {
   readonly #options: PermitOptions;
   readonly #held = new Map<string, readonly HeldPermit[]>();
   readonly #turns: PermitQueue;
+  #failure: unknown;
 
   constructor(options: PermitOptions) {
     this.#options = options;
@@ -113,15 +64,36 @@ export class Permits {
     this.#keep(host, [...(this.#held.get(host) ?? []), { ...permit, granted, isRetaken: true }]);
   }
 
-  /** No host goes down while another one that had the permit before the run was cut off may still be. */
+  /** The place of a permit in the queue, without one. Resolves to the function that gives it up. */
+  reserve({ guard, group }: RequiredPermit, waiting: () => void): Promise<() => void> {
+    return this.#turns.take(`${guard.name} ${group}`, waiting);
+  }
+  /** A paced action has taken a member down: its host goes on alone, as if it had asked for a permit. */
+  adopt(host: string, permit: Pick<HeldPermit, keyof RequiredPermit | 'ask' | 'granted' | 'free' | 'recovery'>): void {
+    const { guard, group, on, granted } = permit;
+    this.#keep(host, [...(this.#held.get(host) ?? []), { ...permit, ownClaims: { hosts: new Set(), ended: [] }, isRetaken: true }]);
+    this.#options.ledger?.granted(host, { guard: guard.name, group, on, down: granted.down });
+  }
+  /** The members on which the host holds this guard's permit. */
+  heldBy(host: string, { guard }: RequiredPermit): readonly string[] {
+    return (this.#held.get(host) ?? []).filter(held => held.guard === guard).map(({ on }) => on);
+  }
+  /** The error of the last member of this batch that did not come back. */
+  get failure(): unknown {
+    return this.#failure;
+  }
+
   async #isGrantedBehindOwed(act: Act, held: HeldPermit): Promise<boolean> {
-    const { ledger, overrides } = this.#options;
-    const { guard, group, on } = held;
     if (!(await this.#isGranted(act, held))) return false;
+    return !(await this.awaitOwed(act, held)) || this.#isGranted(act, held);
+  }
+  /** No host goes down while another one that had the permit before the run was cut off may still be. Returns whether there was one. */
+  async awaitOwed({ ask, waiting }: Act, { guard, group, on, scope }: RequiredPermit): Promise<boolean> {
+    const { ledger, overrides } = this.#options;
     const others = (ledger?.owed() ?? []).filter(owed => owed.guard === guard.name && owed.group === group && owed.on !== on);
-    if (!guard.exclusive || others.length === 0 || overrides.has(`${guard.name}@${on}`)) return true;
-    for (const owed of others) await this.#gate({ ...held, on: owed.on, granted: fromLedger(owed, held.scope).granted }, act.waiting);
-    return this.#isGranted(act, held);
+    if (!guard.exclusive || others.length === 0 || overrides.has(`${guard.name}@${on}`)) return false;
+    for (const owed of others) await this.#gate({ guard, group, on: owed.on, ask, granted: fromLedger(owed, scope).granted }, waiting);
+    return true;
   }
 
   /** Would the act be permitted as things are? Nothing is held or handed over. Gives the guards' names, or throws E_GUARD. */
@@ -154,9 +126,9 @@ export class Permits {
   }
 
   async #turn({ ask, waiting }: Pick<Act, 'ask' | 'waiting'>, required: RequiredPermit): Promise<HeldPermit> {
-    const { guard, group } = required;
+    const { guard } = required;
     const wait = (): void => waiting(`waits for the ${guard.name} permit`);
-    const free = guard.exclusive ? await this.#turns.take(`${guard.name} ${group}`, wait) : (): void => undefined;
+    const free = guard.exclusive ? await this.reserve(required, wait) : (): void => undefined;
     return { ...required, ask, free, ownClaims: { hosts: new Set(), ended: [] }, granted: { permit: 'granted', down: [] } };
   }
 
@@ -246,12 +218,19 @@ export class Permits {
   }
   async #end(host: string, held: HeldPermit, waiting: (reason: string) => void): Promise<void> {
     try {
+      await held.recovery?.(waiting);
       await this.#gate(held, waiting);
+    } catch (error) {
+      this.#failure = error;
+      throw error;
     } finally {
       await this.#give(host, held);
     }
   }
-  async #gate({ guard, group, on, ask, granted }: HeldPermit, waiting: (reason: string) => void): Promise<void> {
+  async #gate(
+    { guard, group, on, ask, granted }: Pick<HeldPermit, 'guard' | 'group' | 'on' | 'ask' | 'granted'>,
+    waiting: (reason: string) => void,
+  ): Promise<void> {
     const { clock, signal } = this.#options;
     const until = clock.tick() + GATE_MS;
     for (;;) {

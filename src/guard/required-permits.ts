@@ -47,6 +47,8 @@ export interface IntendedAct {
   readonly removes?: boolean;
   /** What it has a shell or the kernel run, where it does. */
   readonly command?: string | undefined;
+  /** Set where it does nothing but write these paths; empty for a read. */
+  readonly writes?: readonly string[] | undefined;
   /** What it makes a container of, where it does. */
   readonly image?: string | undefined;
 }
@@ -58,21 +60,32 @@ export interface Groups {
 }
 
 /** Guards that an act must ask, in an order that is the same for all, so that no two hosts wait for each other. */
-export const requiredPermits = (intended: IntendedAct, { byGroup, nameIn }: Groups): readonly RequiredPermit[] => {
-  const { host, delegate, written } = intended;
-  const guards = written ? namedGuards(written) : impliedGuards(intended);
-  const scope = written ?? 'play';
-  return guards.flatMap((guard): RequiredPermit[] => {
-    const groups = [...byGroup].filter(([, name]) => name === guard.name).map(([group]) => group);
-    // What is written holds without a config, too.
-    const watched = written ? [...groups, guard.group] : groups;
-    for (const machine of delegate === undefined ? [host] : [delegate, host])
-      for (const group of watched) {
-        const on = nameIn(group, machine);
-        if (on !== undefined) return [{ guard, group, on, scope }];
-      }
-    return written ? [{ guard, group: groups[0] ?? guard.group, on: host, scope }] : [];
+export const requiredPermits = (intended: IntendedAct, groups: Groups): readonly RequiredPermit[] => {
+  const { host, written } = intended;
+  return (written ? namedGuards(written) : impliedGuards(intended)).flatMap(guard => {
+    const found = membership(guard, intended, groups);
+    const [group = guard.group] = groupsOf(guard, groups);
+    return found ?? (written ? { guard, group, on: host, scope: written } : []);
   });
+};
+
+/** The guards whose members an act may harm, whatever it is, in the same order. */
+export const pacingGuards = (intended: IntendedAct, groups: Groups): readonly RequiredPermit[] =>
+  GUARDS.filter(({ component }) => component).flatMap(guard => membership(guard, intended, groups) ?? []);
+export const isDeclaredHarmless = ({ written }: IntendedAct): boolean => written?.value === NONE;
+
+const groupsOf = (guard: Guard, { byGroup }: Groups): readonly string[] =>
+  [...byGroup].filter(([, name]) => name === guard.name).map(([group]) => group);
+
+const membership = (guard: Guard, { host, delegate, written }: IntendedAct, groups: Groups): RequiredPermit | undefined => {
+  // What is written holds without a config, too.
+  const watched = [...groupsOf(guard, groups), ...(written && namedGuards(written).includes(guard) ? [guard.group] : [])];
+  for (const machine of delegate === undefined ? [host] : [delegate, host])
+    for (const group of watched) {
+      const on = groups.nameIn(group, machine);
+      if (on !== undefined) return { guard, group, on, scope: written ?? 'play' };
+    }
+  return undefined;
 };
 
 const impliedGuards = ({ disruptive, path = '', removes = false, command = '' }: IntendedAct): readonly Guard[] => {

@@ -111,6 +111,8 @@ export interface ModuleInfo {
   readonly missingMessage?: string;
   /** It may take a service down: on hosts of a guarded group each change needs a permit, whatever it is about. */
   readonly disruptive?: boolean;
+  /** The paths that it writes, where it does nothing else on its host: none for a read. Without that proof it is paced on hosts of a guarded group. */
+  readonly writes?: (args: Readonly<Record<string, unknown>>) => readonly string[] | undefined;
   /** No probe of a later task is fetched before this one has ended: time passes in it, or it sets variables. */
   readonly endsPrefetch?: boolean;
   /** Accepts any further argument, as set_fact and add_host do. */

@@ -70,8 +70,8 @@ export const failStrictly = ({ module }: Execution, look: Look): void => {
 class Looking extends TaskRunner {
   readonly #mode: Mode;
   readonly #look: Look;
-  constructor({ context, variables, permits }: TaskRunner, mode: Mode, look: Look) {
-    super(context, variables, permits);
+  constructor({ context, variables, permits, pacing }: TaskRunner, mode: Mode, look: Look) {
+    super(context, variables, permits, pacing);
     this.#mode = mode;
     this.#look = look;
   }

@@ -89,6 +89,7 @@ export class World implements Shape {
       variable: () => undefined,
       http: (from, question) => answered(() => this.#answer(from, question)),
       view: host => answered(() => this.#look(host)),
+      hasFiles: (_host, paths) => answered(() => paths.length === 0),
       isClaimed: (host, permit) => answered(() => (this.#claims.get(`${permit} ${host}`) ?? []).length > 0),
       claim: (host, permit, acting) => answered(() => this.#claim(`${permit} ${host}`, host, { run, acting })),
       unclaim: (host, permit, ended) => answered(() => this.#unclaim(`${permit} ${host}`, host, run, ended)),

@@ -47,6 +47,7 @@ const cluster = (given: Cluster) => {
     hostsOf: group => (group === 'masters' ? ['m1', 'm2'] : []),
     variable: (host, name) =>
       name === 'node_name' && host === 'n1' ? 'node-1' : name === 'node_address' ? `10.0.0.${host[1]}` : undefined,
+    hasFiles: () => Promise.reject(new Error('no files are checked')),
     view: async (host, program) => {
       expect([host, program]).toEqual(['n1', 'kubelet']);
       return sight ? { ...nothing, ...sight } : { cause: 'the host is unreachable', hint: 'check it' };

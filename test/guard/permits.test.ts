@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import { etcdQuorum } from '../../src/guard/etcd.ts';
 import { removeClaims } from '../../src/guard/stale-claims.ts';
-import { type Act, Permits, type PermitOptions } from '../../src/guard/permits.ts';
+import type { Act, PermitOptions } from '../../src/guard/permit-types.ts';
+import { Permits } from '../../src/guard/permits.ts';
 import type { IntendedAct, WrittenGuard } from '../../src/guard/required-permits.ts';
 import { catalog } from '../../src/tasks/index.ts';
 import { still } from './_still.ts';

@@ -1,4 +1,4 @@
-import type { OwedPermit } from '../../guard/permits.ts';
+import type { OwedPermit } from '../../guard/permit-types.ts';
 import type { Fields } from '../../model/module.ts';
 
 /**

@@ -1,4 +1,4 @@
-import type { OwedPermit, PermitLedger } from '../../guard/permits.ts';
+import type { OwedPermit, PermitLedger } from '../../guard/permit-types.ts';
 import type { Task } from '../../playbook/types.ts';
 import { digest, writtenOf } from './digest.ts';
 import type { Ending, EntrySink, Setback, StepName } from './entry.ts';

@@ -1,4 +1,4 @@
-import type { OwedPermit } from '../../guard/permits.ts';
+import type { OwedPermit } from '../../guard/permit-types.ts';
 import type { Ending, Entry, Setback, StepName } from './entry.ts';
 
 /** One go at a run: its first, or one by `--resume`. */

@@ -6,7 +6,9 @@ import { JOB_TEMP_FILE_CLEANUP } from '../../shell/temp-files.ts';
 import { joinLiteral, shellPath } from '../../shell/path.ts';
 import { raw, type Sh, sh } from '../../shell/sh.ts';
 import { STAY_IN_JOB_SESSION } from '../../shell/session.ts';
-import { converge, type Converged, type ModuleRuntime, type Invocation } from './converge.ts';
+import { PATIENCE_MS } from '../../guard/turns.ts';
+import type { HostModule } from '../../model/catalog.ts';
+import { converge, type Converged, type ModuleRuntime, type Invocation, paced } from './converge.ts';
 import type { Act, ObservationCache } from './observation-cache.ts';
 import { judged, send, type Sender } from './send.ts';
 import type { ExecutionContext } from './targets.ts';
@@ -68,8 +70,31 @@ export const startJob = async (invocation: Invocation, runtime: ModuleRuntime, a
   const { module, mode } = invocation;
   const isOwn = !mode.check && module.reconnection === undefined && !runtime.guarded(module);
   const { folder } = asyncOptions;
-  return (isOwn ? await launch(invocation, runtime, asyncOptions) : undefined) ?? { folder, done: await converge(invocation, runtime) };
+  const started = isOwn ? await pacedJob(invocation, runtime, asyncOptions, () => launch(invocation, runtime, asyncOptions)) : undefined;
+  return started ?? { folder, done: await converge(invocation, runtime) };
 };
+
+const POLL_MS = 250;
+/** Where other members wait for a job, its task ends when the job does, or when they stop waiting. */
+export const pacedJob = (
+  { module, where }: Pick<Invocation<HostModule>, 'module' | 'where'>,
+  runtime: ModuleRuntime,
+  { id, folder }: AsyncOptions,
+  start: () => Promise<AsyncJob | undefined>,
+): Promise<AsyncJob | undefined> =>
+  paced(module, runtime, async isAwaited => {
+    const job = await start();
+    if (!isAwaited || job === undefined || 'done' in job) return job;
+    const script = sh`[ -e ${folderOf({ jid: id, folder })}/done ] || echo running`;
+    try {
+      for (let ms = 0; ms <= PATIENCE_MS && (await tell(script, where, runtime)).stdout.length > 0; ms += POLL_MS)
+        await runtime.wait(POLL_MS);
+    } catch (error) {
+      // The job may have ended the connection. The health check that follows makes a new one.
+      if (!(error instanceof KplayError) || error.code !== 'E_LINK_LOST') throw error;
+    }
+    return job;
+  });
 
 /** Undefined where a step has input that only kplay can give. */
 const launch = async (

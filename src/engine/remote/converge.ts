@@ -33,6 +33,10 @@ export interface ModuleRuntime {
   guarded(module: HostModule): boolean;
   /** Resolves when these changes may be made; in check mode, when they would be permitted. E_GUARD when refused. */
   permit(module: HostModule, changes: Changes): Promise<void>;
+  /** Must an act of this module go through `pace`? Never in check mode. */
+  isPaced(module: HostModule): Promise<boolean>;
+  /** Runs an act in its member's turn. `work` is told whether other members wait for it. */
+  pace<T>(module: HostModule, work: (isAwaited: boolean) => Promise<T>): Promise<T>;
 }
 export interface Invocation<Module = AnyModule> {
   readonly module: Module;
@@ -62,30 +66,45 @@ export const converge = async (given: Invocation, runtime: ModuleRuntime): Promi
   const see = (): Promise<Found> =>
     runtime.observer.observeToAct(where, probes, seen => module.analyze(ready, seen, mode), invocation.prefetch);
 
-  const attempt = async (permitted: boolean, before?: Found): Promise<Converged | { readonly forbidden: Changes }> => {
+  const attempt = async ({ permitted, paced }: Clearance, before?: Found): Promise<Converged | Blocked> => {
     const { seen, plan, changes } = before ?? (await see());
     const differs = changes.some(({ key }) => module.nonDisruptive?.includes(key) !== true);
     if (differs && !permitted && module.disturbs?.(ready, seen, plan) !== false) return { forbidden: changes };
     if (changes.length === 0 || mode.check) return { changes, result: module.result(ready, seen, plan, undefined) };
+    if (differs && !paced && (await runtime.isPaced(module))) return { unpaced: true };
     // A command always runs: that is no sign that later tasks will find something to do.
     if (differs && module.checkMode !== 'skip') where.target.machine.prefetchWindow.acted();
     // In strict order nothing is predicted.
     const left = (invocation.prefetch && module.predict?.(ready, seen, plan)) ?? [];
     const doing = { steps: module.act(ready, seen, plan, invocation.resultNeeded || left.length > 0), left };
-    const foresight = invocation.lead && !runtime.guarded(module) ? module.foresee?.(ready, seen, plan) : undefined;
+    const foresight = invocation.lead && !paced && !runtime.guarded(module) ? module.foresee?.(ready, seen, plan) : undefined;
     const chained = foresight && (await invocation.lead?.(doing.steps, foresight));
     const outputs = chained ?? (await act(invocation, runtime, doing, module.reconnection?.(ready, seen)));
     return { changes, result: module.result(ready, seen, plan, outputs), note: () => noteWrites(where, doing.steps) };
   };
-  for (let permitted = !runtime.guarded(module); ; permitted = true) {
+  // Waiting for a permit or a turn holds no lock, so everything is observed again afterwards.
+  const proceed = async (clearance: Clearance): Promise<Converged | Forbidden> => {
     // Observing something outside of the host may take long, so it holds no lock on the machine.
     const before = looksOutward ? await see() : undefined;
-    const done = await inTurn(where, () => attempt(permitted, before));
+    const done = await inTurn(where, () => attempt(clearance, before));
+    return 'unpaced' in done ? runtime.pace(module, () => proceed({ ...clearance, paced: true })) : done;
+  };
+  for (let permitted = !runtime.guarded(module); ; permitted = true) {
+    const done = await proceed({ permitted, paced: false });
     if (!('forbidden' in done)) return done;
-    // Waiting for a permit holds no lock, so everything is observed again afterwards.
     await runtime.permit(module, done.forbidden);
   }
 };
+interface Clearance {
+  readonly permitted: boolean;
+  readonly paced: boolean;
+}
+type Forbidden = { readonly forbidden: Changes };
+type Blocked = Forbidden | { readonly unpaced: true };
+
+/** For work that observes nothing first. */
+export const paced = async <T>(module: HostModule, runtime: ModuleRuntime, work: (isAwaited: boolean) => Promise<T>): Promise<T> =>
+  (await runtime.isPaced(module)) ? runtime.pace(module, work) : work(false);
 
 /**
  * The same for objects behind an API. It holds no lock on the machine that it goes through: the API server decides between two requests at the same time.

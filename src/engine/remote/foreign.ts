@@ -3,8 +3,8 @@ import type { ForeignContext, ForeignJob, ForeignModule } from '../../model/fore
 import type { HostModule } from '../../model/catalog.ts';
 import { toJson } from '../../value/json.ts';
 import type { Value } from '../../value/value.ts';
-import { type AsyncJob, type AsyncOptions, startSteps } from './async-job.ts';
-import { acting, type Converged, type Invocation, type ModuleRuntime } from './converge.ts';
+import { type AsyncJob, type AsyncOptions, pacedJob, startSteps } from './async-job.ts';
+import { acting, type Converged, type Invocation, type ModuleRuntime, paced } from './converge.ts';
 import { noteWrites } from './disk-sync.ts';
 import { send } from './send.ts';
 import { beside, inTurn } from './targets.ts';
@@ -37,7 +37,7 @@ export const startForeign = async (
     const job = await module.job(argumentsOf(invocation), contextOf({ ...invocation, where }, runtime));
     return inTurn(where, () => startSteps(stepsOf(job), where, runtime, asyncOptions));
   };
-  const started = mode.check || runtime.guarded(module) ? undefined : await start();
+  const started = mode.check || runtime.guarded(module) ? undefined : await pacedJob(invocation, runtime, asyncOptions, start);
   return started ?? { folder: asyncOptions.folder, done: await runForeign(invocation, runtime) };
 };
 export const stepsOf = ({ step, conclude }: ForeignJob): Parameters<typeof startSteps>[0] => ({
@@ -57,7 +57,8 @@ const contextOf = ({ where, mode, timeoutMs, isAsync, variable }: ForeignInvocat
 
 /**
  * Runs what others wrote. Where changes need a permit, it first says in check mode whether it would make any: a second run that changes nothing needs
- * none. One that does not support check mode says nothing, and is taken to change something.
+ * none. One that does not support check mode says nothing, and is taken to change something. Nothing proves that its check mode changes nothing, so that
+ * is paced, too.
  */
 export const permitted = async (
   module: HostModule,
@@ -67,12 +68,12 @@ export const permitted = async (
 ): Promise<Converged> => {
   const isGuarded = runtime.guarded(module);
   if (mode.check || isGuarded) {
-    const foreseen = await run({ ...mode, check: true });
+    const foreseen = await paced(module, runtime, () => run({ ...mode, check: true }));
     const isUnchanged = foreseen.result['changed'] !== true && foreseen.result['skipped'] !== true && foreseen.result['failed'] !== true;
     if (isGuarded && !isUnchanged) await runtime.permit(module, foreseen.changes);
     if (mode.check || isUnchanged) return foreseen;
   }
-  return run(mode);
+  return paced(module, runtime, () => run(mode));
 };
 
 interface ForeignInvocation extends Pick<Invocation<ForeignModule>, 'module' | 'args' | 'where' | 'mode' | 'timeoutMs'> {

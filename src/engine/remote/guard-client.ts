@@ -6,13 +6,13 @@ import { endpointOf } from '../../model/endpoint.ts';
 import type { GuardClient, Login, Question, Reply } from '../../guard/guard.ts';
 import { HttpClient, type HttpRequest, type HttpResponse, type Origin } from '../../http/client.ts';
 import type { Inventory } from '../../inventory/inventory.ts';
-import type { Response } from '../../model/session.ts';
+import type { Request, Response } from '../../model/session.ts';
 import { sh } from '../../shell/sh.ts';
 import { toPlain } from '../../value/plain.ts';
 import type { Scope } from '../../value/scope.ts';
 import { claimedScript, claimScript, readClaims, unclaimScript } from './claims.ts';
-import { hostViewScript, noViewAfter, viewFrom } from './host-processes.ts';
-import type { ExecutionContext } from './targets.ts';
+import { hostViewScript, noViewAfter, runningScript, viewFrom } from './host-processes.ts';
+import type { ExecutionContext, Target } from './targets.ts';
 
 const ANSWER_MS = 3_000;
 const SCRIPT_MS = 10_000;
@@ -25,6 +25,8 @@ export interface GuardClientOptions {
   readonly scopeOf: (host: string) => Scope;
   /** How a host is asked: as the user who is to act. */
   readonly contextOf: (host: string) => Promise<ExecutionContext>;
+  /** Forgets a connection that broke, so that a host that was rebooted is reached again. */
+  readonly reset: (target: Target) => Promise<void>;
   readonly run: string;
   readonly clock: Clock;
   readonly signal: AbortSignal;
@@ -34,7 +36,7 @@ export interface GuardClientOptions {
 const GIVEN_UP_MS = 5_000;
 
 /** A guard's view of the run's hosts. */
-export const guardClient = ({ inventory, scopeOf, contextOf: reach, run, clock, signal }: GuardClientOptions): GuardClient => {
+export const guardClient = ({ inventory, scopeOf, contextOf: reach, reset, run, clock, signal }: GuardClientOptions): GuardClient => {
   const by = `run ${run} of ${controllerUser()}@${controllerHost()}`;
   const lost = new Map<string, { readonly error: unknown; readonly at: number }>();
   const contextOf = async (host: string): Promise<ExecutionContext> => {
@@ -52,14 +54,27 @@ export const guardClient = ({ inventory, scopeOf, contextOf: reach, run, clock, 
     signal.throwIfAborted();
     if (error instanceof KplayError && error.code === 'E_INTERRUPTED') throw error;
   };
-  const runOn = async (host: string, script: string, timeoutMs = SCRIPT_MS): Promise<Response> => {
+  /** `aside`: it does not wait for an action that runs there. */
+  const runOn = async (host: string, script: string, more: Pick<Request, 'timeoutMs' | 'aside'> = {}): Promise<Response> => {
     const { target, become } = await contextOf(host);
-    return target.connection.run({ script, timeoutMs, signal, ...(become && { become }) });
+    try {
+      return await target.connection.run({ script, timeoutMs: SCRIPT_MS, signal, ...(become && { become }), ...more });
+    } catch (error) {
+      if (error instanceof KplayError && error.code === 'E_LINK_LOST') await reset(target);
+      throw error;
+    }
+  };
+  /** An inspection makes its own Login objects, so the files are read once for each inspection. */
+  const credentials = new WeakMap<Login, Origin['tls']>();
+  const tlsFor = async (host: string, login: Login | undefined): Promise<Origin['tls']> => {
+    if (login === undefined) return { rejectUnauthorized: false };
+    if (!credentials.has(login)) credentials.set(login, tlsIn(await runOn(host, loginScript(login), { aside: true })));
+    return credentials.get(login);
   };
   /** What a host prints; undefined where it cannot be reached, or the script fails. */
-  const tell = async (host: string, script: string): Promise<string | undefined> => {
+  const tell = async (host: string, script: string, aside = false): Promise<string | undefined> => {
     try {
-      const { rc, stdout } = await runOn(host, script);
+      const { rc, stdout } = await runOn(host, script, { aside });
       return rc === 0 ? stdout.toString() : undefined;
     } catch (error) {
       return unlessInterrupted(error);
@@ -76,7 +91,8 @@ export const guardClient = ({ inventory, scopeOf, contextOf: reach, run, clock, 
     },
     async http(host, question): Promise<Reply> {
       try {
-        const { status, body } = await answerTo(question, await contextOf(host), signal);
+        const tls = question.url.startsWith('https:') ? await tlsFor(host, question.login) : undefined;
+        const { status, body } = await answerTo(question, tls, await contextOf(host), signal);
         return { status, body };
       } catch (error) {
         unlessInterrupted(error);
@@ -84,14 +100,17 @@ export const guardClient = ({ inventory, scopeOf, contextOf: reach, run, clock, 
         return { status: /refused/i.test(String(error)) ? 'refused' : 'silent', why: String(error) };
       }
     },
-    async view(host, program) {
+    async view(host, program, only) {
       try {
-        return viewFrom(await runOn(host, hostViewScript(program), VIEW_MS));
+        return viewFrom(
+          await runOn(host, (only ? runningScript : hostViewScript)(program), { timeoutMs: VIEW_MS, aside: only !== undefined }),
+        );
       } catch (error) {
         unlessInterrupted(error);
         return noViewAfter(error);
       }
     },
+    hasFiles: async (host, paths) => (await tell(host, sh`for path in ${paths}; do [ -e "$path" ] || exit; done`, true)) !== undefined,
     isClaimed: async (host, permit) => (await tell(host, claimedScript(permit))) === 'yes\n',
     async claim(host, permit, acting) {
       const printed = await tell(host, claimScript(permit, { run, by, acting }));
@@ -103,12 +122,12 @@ export const guardClient = ({ inventory, scopeOf, contextOf: reach, run, clock, 
 };
 
 const answerTo = async (
-  { url: text, login, body, form }: Question,
+  { url: text, body, form }: Question,
+  tls: Origin['tls'],
   where: ExecutionContext,
   signal: AbortSignal,
 ): Promise<HttpResponse> => {
   const url = new URL(text);
-  const tls = url.protocol === 'https:' ? await proofs(where, login) : undefined;
   const origin: Origin = { ...endpointOf(url), ...(tls && { tls }) };
   const { connection } = where.target;
   using client = new HttpClient(origin, async () => (await connection.forward(origin.host, origin.port)) as Duplex);
@@ -122,11 +141,10 @@ const answerTo = async (
 };
 const written = (type: string, body: string): Pick<HttpRequest, 'headers' | 'body'> => ({ headers: { 'content-type': type }, body });
 
-/** The login's files, read in one request; where they are missing, TLS says what it needs. A server on the host's own loopback needs no matching name. */
-const proofs = async ({ target, become }: ExecutionContext, login: Login | undefined): Promise<Origin['tls']> => {
-  if (login === undefined) return { rejectUnauthorized: false };
-  const script = sh`for file in ${[login.ca, login.cert, login.key]}; do cat -- "$file" && printf '\0' || exit; done`;
-  const { rc, stdout } = await target.connection.run({ script, ...(become && { become }) });
+const loginScript = ({ ca, cert, key }: Login): string =>
+  sh`for file in ${[ca, cert, key]}; do cat -- "$file" && printf '\0' || exit; done`;
+/** Where the login's files are missing, TLS says what it needs. */
+const tlsIn = ({ rc, stdout }: Response): Origin['tls'] => {
   const [ca = '', cert = '', key = ''] = stdout.toString().split('\0');
-  return rc === 0 ? { ca, cert, key } : {};
+  return rc === 0 ? { secureContext: process.getBuiltinModule('node:tls').createSecureContext({ ca, cert, key }) } : {};
 };

@@ -2,28 +2,29 @@ import type { Process, HostView, NoView } from '../../guard/guard.ts';
 import type { Response } from '../../model/session.ts';
 import { reasonIn } from '../../model/text/reason.ts';
 import { raw, sh } from '../../shell/sh.ts';
+import { hostPathsIn } from './host-paths.ts';
 
 /**
  * What a host shows of a program, a line a fact, without asking the program. Exits with 3 where processes of others are hidden (hidepid, proc(5)).
  * `returning`: what a container engine, systemd or a kubelet will start again. Docker and systemd get `patienceSeconds` for each query: a frozen one must
  * not cost the rest of the view.
  */
-export const hostViewScript = (program: string, patienceSeconds = 7): string => sh`program=${program} patience=${String(patienceSeconds)}
-${raw(SIGHT)}`;
+export const hostViewScript = (program: string, patienceSeconds = 7): string => sh`${raw(runningScript(program))}
+patience=${String(patienceSeconds)}
+${raw(MANAGERS)}`;
+/** The same without asking Docker and systemd. */
+export const runningScript = (program: string): string => sh`program=${program}
+${raw(RUNNING)}`;
 
 const HIDDEN = 3;
 
 /** All of Kubernetes may be one binary, which is told by its arguments. What ends while it is looked at shows nothing. */
-const SIGHT = `
+const RUNNING = `
 { IFS= read -r name </proc/1/comm; } 2>/dev/null || exit ${HIDDEN}
 prefix=$(printf %s "$program" | tr a-z- A-Z_)_ kubelet=
 words() { { tr '\\n\\0' ' \\n' <"$1"; } 2>/dev/null; }
 # The UID of a pod from the API server has dashes, or underscores with the systemd cgroup driver. That of a static pod is a hash without either.
 api_pod() { sed -n '/kubepods/s/.*pod\\([0-9a-f]\\{8\\}[-_][-_0-9a-f]\\{27\\}\\).*/\\1/p' "$1/cgroup" 2>/dev/null | sed -n 1p; }
-# A query that runs out of time fails: with 124 by coreutils' timeout, with 143 by busybox's.
-answered() { [ "$1" != 124 ] && [ "$1" != 143 ]; }
-limit=
-! command -v timeout >/dev/null || limit="timeout $patience"
 for process in /proc/[0-9]*; do
   { IFS= read -r name <"$process/comm"; } 2>/dev/null || continue
   [ "$name" != kubelet ] || kubelet=yes
@@ -45,12 +46,19 @@ for process in /proc/[0-9]*; do
   file=$(printf '%s\\n' "$text" | sed -n -e 's/^--*config-file=//p' -e '/^--*config-file$/{' -e n -e p -e '}')
   [ -n "$file" ] || file=$(words "$process/environ" | sed -n "s/^\${prefix}CONFIG_FILE=//p")
   [ -z "$file" ] || sed 's/^/config /' "$process/root$file" 2>/dev/null
-  ! ls -l "$process/fd" 2>/dev/null | grep -q '/member/snap/db (deleted)$' || echo lost data
+  ls -l "$process/fd" 2>/dev/null | sed -n -e '/\\/member\\/snap\\/db (deleted)$/s/.*/lost data/p' -e '/\\/member\\/snap\\/db$/s/.* -> /database /p'
+  sed 's/^/mount /' "$process/mountinfo" 2>/dev/null
+  sed 's/^/host-mount /' /proc/self/mountinfo 2>/dev/null
 done
-grep -ls kubepods /proc/[0-9]*/cgroup | sed -n '1s/.*/pods/p'
 cat /proc/net/tcp /proc/net/tcp6 2>/dev/null | sed -n 's/^ *[0-9]*: [0-9A-F]*:\\([0-9A-F]*\\) [0-9A-F]*:[0-9A-F]* 0A .*/port \\1/p'
 sed -n '/|--/{s/.*|-- //;h;};/host LOCAL/{x;s/^/address /p;x;}' /proc/net/fib_trie 2>/dev/null
 sed -n 's/^\\([0-9a-f]\\{32\\}\\) .*/address \\1/p' /proc/net/if_inet6 2>/dev/null
+:`;
+const MANAGERS = `# A query that runs out of time fails: with 124 by coreutils' timeout, with 143 by busybox's.
+answered() { [ "$1" != 124 ] && [ "$1" != 143 ]; }
+limit=
+! command -v timeout >/dev/null || limit="timeout $patience"
+grep -ls kubepods /proc/[0-9]*/cgroup | sed -n '1s/.*/pods/p'
 if command -v docker >/dev/null; then
   containers() {
     { found=$($limit docker ps --all --no-trunc "$@"); } 2>/dev/null
@@ -111,7 +119,11 @@ const processOf = (facts: readonly (readonly [string, string])[]): Process => {
     const at = text.indexOf('=');
     return [text.slice(0, at), text.slice(at + 1)];
   });
+  const [database] = of('database');
+  const texts = [...of('word'), ...of('env'), ...of('config'), database?.replace(/\/member\/snap\/db$/, '') ?? ''];
   return {
+    hostPaths: hostPathsIn(texts, of('mount'), of('host-mount')),
+    ...(database !== undefined && { database }),
     pid: Number(of('process')[0]),
     words: of('word'),
     environment: new Map(pairs),

@@ -1,4 +1,5 @@
 import pLimit from 'p-limit';
+import { Pacing } from '../../guard/pacing.ts';
 import { Permits } from '../../guard/permits.ts';
 import { type Selection, isSelected } from '../../playbook/select.ts';
 import type { Located, Play, Task } from '../../playbook/types.ts';
@@ -50,7 +51,7 @@ export const runBatch = async (playRun: PlayRun, hosts: readonly HostState[], ph
   variables.enter(hosts);
   context.observations.enter(hosts.length);
   const batch = batchFor(playRun, hosts, phase);
-  const end = await runHosts(batch);
+  const end = await runHosts(batch).finally(() => batch.runner.pacing.close());
   context.observations.clear();
   return { end, begun: batch.begun, failures: batch.failures };
 };
@@ -63,17 +64,16 @@ const batchFor = (
   const { options } = context;
   const play: Play = of === 'play' ? whole : { ...whole, sections: [{ name: 'tasks', nodes: whole.rolling?.[of] ?? [] }] };
   const resolved = (keyword: Located | undefined): Value | undefined => keyword && context.templating.resolve(keyword.value, scope);
+  const { overrides, clock, signal } = options;
+  const guarding = { byGroup: options.guards, nameIn: nameIn(options.inventory, variables), overrides, clock, signal };
   const permits = new Permits({
-    byGroup: options.guards,
-    nameIn: nameIn(options.inventory, variables),
+    ...guarding,
     guardsUsed: context.guardsUsed,
-    overrides: options.overrides,
     onOverride: message => context.warnOnce(message),
     ledger: options.journal,
-    clock: options.clock,
-    signal: options.signal,
     alone: { detach: host => batch.lockstep.detach(host), attach: host => batch.lockstep.attach(host) },
   });
+  const pacing = new Pacing({ ...guarding, outages: context.outages, warn: (message, at) => context.warnOnce(message, at) }, permits);
   const maxFail = resolved(play.maxFailPercentage);
   const batch: Batch = new Batch({
     context,
@@ -86,7 +86,7 @@ const batchFor = (
     label: of === 'play' ? '' : `${of}: `,
     together,
     isSelectedByTags: of === 'play',
-    runner: new TaskRunner(context, variables, permits),
+    runner: new TaskRunner(context, variables, permits, pacing),
     forceHandlers: play.forceHandlers ? truthy(resolved(play.forceHandlers)) : options.forceHandlers,
     maxFailPercentage: maxFail === undefined || maxFail === null ? undefined : Number(maxFail),
     limit: pLimit(options.forks),

@@ -13,7 +13,7 @@ import { controllerFor } from './controller.ts';
 import { plannedContext } from './execution-context.ts';
 import { Keywords } from './keywords.ts';
 import { itemsOf, itemVars, labelOf, withNames } from './loop.ts';
-import { intentionOf } from './module-runtime.ts';
+import { guardClientFor, intentionOf } from './module-runtime.ts';
 import type { RunContext } from './run-context.ts';
 import { isResultNeeded, type TaskRun } from './task-run.ts';
 import type { TaskRunner } from './task-runner.ts';
@@ -107,7 +107,7 @@ class Evaluation {
   }
 
   async *#execution(task: Task, scope: LayeredScope, item?: number): AsyncGenerator<Follower> {
-    const { context, variables, permits } = this.#runner;
+    const { context, variables, permits, pacing } = this.#runner;
     const { options } = context;
     const { host } = this.#taskRun;
     const { module, keywords } = this.#requireHere(task, scope);
@@ -117,6 +117,7 @@ class Evaluation {
     const args = argumentsOf(task, module, this.#templar, scope, context.checks);
     const intended = intentionOf(this.#runner, { host, task }, scope, args)(module);
     if (keywords.flag('checkMode', options.check) || permits.wouldNeed(intended)) throw IN_TURN;
+    if (await pacing.concerns(intended, () => guardClientFor(this.#runner, { host, task }, scope))) throw IN_TURN;
     const controller = controllerFor(task, scope, variables.controllerServices(this.#templar), { check: false, diff });
     // What is made once is large, and takes long.
     const ready = await module.prepare(args, { ...controller, once: () => Promise.reject(IN_TURN) });

@@ -14,7 +14,7 @@ import type { TaskRunner } from './task-runner.ts';
 
 /** What a module's execution needs of the run: the cache of observations, waiting, reconnecting, and permits. */
 export const moduleRuntime = (runner: TaskRunner, taskRun: TaskRun, scope: LayeredScope, args: Arguments): ModuleRuntime => {
-  const { context, permits } = runner;
+  const { context, permits, pacing } = runner;
   const { observations, observer, options, targets } = context;
   const { task, host, info } = taskRun;
   const { check } = runner.mode(host, task, scope);
@@ -34,6 +34,8 @@ export const moduleRuntime = (runner: TaskRunner, taskRun: TaskRun, scope: Layer
       return runner.where(host, task, scope, timeoutMs);
     },
     guarded: module => (!check || options.asksGuards === true) && permits.needed(intended(module), ask),
+    isPaced: async module => !check && pacing.concerns(intended(module), ask),
+    pace: (module, work) => pacing.run({ ...intended(module), ask: ask(), waiting, task: info }, work),
     permit: (module, changes) => {
       const image = changes.find(change => change.key === 'image')?.after;
       const act = { ...intended(module), ask: ask(), waiting, ...(image && { image: String(image).split(' ')[0] }) };
@@ -51,23 +53,25 @@ export const intentionOf = (
   runner: TaskRunner,
   { task, host }: Pick<TaskRun, 'task' | 'host'>,
   scope: LayeredScope,
-  { dest, path = dest, state, cmd, free_form, argv }: Arguments,
+  args: Arguments,
 ): ((module: HostModule) => IntendedAct) => {
+  const { dest, path = dest, state, cmd, free_form, argv } = args;
   const delegate = runner.keywords(host, task, scope).delegate();
-  return ({ kind, disruptive = false }) => ({
+  return ({ kind, disruptive = false, writes }) => ({
     host: host.name,
     // An API is only spoken to through a delegate.
     delegate: kind === 'api' ? undefined : delegate,
     written: task.guard,
     disruptive,
     path: typeof path === 'string' ? path : undefined,
+    writes: writes?.(args),
     removes: state === 'absent',
     command: [cmd, free_form, argv].flat().join(' '),
   });
 };
 
 /** Guards look at every host as the user who is to act. */
-export const guardClientFor = (runner: TaskRunner, { task, host }: TaskRun, scope: LayeredScope): GuardClient => {
+export const guardClientFor = (runner: TaskRunner, { task, host }: Pick<TaskRun, 'task' | 'host'>, scope: LayeredScope): GuardClient => {
   const { targets, templating, addresses, options } = runner.context;
   const { delegateTo, ...own } = task;
   const scopeOf = (name: string): LayeredScope => runner.variables.hostScope(name);
@@ -77,5 +81,5 @@ export const guardClientFor = (runner: TaskRunner, { task, host }: TaskRun, scop
     const place = plannedContext(name, theirs, new Keywords(templating, own, () => theirs), scopeOf, addresses);
     return place.on(await targets.reach(place.address, unmeasured), unmeasured);
   };
-  return guardClient({ ...options, scopeOf, contextOf });
+  return guardClient({ ...options, scopeOf, contextOf, reset: target => targets.reset(target) });
 };

@@ -1,6 +1,7 @@
 import { reservedNames } from '../../vars/reserved.ts';
 import { randomBytes } from 'node:crypto';
 import { setImmediate } from 'node:timers/promises';
+import type { Outage } from '../../guard/pacer.ts';
 import type { GuardUse } from '../../guard/stale-claims.ts';
 import type { Diagnostic } from '../../model/errors.ts';
 import { place, type Source } from '../../model/source.ts';
@@ -49,6 +50,8 @@ export class RunContext {
   readonly elsewhere = new Elsewhere();
   /** Guards that acts of this run needed, or might have. */
   readonly guardsUsed = new Map<string, GuardUse>();
+  /** Members that a paced action took down, and that are not back. */
+  readonly outages = new Map<string, Outage>();
   readonly checks: Checks;
   readonly addresses: Addresses;
   /** Acts whose outcome is not known yet. */

@@ -1,6 +1,7 @@
 import { KplayError } from '../../model/errors.ts';
 import type { ModuleDefinition as Definition } from '../../model/catalog.ts';
 import type { Fields } from '../../model/module.ts';
+import type { Pacing } from '../../guard/pacing.ts';
 import type { Permits } from '../../guard/permits.ts';
 import type { Task } from '../../playbook/types.ts';
 import type { LayeredScope } from '../../vars/layered.ts';
@@ -45,10 +46,12 @@ export class TaskRunner {
   readonly context: RunContext;
   readonly variables: Variables;
   readonly permits: Permits;
-  constructor(context: RunContext, variables: Variables, permits: Permits) {
+  readonly pacing: Pacing;
+  constructor(context: RunContext, variables: Variables, permits: Permits, pacing: Pacing) {
     this.context = context;
     this.variables = variables;
     this.permits = permits;
+    this.pacing = pacing;
   }
 
   keywords(host: HostState, task: Task, scope?: LayeredScope): Keywords {

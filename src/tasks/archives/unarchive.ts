@@ -19,6 +19,7 @@ import {
 } from '../files/attributes.ts';
 import { httpScript, parseResponse, plainGet } from '../network/http.ts';
 import { definePrepared } from '../arguments/define.ts';
+import { writesPathIn } from '../arguments/writes.ts';
 import { readSource, type ContentSource } from '../files/content-source.ts';
 
 const args = argsOf(() => ({
@@ -195,6 +196,7 @@ export const unarchive = definePrepared<Seen, Ready>()({
   aliases: { attr: 'attributes' },
   missingMessage: 'src (or content) and dest are required',
   reach: 'host',
+  writes: writesPathIn('dest'),
   // As in Ansible, the content of an archive is only known once it is on the host.
   checkMode: 'skip',
 

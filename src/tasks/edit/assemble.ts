@@ -10,6 +10,7 @@ import { unescape } from '../../value/literal.ts';
 import { pythonRegex } from '../../value/text/python-regex.ts';
 import { argsOf, bool, optional, path, str } from '../arguments/args.ts';
 import { definePrepared } from '../arguments/define.ts';
+import { writesPathIn } from '../arguments/writes.ts';
 import { nodeFields, printedNode } from '../files/attributes.ts';
 import { bytesSource, readSource } from '../files/content-source.ts';
 import {
@@ -134,6 +135,7 @@ export const assemble = definePrepared<Seen, Ready, EditPlan>()({
   name: 'assemble',
   summary: 'Put a file together from the fragments in a folder.',
   reach: 'host',
+  writes: writesPathIn('dest'),
   args,
   aliases: { attr: 'attributes' },
   missingMessage: 'src and dest are required',

@@ -3,6 +3,7 @@ import { KplayError } from '../../model/errors.ts';
 import { pythonRegex } from '../../value/text/python-regex.ts';
 import { argsOf, bool, choice, optional, str } from '../arguments/args.ts';
 import { defineModule } from '../arguments/define.ts';
+import { writesPathIn } from '../arguments/writes.ts';
 import {
   editStep,
   backupPathOf,
@@ -93,6 +94,7 @@ export const blockinfile = defineModule<EditSeen, EditPlan>()({
   name: 'blockinfile',
   summary: 'Have a block of lines between markers in a file, or not.',
   reach: 'host',
+  writes: writesPathIn('path'),
   args,
   aliases: { ...editAliases, content: 'block' },
   contents: ['block'],

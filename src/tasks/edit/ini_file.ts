@@ -3,6 +3,7 @@ import * as z from 'zod';
 import { KplayError } from '../../model/errors.ts';
 import { argsOf, bool, choice, list, listOf, optional, str } from '../arguments/args.ts';
 import { defineModule } from '../arguments/define.ts';
+import { writesPathIn } from '../arguments/writes.ts';
 import { nodeFields, printedNode } from '../files/attributes.ts';
 import {
   backupPathOf,
@@ -86,6 +87,7 @@ export const iniFile = defineModule<EditSeen, EditPlan>()({
   collections: ['community.general'],
   summary: 'Have an option in a section of an INI file, or not.',
   reach: 'host',
+  writes: writesPathIn('path'),
   args,
   aliases: { attr: 'attributes', dest: 'path' },
   contents: ['value', 'values'],

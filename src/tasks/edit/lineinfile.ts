@@ -4,6 +4,7 @@ import { linesWithEnds } from '../../value/text/lines.ts';
 import { expandReplacement, pythonRegex } from '../../value/text/python-regex.ts';
 import { argsOf, bool, choice, optional, str } from '../arguments/args.ts';
 import { defineModule } from '../arguments/define.ts';
+import { writesPathIn } from '../arguments/writes.ts';
 import {
   editStep,
   backupPathOf,
@@ -157,6 +158,7 @@ export const lineinfile = defineModule<EditSeen, EditPlan>()({
   name: 'lineinfile',
   summary: 'Have a line in a file, or not.',
   reach: 'host',
+  writes: writesPathIn('path'),
   args,
   aliases: { ...editAliases, regex: 'regexp', value: 'line' },
   contents: ['line'],

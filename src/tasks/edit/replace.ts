@@ -3,6 +3,7 @@ import { extendError, KplayError } from '../../model/errors.ts';
 import { expandReplacement, pythonRegex } from '../../value/text/python-regex.ts';
 import { argsOf, optional, str } from '../arguments/args.ts';
 import { definePrepared } from '../arguments/define.ts';
+import { writesPathIn } from '../arguments/writes.ts';
 import {
   editStep,
   backupPathOf,
@@ -116,6 +117,7 @@ export const replace = definePrepared<EditSeen, Args, EditPlan>()({
   name: 'replace',
   summary: 'Replace all that matches a regular expression in a file.',
   reach: 'host',
+  writes: writesPathIn('path'),
   args,
   aliases: editAliases,
   prepare: params => {

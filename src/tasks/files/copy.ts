@@ -10,6 +10,7 @@ import { fromPlain } from '../../value/value.ts';
 import { any, argsOf, bool, mode, optional, path, str } from '../arguments/args.ts';
 import { attributeArgs, type Attributes } from './attributes.ts';
 import { definePrepared } from '../arguments/define.ts';
+import { writesPathIn } from '../arguments/writes.ts';
 import { octal } from './mode.ts';
 import {
   copySteps,
@@ -122,6 +123,7 @@ export const copy = definePrepared<CopySeen | RemoteCopySeen, CopyRequest | Remo
   contents: ['content'],
   summary: 'Copy files and directories to the host, or write text into a file.',
   reach: 'host',
+  writes: writesPathIn('dest'),
   args,
   aliases: { attr: 'attributes' },
   missingMessage: 'dest is required',

@@ -9,6 +9,7 @@ import { treeSubject, tree } from '../../probes/tree.ts';
 import { argsOf, bool, choice, optional, path, str } from '../arguments/args.ts';
 import { accountProbes, attributeArgs, nodeFields, printedNode } from './attributes.ts';
 import { defineModule } from '../arguments/define.ts';
+import { writesPathIn } from '../arguments/writes.ts';
 import { type FileSeen, planState, type StatePlan } from './file-states.ts';
 import { type FutureOwners, futureOwnerProbes, ownerWarnings, warning } from './future-owners.ts';
 import { foreseeState } from './foresight.ts';
@@ -71,6 +72,7 @@ export const file = defineModule<Seen, StatePlan>()({
   name: 'file',
   summary: 'Manage files, directories, links and their attributes.',
   reach: 'host',
+  writes: writesPathIn('path'),
   args,
   aliases: { dest: 'path', name: 'path', attr: 'attributes' },
 

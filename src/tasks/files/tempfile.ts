@@ -3,6 +3,7 @@ import { shellPath } from '../../shell/path.ts';
 import { raw, sh } from '../../shell/sh.ts';
 import { argsOf, choice, optional, path, str } from '../arguments/args.ts';
 import { defineModule } from '../arguments/define.ts';
+import { writesNothing } from '../arguments/writes.ts';
 import { nodeFields, printedNode, printNode } from './attributes.ts';
 
 const args = argsOf(() => ({
@@ -18,6 +19,8 @@ export const tempfile = defineModule<undefined>()({
   summary: 'Make a temporary file or directory.',
   args,
   reach: 'host',
+  // Nothing can be using a new name.
+  writes: writesNothing,
   checkMode: 'skip',
   observe: () => undefined,
   analyze: ({ state: after }) => [{ key: 'state', before: 'absent', after }],

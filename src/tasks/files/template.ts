@@ -8,6 +8,7 @@ import { argsOf, bool, mode, optional, path, str } from '../arguments/args.ts';
 import { attributeArgs } from './attributes.ts';
 import { copySteps, type CopyRequest, type CopyPlan, type CopySeen, foreseeCopy, observeCopy, planCopy, copyResult } from './copy-plan.ts';
 import { definePrepared } from '../arguments/define.ts';
+import { writesPathIn } from '../arguments/writes.ts';
 import { encodeText } from '../edit/encoding.ts';
 import { octal } from './mode.ts';
 import { bytesSource } from './content-source.ts';
@@ -75,6 +76,7 @@ export const template = definePrepared<CopySeen, CopyRequest, CopyPlan>()({
   name: 'template',
   summary: 'Render a template into a file on the host.',
   reach: 'host',
+  writes: writesPathIn('dest'),
   args,
   aliases: { attr: 'attributes' },
   missingMessage: 'src and dest are required',

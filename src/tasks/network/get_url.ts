@@ -19,6 +19,7 @@ import {
 import { defineModule } from '../arguments/define.ts';
 import type { HttpResponse } from './http.ts';
 import { parseAnswer, type RedirectedRequest, requestScript } from './redirect.ts';
+import { writesPathIn } from '../arguments/writes.ts';
 import { httpProbe } from './http-probe.ts';
 import { parseSavedFile, saveFileScript } from './saved-file.ts';
 
@@ -158,6 +159,7 @@ export const getUrl = defineModule<Seen, Plan>()({
   args,
   aliases: { username: 'url_username', password: 'url_password', attr: 'attributes' },
   reach: 'host',
+  writes: writesPathIn('dest'),
 
   observe(params, { check }) {
     const [algorithm, digest = ''] = checksumOf(params) ?? [];

@@ -184,6 +184,7 @@ export const uri = definePrepared<Seen, Prepared>()({
   args,
   aliases: { user: 'url_username', password: 'url_password', attr: 'attributes' },
   reach: 'world',
+  writes: ({ method, dest }) => (dest === undefined && /^(GET|HEAD|OPTIONS)$/i.test(String(method)) ? [] : undefined),
   aside: true,
   checkMode: 'skip',
 

@@ -7,6 +7,7 @@ import { NODE_FORMAT, parseNode } from '../../probes/stat.ts';
 import { raw, sh } from '../../shell/sh.ts';
 import { argsOf, choice, int, list, optional, path, str } from '../arguments/args.ts';
 import { defineModule } from '../arguments/define.ts';
+import { writesNothing } from '../arguments/writes.ts';
 import { octal } from '../files/mode.ts';
 
 /** TCP states by the number that /proc/net/tcp has for them. */
@@ -174,6 +175,7 @@ export const waitFor = defineModule<undefined>()({
   args,
   endsPrefetch: true,
   reach: 'host',
+  writes: writesNothing,
   aside: true,
   checkMode: 'skip',
   observe: () => undefined,

@@ -8,6 +8,7 @@
   run_once: true
 
 - name: see who has set it up
+  guard: none
   shell: |
     for name in k3s k0s rke2 kubelite; do ! pidof $name $name-server >/dev/null || { echo $name; exit; }; done
     [ ! -e /etc/kubernetes/manifests/kube-apiserver.yaml ] || echo pods
@@ -41,6 +42,7 @@
 
 # Where no kubelet runs it, the API server says where it is.
 - name: see whom the API server asks
+  guard: none
   shell: tr '\0' '\n' <"/proc/$(pidof -s kube-apiserver)/cmdline" | sed -n 's/^--etcd-servers=//p' | tr , '\n' | sed 's|^[a-z]*://||; s|:[0-9]*$||; s/[][]//g'
   register: adopt_asked
   changed_when: false

@@ -7,6 +7,7 @@
   loop: "{{ (['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'] if inventory_hostname in groups['masters'] else []) + (['etcd'] if inventory_hostname in groups['etcds'] and adopt_has_pods else []) }}"
 
 - name: see how a unit runs etcd, and whom it trusts
+  guard: none
   script: etcd.sh /etc/kubernetes/pki {{ item }}
   register: adopt_units
   changed_when: "'linked ' in adopt_units.stdout"

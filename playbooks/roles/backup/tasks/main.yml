@@ -28,6 +28,7 @@
       changed_when: false
 
     - name: put together what a new controller needs
+      guard: none
       shell: |
         set -e
         cd {{ backup_stage.path | quote }}

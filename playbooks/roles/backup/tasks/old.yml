@@ -1,5 +1,6 @@
 # Names end with their time, so the order of names is that of times. The newest ones stay however old they are.
 - name: take old backups away
+  guard: none
   shell: |
     cd {{ backup_place | quote }} || exit
     ls -r -- {{ kube_cluster | quote }}-*.age | awk -v keep={{ backup_keep }} -v months={{ backup_keep_months }} '

@@ -21,6 +21,7 @@
       no_log: true
 
     - name: unpack it
+      guard: none
       shell: mkdir all && tar -xf all.tar -C all && rm all.tar && ls all
       args:
         chdir: "{{ backup_stage.path }}"
@@ -37,12 +38,14 @@
         fail_msg: "{{ pki_dir }} has other authorities than the backup: move it away, or say another place with pki_dir. Nothing was changed"
 
     - name: put the authorities back
+      guard: none
       shell: mkdir -p {{ pki_dir | dirname | quote }} && cp -a all/pki {{ pki_dir | quote }}
       args:
         chdir: "{{ backup_stage.path }}"
         creates: "{{ pki_dir }}/ca.crt"
 
     - name: put the snapshot back
+      guard: none
       shell: mkdir -p {{ etcd_backup_to | quote }} && cp {{ backup_snapshot | quote }} {{ etcd_backup_to | quote }}/
       args:
         chdir: "{{ backup_stage.path }}/all"

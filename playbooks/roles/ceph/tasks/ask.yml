@@ -1,4 +1,5 @@
 - name: ask Ceph for its pools and users
+  guard: none
   command:
     cmd: "{{ ceph_shell }}"
     stdin: for question in 'osd dump' 'osd versions' 'fs ls' 'auth ls'; do ceph $question --format json; echo; done

@@ -1,5 +1,6 @@
 # Until ceph_state (await.sh) holds of ceph_awaited, daemons of this host.
 - name: ask Ceph until its daemons are {{ ceph_state }}
+  guard: none
   command:
     cmd: "{{ ceph_shell }} {{ ceph_timeout | int }} {{ ceph_name }} {{ ceph_state }} {{ ceph_awaited | join(' ') }}"
     stdin: "{{ lookup('file', 'await.sh') }}"

@@ -1,4 +1,5 @@
 - name: see what is on the disks
+  guard: none
   script: disks.sh look {{ ceph_data }} {{ ceph_fsids | first | default('none') }} {{ ceph_paths | map('quote') | join(' ') }}
   register: ceph_disks_seen
   changed_when: false

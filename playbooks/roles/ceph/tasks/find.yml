@@ -1,5 +1,6 @@
 # ceph_seen: what each host has of Ceph, whatever --limit says; those that do not answer are left out. Masters know which Ceph they mount.
 - name: see what hosts have of Ceph
+  guard: none
   script: look.sh {{ ceph_data }} {{ ceph_dir }}/ceph.conf {{ kube_cephfs_dir }}/ceph.conf
   delegate_to: "{{ item }}"
   loop: "{{ (ceph_hosts + groups['masters']) | unique | difference(ceph_unasked | default([])) }}"

@@ -1,5 +1,6 @@
 # For runbooks that take a whole host down: ceph_state is `spare` before, and `recovered` afterwards.
 - name: see which daemons of Ceph it has
+  guard: none
   script: look.sh {{ ceph_data }}
   register: ceph_look
   changed_when: false

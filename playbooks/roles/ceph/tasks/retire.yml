@@ -1,4 +1,5 @@
 - name: ask whether Ceph needs {{ ceph_daemon }}
+  guard: none
   command: "{{ ceph_tool }} timeout 60 ceph osd safe-to-destroy {{ ceph_daemon[4:] }}"
   register: ceph_needed
   changed_when: false

@@ -1,5 +1,6 @@
 # The default of node_interface. With kube_defaults 1 it is eth0 on hosts that have one, because running clusters depend on that.
 - name: Find the interface that has the host's cluster address
+  guard: none
   shell: |
     {% if not kube_upstream %}
     [ ! -e /sys/class/net/eth0 ] || { echo eth0; exit; }

@@ -17,6 +17,7 @@
   loop: ["{{ component_checkpoint_file }}", "{{ kube_dir }}/manifests/{{ component_name }}.checkpoint.yaml"]
 
 - name: give up who looks after checkpoints with the last of them
+  guard: none
   shell: |
     ls {{ kube_dir }}/*.checkpoint.yaml 2>/dev/null || ! [ -e /etc/systemd/system/kube-checkpoints.service ] || {
       systemctl disable --now kube-checkpoints
@@ -36,6 +37,7 @@
 
 # Without asking the API, which may have gone with it.
 - name: wait until it has ended
+  guard: none
   shell: while grep -qs "{{ item.metadata.uid | replace('-', '[-_]') }}" /proc/[0-9]*/cgroup; do sleep 1; done
   loop: "{{ component_pods.resources }}"
   loop_control: { label: "{{ item.metadata.name }}" }

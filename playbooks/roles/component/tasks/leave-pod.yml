@@ -1,5 +1,6 @@
 # A kubelet's own pod has the uid that its file says, or one that only the kubelet knows.
 - name: know which pod it is
+  guard: none
   shell: ls -d /var/log/pods/kube-system_{{ component_name }}-*_* 2>/dev/null | sed 's/.*_//'
   register: component_pods
   changed_when: false

@@ -15,6 +15,7 @@
 
 # The directory gets its name only when it is on disk: a power failure leaves empty files.
 - name: Unpack the image of {{ component_name }}
+  guard: none
   shell: |
     set -e
     root={{ component_root | quote }} mounted=/run/kplay.image.{{ component_name }}
@@ -31,6 +32,7 @@
 
 # Docker's image IDs cannot be compared with containerd's digests, so the pair is recorded. Without --local, ctr can exit before it has written the end of the archive.
 - name: Load the image of {{ component_name }} into Docker
+  guard: none
   shell: |
     set -e
     image={{ component_image | quote }} record={{ component_unpacked | quote }}/docker-{{ component_image | hash('sha1') }}

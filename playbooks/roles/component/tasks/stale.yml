@@ -1,5 +1,6 @@
 # component_began: processes that began before what they read at their start was written.
 - name: see who was started with other certificates than there are
+  guard: none
   shell: |
     since() { awk -v pid="$1" '{ up = $1; getline line <("/proc/" pid "/stat"); sub(/.*[)] /, "", line); split(line, is, " "); print int(up - is[20] / 100) }' /proc/uptime; }
     now=$(date +%s)

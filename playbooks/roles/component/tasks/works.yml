@@ -1,5 +1,6 @@
 # What did not work was started anew: does it work now?
 - name: wait until all of it works
+  guard: none
   shell: "{{ lookup('template', 'ask.j2') }}"
   vars:
     component_proves: true

@@ -4,6 +4,7 @@
   block:
     # All of them, whatever --limit says, so that every run gives the same Corefile.
     - name: Find the DNS servers of the control plane nodes
+      guard: none
       shell: "{{ kube_resolver_probe }}"
       delegate_to: "{{ item }}"
       loop: "{{ [] if coredns_forward else groups['masters'] }}"

@@ -1,4 +1,5 @@
 - name: see which repositories have the hook, and whether they have commits
+  guard: none
   shell: |
     for repository in {{ delivery_dir | quote }}/*.git; do
       [ "$(readlink "$repository/hooks/post-receive")" = {{ delivery_dir | quote }}/kplay/post-receive ] || continue

@@ -1,4 +1,5 @@
 - name: ask every member for its health
+  guard: none
   command: "{{ etcdctl }} endpoint health"
   register: etcd_health
   changed_when: false

@@ -44,6 +44,7 @@
       import_tasks: healthy.yml
 
 - name: ask every member what it belongs to
+  guard: none
   command: "{{ etcdctl }} endpoint status -w json"
   register: etcd_status
   changed_when: false

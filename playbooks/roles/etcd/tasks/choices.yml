@@ -1,5 +1,6 @@
 # What can be restored: etcd_choices, from the snapshots on members and controller, and the members that run. Asks, and changes nothing.
 - name: ask each member what it has
+  guard: none
   command: "{{ etcdctl }} endpoint status -w json"
   register: etcd_status
   changed_when: false
@@ -7,6 +8,7 @@
   check_mode: false
 
 - name: see which snapshots it keeps, newest first
+  guard: none
   shell: |
     cd {{ etcd_backup_dir | quote }} 2>/dev/null || exit 0
     ls -t | grep '[.]db$' | head -n {{ etcd_shown }} | while read -r name; do

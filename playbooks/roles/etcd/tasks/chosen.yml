@@ -15,6 +15,7 @@
   run_once: true
 
 - name: Copy the snapshot from where earlier versions of kplay kept it
+  guard: none
   shell: umask 077 && mkdir -p {{ etcd_backup_to | quote }} && cp {{ etcd_from | quote }} {{ etcd_to | quote }}.part && mv {{ etcd_to | quote }}.part {{ etcd_to | quote }}
   delegate_to: localhost
   become: false

@@ -1,5 +1,6 @@
 # A member that was started without a data folder keeps its data in its container, or wherever else: made anew it would begin without. Asks, and changes nothing.
 - name: see whether the member that is here has its data elsewhere
+  guard: none
   shell: |
     pid=$(docker inspect --format {{ '{{.State.Pid}}' | quote }} etcd 2>/dev/null) || pid=$(systemctl show --property=MainPID etcd 2>/dev/null | cut -d = -f 2)
     place=$(ls -l "/proc/$pid/fd" 2>/dev/null | sed -n 's|^.* -> \(/.*\)/member/wal/[^/]*$|\1|p' | head -n 1)

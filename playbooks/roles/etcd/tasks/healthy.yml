@@ -1,4 +1,5 @@
 - name: the member is healthy
+  guard: none
   command: "{{ etcdctl }} endpoint health"
   register: etcd_health
   until: etcd_health is succeeded

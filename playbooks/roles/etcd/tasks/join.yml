@@ -48,6 +48,7 @@
     etcd_rank: voter
 
 - name: wait until the member is healthy
+  guard: none
   command: "{{ etcdctl }} endpoint health"
   register: etcd_health
   until: etcd_health is succeeded

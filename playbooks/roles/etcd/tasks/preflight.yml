@@ -26,6 +26,7 @@
     etcd_clock_asked: "{{ now().timestamp() | int }}"
 
 - name: compare the clock with the controller's
+  guard: none
   command: date +%s
   register: etcd_clock
   changed_when: false
@@ -69,6 +70,7 @@
     etcd_others: "{{ etcd_found.files | map(attribute='path') | reject('search', '/(member|lost[+]found|replaced[.][0-9T]+)$') | list }}"
 
 - name: see whether a member was here
+  guard: none
   shell: cat /etc/systemd/system/etcd.service 2>/dev/null; docker inspect etcd 2>/dev/null || true
   register: etcd_trace
   changed_when: false

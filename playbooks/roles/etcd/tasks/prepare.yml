@@ -1,5 +1,6 @@
 # What each member will begin with, beside the data that it has. A damaged snapshot ends here, with nothing touched.
 - name: ask whether revisions can be raised
+  guard: none
   command: "{{ etcd_tool }} snapshot restore --help"
   register: etcd_help
   changed_when: false
@@ -15,6 +16,7 @@
 - name: make what the member begins with
   block:
     - name: restore the snapshot
+      guard: none
       shell: |
         set -e
         trap 'rm -rf {{ etcd_fresh }}.part' EXIT

@@ -13,15 +13,18 @@
         mode: '0700'
 
     - name: know the revision that the snapshot must have
+      guard: none
       command: "{{ etcdctl }} endpoint status -w json"
       register: etcd_before
       changed_when: false
 
     - name: save a snapshot
+      guard: none
       command: "{{ etcdctl }} snapshot save {{ etcd_data_dir }}/.{{ etcd_snapshot_file }}"
 
     # etcd 3.6 moved it from etcdctl to etcdutl; which one is here, the member says.
     - name: look into it
+      guard: none
       command: "{{ etcd_programs }}{{ etcd_snapshot_tool }} snapshot status {{ etcd_data_dir }}/.{{ etcd_snapshot_file }} -w json"
       register: etcd_status
       changed_when: false
@@ -38,6 +41,7 @@
         etcd_revision: "{{ (etcd_before.stdout | from_json)[0].Status.header.revision }}"
 
     - name: move it out of the data folder
+      guard: none
       command: mv {{ etcd_data_dir }}/.{{ etcd_snapshot_file }} {{ etcd_backup_dir }}/{{ etcd_snapshot_file }}
 
     # fetch compares the checksums of both.

@@ -1,5 +1,6 @@
 # etcd_source: a member that takes requests, and is none of etcd_unasked. Any of them will do, and none of them is needed.
 - name: ask the members which one takes requests
+  guard: none
   command: "{{ etcdctl }} endpoint health"
   delegate_to: "{{ item }}"
   loop: "{{ etcd_members | difference(etcd_unasked) }}"

@@ -1,5 +1,6 @@
 # May the members go to etcd_version? Those that run say what they are; of one that is silent, its container or its unit knows.
 - name: see what the silent ones would run
+  guard: none
   shell: |
     docker inspect --format {{ '{{.Config.Image}}' | quote }} etcd 2>/dev/null ||
       grep -soE '/etcd:[^ /]+' /etc/systemd/system/etcd.service || :

@@ -1,6 +1,7 @@
 # Was the founding of this cluster cut off before these members ran, or did they lose their data? A member that ever took part has told the others where
 # clients reach it, and they do not forget that. Each says it to its peers, even without a quorum. Asks, and changes nothing.
 - name: ask those that have data who ever took part
+  guard: none
   # Over TLS that port offers HTTP/2, and answers HTTP/1.1 only.
   command: curl -sf -m 3 --noproxy '*' {{ '--http1.1 ' ~ etcd_credentials if etcd_tls | bool else '' }} {{ etcd_scheme }}://127.0.0.1:2380/members
   delegate_to: "{{ item }}"

@@ -12,6 +12,7 @@
 
 # Every member is asked, whatever --limit says: quorum counts them all.
 - name: ask every member for its health
+  guard: none
   command: "{{ etcdctl }} endpoint health"
   delegate_to: "{{ item }}"
   loop: "{{ etcd_members }}"
@@ -32,6 +33,7 @@
   run_once: true
 
 - name: ask for alarms
+  guard: none
   command: "{{ etcdctl }} alarm list"
   run_once: true
   register: etcd_alarms
@@ -45,6 +47,7 @@
   run_once: true
 
 - name: ask every member what it runs
+  guard: none
   command: "{{ etcdctl }} endpoint status -w json"
   delegate_to: "{{ item }}"
   loop: "{{ etcd_members }}"

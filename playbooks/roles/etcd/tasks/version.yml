@@ -1,4 +1,5 @@
 - name: ask the member what it runs
+  guard: none
   command: "{{ etcdctl }} endpoint status -w json"
   register: etcd_status
   changed_when: false

@@ -16,6 +16,7 @@
 
 # Since Debian 13 docker.io only recommends the client. The package lists know that for derivatives too, whatever their version numbers are.
 - name: Check whether the Docker client is a package of its own
+  guard: none
   shell: LC_ALL=C apt-cache depends docker.io 2>/dev/null | sed -n 's/.* \(docker-cli\)$/\1/p' | sort -u
   register: host_docker_client
   changed_when: false

@@ -6,6 +6,7 @@
 
 # RHEL 10 has br_netfilter and the modules of iptables in a package of their own. A newer kernel that waits for a reboot needs it too.
 - name: Find the kernels that lack kernel-modules-extra
+  guard: none
   shell: |
     PATH=$PATH:/usr/sbin:/sbin
     for kernel in $({ uname -r; ls -t /lib/modules/*/vmlinuz 2>/dev/null | head -n 1 | cut -d / -f 4; } | sort -u); do

@@ -1,4 +1,5 @@
 - name: Inspect kernel modules, sysctls, swap and the network manager
+  guard: none
   shell: "{{ lookup('template', 'probe.sh.j2') }}"
   register: host_probe
   changed_when: false

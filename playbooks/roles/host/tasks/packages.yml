@@ -1,5 +1,6 @@
 # Installs the packages of those host_programs that the host lacks. A program that it has, from whatever source, is left alone.
 - name: Find the missing programs
+  guard: none
   shell: |
     PATH=$PATH:/usr/local/sbin:/usr/local/bin:/usr/sbin:/sbin
     {{ host_find_package_manager }}

@@ -1,4 +1,5 @@
 - name: Check whether SELinux enforces, now or at boot
+  guard: none
   shell: |
     ! grep -qs 1 /sys/fs/selinux/enforce || echo now
     ! grep -Eiqs '^[[:space:]]*SELINUX="?enforcing' /etc/selinux/config || echo boot

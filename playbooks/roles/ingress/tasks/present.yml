@@ -17,6 +17,7 @@
   block:
     # With one that it cannot use, Contour takes all sites off.
     - name: refuse a certificate that has run out, or that is not of its key
+      guard: none
       shell: |
         openssl x509 -noout -checkend 0 -in {{ ingress_certificate | quote }} >&2 || exit
         [ "$(openssl x509 -noout -pubkey -in {{ ingress_certificate | quote }})" = "$(openssl pkey -pubout -passin pass: -in {{ ingress_key | quote }})" ] && exit

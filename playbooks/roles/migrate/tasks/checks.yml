@@ -58,6 +58,7 @@
   block:
     # The inventory tells only how it will run.
     - name: Check whether etcd runs in Docker
+      guard: none
       shell: docker exec etcd etcd --version
       register: migrate_etcd_in_docker
       changed_when: false

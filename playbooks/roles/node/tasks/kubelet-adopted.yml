@@ -4,6 +4,7 @@
   when: node_runs | default('') not in ['', kube_version]
   block:
     - name: see where it comes from
+      guard: none
       shell: |
         path=$(readlink -f "$(command -v kubelet)") || exit
         echo "$path"

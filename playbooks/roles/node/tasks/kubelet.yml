@@ -9,6 +9,7 @@
       loop: [/var/lib/kubelet, "{{ kube_dir }}/manifests", /etc/cni/net.d, /var/log/pods, /var/log/containers]
 
     - name: Find the host's DNS servers
+      guard: none
       shell: "{{ kube_resolver_probe }}"
       register: node_resolvers
       changed_when: false
@@ -33,6 +34,7 @@
 
 # It does not start with a state that it cannot read, and makes a new one where there is none.
 - name: give up what it knew, where a power cut has left that empty
+  guard: none
   command: find /var/lib/kubelet -maxdepth 2 -type f ( -name *_state -o -name *_checkpoint ) -size 0 -delete
   changed_when: false
   when: "'kubelet' in component_ill"

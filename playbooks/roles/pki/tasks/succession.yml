@@ -36,6 +36,7 @@
       when: pki_step == 'trusted' and not pki_is_changing
 
     - name: "{{ {'trusted': 'trust both', 'tokens': 'let the new key sign tokens', 'sign': 'let the new ones sign', 'forgotten': 'trust the new ones only', 'done': 'all is as ever'}[pki_step] }}"
+      guard: none
       script: succession.sh {{ pki_step }} {{ pki_dir | quote }} {{ pki_authorities | map(attribute='file') | join(' ') }}
       register: pki_succession
       changed_when: pki_succession.stdout != ''

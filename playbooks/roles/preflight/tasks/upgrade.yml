@@ -39,6 +39,7 @@
 
 # API servers count requests for what is to go, from their start on: https://kubernetes.io/docs/reference/using-api/deprecation-guide/
 - name: ask the API servers for requests that a later version does not answer
+  guard: none
   shell: >-
     curl -sk --noproxy '*' -m 20 --cert {{ kube_pki }}/apiserver-kubelet-client.crt --key {{ kube_pki }}/apiserver-kubelet-client.key https://127.0.0.1:{{ kube_api_port }}/metrics |
     sed -n 's/^apiserver_requested_deprecated_apis{\(.*\)} [1-9].*/\1/p'

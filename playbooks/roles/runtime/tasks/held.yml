@@ -1,6 +1,7 @@
 # An upgrade of these stops Docker, and with it every container of the host: unattended-upgrades, dnf-automatic or `apt: upgrade=dist` would do that to
 # all control plane nodes at once, without a guard. Whatever their source, they own the programs that run containers. Release files have no package.
 - name: Find the container runtime's packages that are not held
+  guard: none
   shell: |
     if [ -s /var/lib/dpkg/status ]; then
       packages=$(dpkg-query -S '*bin/dockerd' '*bin/containerd' '*bin/runc' 2>/dev/null | sed -n 's/^\([a-z0-9.+-]*\):.*/\1/p' | sort -u)

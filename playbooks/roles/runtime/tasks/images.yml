@@ -1,6 +1,7 @@
 # What a new host spends most of its time with. It goes on by itself while the cluster is founded; whoever needs an image waits for this pull, or
 # pulls what it did not bring.
 - name: begin to pull what the host will run
+  guard: none
   shell: |
     touch {{ runtime_mark }}
     set -- {{ runtime_images | join(' ') }}

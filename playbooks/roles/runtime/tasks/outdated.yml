@@ -6,6 +6,7 @@
 
 # The names of RPM kernels do not sort by age (427.el9 is older than 427.13.1.el9_4), and the one installed last is the one that boots.
 - name: Check whether a reboot is due
+  guard: none
   shell: |
     if running=$(rpm -qf "/lib/modules/$(uname -r)/vmlinuz" 2>/dev/null); then
       newest=$(rpm -q --last "${running%-*-*}" | sed -n '1s/ .*//p')

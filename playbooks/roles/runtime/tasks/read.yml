@@ -1,5 +1,6 @@
 # runtime_unit reads runtime_file when it is started or reloaded. Whether it has, the host says: a run may have been cut off since the file was written.
 - name: see whether {{ runtime_unit }} has read its configuration
+  guard: none
   shell: |
     # Without the weekday and the zone, which the date of uutils cannot parse.
     changed=$(TZ=UTC systemctl show --property=StateChangeTimestamp {{ runtime_unit }} | cut -s -d ' ' -f 2,3)

@@ -19,6 +19,7 @@
 
     # In an air gap it does not.
     - name: Check whether the host resolves the external name
+      guard: none
       command: timeout 3 getent ahostsv4 {{ smoke_external_name | quote }}
       register: smoke_on_host
       changed_when: false

@@ -30,6 +30,7 @@
     mode: '0644'
 
 - name: see whether CephFS is mounted
+  guard: none
   command: grep -q " {{ kube_cephfs }} fuse.ceph-fuse " /proc/mounts
   register: storage_mounted
   changed_when: false

@@ -1,5 +1,6 @@
 # Who asks a mount that hangs cannot be killed, so nobody waits for that process.
 - name: wait until CephFS answers
+  guard: none
   shell: |
     end=$(($(date +%s) + {{ platform_timeout | int }}))
     in_time() { [ "$(date +%s)" -lt $end ]; }

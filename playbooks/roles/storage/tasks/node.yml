@@ -1,4 +1,5 @@
 - name: see what a mount needs
+  guard: none
   shell: |
     for program in docker chattr; do command -v $program >/dev/null || echo $program; done
     [ -c /dev/fuse ] || echo /dev/fuse

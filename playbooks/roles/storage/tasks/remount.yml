@@ -1,4 +1,5 @@
 - name: see whether pods have volumes here
+  guard: none
   shell: grep -qs ' /volumes/.* - fuse.ceph-fuse ' /proc/[0-9]*/mountinfo
   register: storage_used
   changed_when: false

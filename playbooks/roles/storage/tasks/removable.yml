@@ -30,6 +30,7 @@
         tasks_from: name
 
     - name: see what lies on Ceph
+      guard: none
       command:
         cmd: env DISK=/dev/fuse {{ ceph_shell }}
         stdin: "{{ lookup('file', 'data.sh') }}"

@@ -50,6 +50,7 @@
   when: node_interface == '' and traffic_address != ''
 
 - name: look at the host
+  guard: none
   script: look.sh {{ traffic_address | default('127.0.0.1', true) }} {{ node_interface | quote }}
   register: traffic_look
   changed_when: false

@@ -3,6 +3,7 @@
   when: traffic_before != '' and traffic_gainers | length > 0 and traffic_is_back is undefined
   block:
     - name: watch {{ traffic_gainers | join(', ') }} for {{ traffic_soak }} s
+      guard: none
       script: watch.sh {{ traffic_status_port }} {{ traffic_soak }} {{ traffic_errors_percent }} {{ traffic_gainers | product(traffic_ports) | map('join', '-') | join(' ') }}
       register: traffic_seen
       failed_when: false

@@ -1,4 +1,5 @@
 - name: see what the cluster has on the host
+  guard: none
   script: wipe.sh look {{ wipe_etcd_data | quote }} {{ wipe_components | join(' ') }}
   register: wipe_found
   changed_when: false

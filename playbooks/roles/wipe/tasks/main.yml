@@ -9,5 +9,6 @@
   when: wipe_found.stdout != ''
 
 - name: wipe the host
+  guard: none
   script: wipe.sh wipe {{ wipe_etcd_data | quote }} {{ wipe_components | join(' ') }}
   when: wipe_allowed and wipe_found.stdout != ''

@@ -1,0 +1,51 @@
+import { type Cluster, look } from './etcd-cluster.ts';
+import { isStopped, type MemberHost, memberHostOf, registeredBy, stateAt, titles } from './etcd-members.ts';
+import type { Component, GuardClient, Inspection } from './guard.ts';
+
+/** Each check opens a new connection: one that is open outlives a firewall rule and a deleted certificate. */
+export const etcdComponent: Component = {
+  program: 'etcd',
+  title: 'etcd',
+  async inspect(host, group, ask): Promise<Inspection | undefined> {
+    const memberHost = await memberHostOf(host, ask, 'running');
+    if (isStopped(memberHost)) return undefined;
+    const registered = await registeredBy(memberHost, ask);
+    if (registered?.own === undefined) return { condition: 'unknown', down: [] };
+    const cluster = await look(memberHost, registered, group, ask, new Set());
+    const { ownState, peers } = cluster;
+    const around = { down: titles(cluster.down), peers };
+    const processes = memberHost.view?.processes ?? [];
+    if (ownState === 'leaderless' || ownState === 'unhealthy') return { ...around, condition: 'failing' };
+    if (ownState === 'silent' || processes.some(({ hasLostData }) => hasLostData)) return { ...around, condition: 'unknown' };
+
+    const question = { isLearner: registered.own.isLearner, path: cluster.healthPath };
+    const isHealthyFrom = async (from: MemberHost): Promise<boolean> => {
+      const urls = from === memberHost ? from.access.client : (registered.own?.clientUrls ?? []).filter(url => !LOOPBACK.test(url));
+      return (await stateAt(from.host, urls, from.access.logins, question, ask)) === 'healthy';
+    };
+    const witness = await witnessIn(cluster, ask, isHealthyFrom);
+    const files = processes.flatMap(({ pid, database }) => (database === undefined ? [] : [`/proc/${pid}/root${database}`]));
+    return {
+      ...around,
+      condition: witness ? 'reachable' : 'healthy',
+      confirm: async () => (await Promise.all([isHealthyFrom(witness ?? memberHost), ask.hasFiles(host, files)])).every(Boolean),
+    };
+  },
+};
+
+/** From another host these lead to that host's own member. */
+const LOOPBACK = /\/\/(127\.|localhost\b|0\.0\.0\.0|\[::1?\])/;
+
+/** The host of another healthy member that reaches this one. */
+const witnessIn = async (
+  { memberHost, peers, down }: Cluster,
+  ask: GuardClient,
+  reaches: (from: MemberHost) => Promise<boolean>,
+): Promise<MemberHost | undefined> => {
+  for (const [member, host] of peers.hosts) {
+    if (host === undefined || host === memberHost.host || titles(down).includes(member)) continue;
+    const other = await memberHostOf(host, ask, 'running');
+    if (await reaches(other)) return other;
+  }
+  return undefined;
+};
