@@ -50,7 +50,7 @@ export class Pacer {
   /** `work` is told whether it has a turn. A member that is down has nothing to lose, and needs none. */
   async run<T>(action: Action, work: (isPaced: boolean) => Promise<T>): Promise<T> {
     const held = this.#permits.heldBy(action.host, action);
-    const seen = held.includes(action.on) ? undefined : (this.#inspections.get(action.on) ?? (await this.#inspect(action)));
+    const seen = held.includes(action.on) ? undefined : (this.#inspections.get(action.on) ?? (await this.#find(action)));
     if (seen === undefined || (seen.condition === 'failing' && this.#degraded.has(action.on))) return this.unpaced(() => work(false));
     const { failure } = this.#permits;
     // Everybody else waits for a permit's holder already.
@@ -107,6 +107,20 @@ export class Pacer {
       return true;
     };
     return this.#turns.take({ ...action, seen, title: `task "${action.task.name}"`, overtakes });
+  }
+
+  /** A member that another run is restarting is not down for long. */
+  async #find(action: Action): Promise<Inspection | undefined> {
+    const { clock, signal } = this.#options;
+    const { guard, on, ask, waiting } = action;
+    const until = clock.tick() + RESTART_MS;
+    for (;;) {
+      const found = await this.#inspect(action);
+      if (found || this.#degraded.has(on) || !(await ask.isClaimed(on, guard.name))) return found;
+      if (clock.tick() > until) this.#degraded.add(on);
+      waiting(`waits for health: another run may be restarting ${on}`);
+      await clock.wait(PAUSE_MS, signal);
+    }
   }
 
   async #inspect({ on, group, ask }: Action): Promise<Inspection | undefined> {

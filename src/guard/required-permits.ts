@@ -61,8 +61,11 @@ export interface Groups {
 
 /** Guards that an act must ask, in an order that is the same for all, so that no two hosts wait for each other. */
 export const requiredPermits = (intended: IntendedAct, groups: Groups): readonly RequiredPermit[] => {
-  const { host, written } = intended;
-  return (written ? namedGuards(written) : impliedGuards(intended)).flatMap(guard => {
+  const { host, written, writes } = intended;
+  const guards = written ? namedGuards(written) : impliedGuards(intended);
+  // A read takes nothing down. Asking for it could refuse the wait for the first member of a new cluster.
+  if (writes?.length === 0) return [];
+  return guards.flatMap(guard => {
     const found = membership(guard, intended, groups);
     const [group = guard.group] = groupsOf(guard, groups);
     return found ?? (written ? { guard, group, on: host, scope: written } : []);

@@ -4,7 +4,8 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { setTimeout as after } from 'node:timers/promises';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
-import { everywhere, found, gateway, INVENTORY, MEMBERS, statusOf, wipe } from './_cluster.ts';
+import { everywhere, found, gateway, INVENTORY, MEMBERS, wipe } from './_cluster.ts';
+import { Sampler } from './_sampler.ts';
 
 vi.setConfig({ testTimeout: 3_600_000 });
 
@@ -26,30 +27,6 @@ afterAll(() => {
   everywhere(`rm -f ${SSHD}; systemctl reload ssh`);
   for (const folder of folders) rmSync(folder, { recursive: true });
 });
-
-/** How many members answer, asked all the time, and in how many samples fewer than a quorum had a leader: one that goes down hands over first. */
-class Sampler {
-  samples = 0;
-  fewest: number = MEMBERS.length;
-  leaderless = 0;
-  #isOver = false;
-  readonly #work = this.#sample();
-  async #sample(): Promise<void> {
-    while (!this.#isOver) {
-      const states = await Promise.all(MEMBERS.map(member => statusOf(member).catch(() => undefined)));
-      const up = states.filter(state => state !== undefined);
-      this.samples += 1;
-      this.fewest = Math.min(this.fewest, up.length);
-      if (up.filter(({ leader = '0' }) => leader !== '0').length < 2) this.leaderless += 1;
-      await after(20);
-    }
-  }
-  async end(): Promise<this> {
-    this.#isOver = true;
-    await this.#work;
-    return this;
-  }
-}
 
 /** A run from a folder of its own; nothing tells it of others. */
 const restart = async (cwd: string, delayMs: number): Promise<string> => {

@@ -1,5 +1,7 @@
 import type { GuardClient } from '../../src/guard/guard.ts';
 import { KplayError } from '../../src/model/errors.ts';
+import { Pacing } from '../../src/guard/pacing.ts';
+import type { PermitOptions } from '../../src/guard/permit-types.ts';
 import { Permits } from '../../src/guard/permits.ts';
 import type { WrittenGuard } from '../../src/guard/required-permits.ts';
 import { SimulatedTime } from './_time.ts';
@@ -23,6 +25,8 @@ export class Chance {
   }
 }
 
+/** What can be switched off: a sense, asking again for each act, and pacing. */
+export type Off = Remedy | 'again' | 'pacing';
 type Deed = 'restart' | 'stop' | 'start' | 'look';
 interface Script {
   /** Hosts that it is for, at the same time unless serial; what its inventory knows is all of them, or most. */
@@ -30,6 +34,8 @@ interface Script {
   readonly known: readonly string[];
   readonly serial: boolean;
   readonly deeds: readonly Deed[];
+  /** Nothing tells what its actions do, so they are paced and never refused. */
+  readonly isOpaque: boolean;
   readonly startsAt: number;
   readonly killedAt: number | undefined;
 }
@@ -39,12 +45,12 @@ export interface Broken {
 }
 
 /** A cluster, what befalls it, and runs of kplay at work on it, all from one number. Gives the first law that was broken. */
-export const simulate = async (seed: number, off: ReadonlySet<Remedy | 'again'>): Promise<Broken | undefined> => {
+export const simulate = async (seed: number, off: ReadonlySet<Off>): Promise<Broken | undefined> => {
   const chance = new Chance(seed);
   const time = new SimulatedTime();
   const world = new World(time, shapeOf(chance), off as ReadonlySet<Remedy>);
   const names = world.parts.map(({ host }) => host);
-  const scripts = Array.from({ length: chance.of([1, 2, 2, 3]) }, () => scriptOf(chance, names));
+  const scripts = Array.from({ length: chance.of([1, 2, 2, 3]) }, (_, index) => scriptOf(chance, names, (seed + index) % 3 === 0));
   for (let fault = chance.of([0, 0, 0, 1, 2]); fault > 0; fault--) befall(world, chance);
   const watch = new Watch(world);
   const runs = scripts.map((script, index) => new Run(`run${index}`, script, world, watch, new Chance(seed * 7 + index), off).work());
@@ -76,7 +82,7 @@ const DEEDS: readonly (readonly Deed[])[] = [
   ['restart', 'restart'],
   ['look'],
 ];
-const scriptOf = (chance: Chance, names: readonly string[]): Script => {
+const scriptOf = (chance: Chance, names: readonly string[], isOpaque: boolean): Script => {
   const known = chance.is(85) ? names : names.filter(() => chance.is(75));
   const hosts = known.filter(() => chance.is(75));
   return {
@@ -84,6 +90,7 @@ const scriptOf = (chance: Chance, names: readonly string[]): Script => {
     hosts: chance.is(50) ? hosts : hosts.toReversed(),
     serial: chance.is(40),
     deeds: chance.of(DEEDS),
+    isOpaque,
     startsAt: chance.below(chance.of([50, 5_000, 40_000])),
     killedAt: chance.is(30) ? chance.below(chance.of([4_000, 40_000])) : undefined,
   };
@@ -131,6 +138,17 @@ class Watch {
     if (hadQuorum && left + down!.filter(isNews).length < world.quorum)
       this.#tell('quorum', `${run} takes ${part.host} down, and ${left} of ${world.voters.length} are left`);
   }
+  /** An opaque action is not refused on a degraded cluster. It must not add to what a run has taken down and is still there to bring back. */
+  fallsUnasked(part: Part, run: string, known: readonly string[], since: number): void {
+    const { world } = this;
+    const isBeingRestarted = (other: Part): boolean => {
+      const { by } = this.taken.get(other) ?? {};
+      return by !== undefined && other.state !== 'up' && (by === run || (this.#knowsMost(known) && !world.killed.has(by)));
+    };
+    const isSound = world.parts.every(each => each.befellAt < 0 && !each.isCorrupt && (each.state === 'up' || isBeingRestarted(each)));
+    if (isSound && part.roseAt < since && world.voters.some(other => other !== part && isBeingRestarted(other)))
+      this.falls(part, run, known, since);
+  }
   #knowsMost(known: readonly string[]): boolean {
     const { voters } = this.world;
     return voters.filter(({ host }) => known.includes(host)).length > voters.length / 2;
@@ -167,19 +185,20 @@ class Run {
   readonly #world: World;
   readonly #watch: Watch;
   readonly #chance: Chance;
-  readonly #off: ReadonlySet<Remedy | 'again'>;
+  readonly #off: ReadonlySet<Off>;
   readonly #permits: Permits;
+  readonly #pacing: Pacing;
   readonly #gone = Promise.withResolvers<void>();
   #stopped = false;
 
-  constructor(name: string, script: Script, world: World, watch: Watch, chance: Chance, off: ReadonlySet<Remedy | 'again'>) {
+  constructor(name: string, script: Script, world: World, watch: Watch, chance: Chance, off: ReadonlySet<Off>) {
     this.#name = name;
     this.#script = script;
     this.#world = world;
     this.#watch = watch;
     this.#chance = chance;
     this.#off = off;
-    this.#permits = new Permits({
+    const options: PermitOptions = {
       byGroup: new Map([[GUARDS[world.guard], world.guard]]),
       nameIn: (_group, host) => (script.known.includes(host) ? host : undefined),
       guardsUsed: new Map(),
@@ -188,7 +207,9 @@ class Run {
       clock: { now: () => world.time.now(), tick: () => world.time.tick(), wait: ms => this.#alive(() => world.time.wait(ms)) },
       signal: new AbortController().signal,
       alone: { detach: () => undefined, attach: () => undefined },
-    });
+    };
+    this.#permits = new Permits(options);
+    this.#pacing = new Pacing({ ...options, outages: new Map(), warn: () => undefined }, this.#permits);
   }
 
   async work(): Promise<void> {
@@ -203,7 +224,7 @@ class Run {
     const walk = serial
       ? hosts.reduce((before, host) => before.then(() => this.#walk(host)), Promise.resolve())
       : Promise.all(hosts.map(host => this.#walk(host)));
-    await Promise.race([walk, this.#gone.promise]);
+    await Promise.race([walk.then(() => this.#pacing.close()), this.#gone.promise]);
   }
 
   /** A killed run goes no step further. */
@@ -215,6 +236,8 @@ class Run {
   async #walk(host: string): Promise<void> {
     const written: WrittenGuard = { value: this.#world.guard, at: { file: 'p.yml', line: 1, col: 1 } };
     const { time } = this.#world;
+    const { isOpaque } = this.#script;
+    const task = { name: 'opaque', at: written.at };
     let since = 0;
     let isDone = false;
     const senses = this.#world.senses(this.#name, this.#script.known, () => (this.#chance.is(15) ? this.#chance.below(120) : 1));
@@ -228,18 +251,21 @@ class Run {
       for (const [index, deed] of this.#script.deeds.entries()) {
         if (this.#stopped) return;
         const isSpared = deed === 'start' && this.#world.part(host)?.state !== 'up';
-        if (!isSpared && !(this.#off.has('again') && index > 0 && this.#permits.holdsAny(host)))
-          await this.#permits.acquire({ host, written, disruptive: false, ask, waiting: () => undefined });
-        await this.#alive(() => this.#act(host, deed, since));
+        const act = { host, written, disruptive: false, ask, waiting: () => undefined };
+        if (!isOpaque && !isSpared && !(this.#off.has('again') && index > 0 && this.#permits.holdsAny(host)))
+          await this.#permits.acquire(act);
+        const work = (hasTurn: boolean): Promise<void> => this.#alive(() => this.#act(host, deed, since, hasTurn));
+        await (isOpaque && !this.#off.has('pacing') ? this.#pacing.run({ ...act, written: undefined, task }, work) : work(isOpaque));
         await this.#alive(() => time.wait(this.#chance.below(this.#chance.of([20, 9_000]))));
       }
       isDone = true;
-      await this.#permits.leave(host, written, () => undefined);
+      await this.#permits.leave(host, isOpaque ? 'play' : written, () => undefined);
     } catch (error) {
       if (!(error instanceof KplayError) || error.code !== 'E_GUARD') throw error;
       this.#stopped = true;
       // What does not come back is no refusal.
-      if (!isDone) this.#watch.refused(host, this.#name, this.#script.known, since, error.message);
+      if (!isDone && !error.message.includes('task "opaque"'))
+        this.#watch.refused(host, this.#name, this.#script.known, since, error.message);
     } finally {
       this.#watch.taken.delete(this.#world.part(host)!);
       await this.#permits.drop(host);
@@ -247,15 +273,19 @@ class Run {
   }
 
   /** Goes on though its run is killed. */
-  async #act(host: string, deed: Deed, since: number): Promise<void> {
+  async #act(host: string, deed: Deed, since: number, hasTurn: boolean): Promise<void> {
     const { time, acting } = this.#world;
     const key = `${this.#name} ${host}`;
     const part = this.#world.part(host)!;
     acting.set(key, (acting.get(key) ?? 0) + 1);
     await time.wait(this.#chance.below(this.#chance.of([10, 3_000])));
     if (deed === 'restart' || deed === 'stop') {
-      this.#watch.falls(part, this.#name, this.#script.known, since);
-      if (this.#permits.holdsAny(host)) this.#watch.taken.set(part, { by: this.#name, at: time.tick() });
+      const isGuarded = (hasTurn && part.state === 'up') || this.#permits.holdsAny(host);
+      if (!this.#script.isOpaque) this.#watch.falls(part, this.#name, this.#script.known, since);
+      else if (isGuarded) this.#watch.fallsUnasked(part, this.#name, this.#script.known, since);
+      // To others, what such a run does out of their sight is an accident.
+      if (this.#script.isOpaque && (!isGuarded || this.#script.known.length < this.#world.parts.length)) part.befellAt = time.tick();
+      if (isGuarded) this.#watch.taken.set(part, { by: this.#name, at: time.tick() });
       part.state = 'down';
       if (deed === 'restart') await time.wait(200 + this.#chance.below(5_000));
     }

@@ -9,6 +9,8 @@ export interface Part {
   readonly isLearner: boolean;
   state: State;
   isCorrupt: boolean;
+  /** A firewall drops new connections from other hosts. */
+  isBlocked?: boolean;
   /** When it last fell or rose without anybody's doing. */
   befellAt: number;
   /** When it last came up. */
@@ -127,7 +129,15 @@ export class World implements Shape {
     return {
       processes:
         runs && isSeen && !this.renamed
-          ? [{ pid: 1, words: ['etcd', `--name=${host}`, `--listen-client-urls=http://0.0.0.0:2379`], environment: new Map(), config: '' }]
+          ? [
+              {
+                pid: 1,
+                words: ['etcd', `--name=${host}`, `--listen-client-urls=http://0.0.0.0:2379`],
+                environment: new Map(),
+                config: '',
+                hostPaths: ['/srv/tls/member.crt'],
+              },
+            ]
           : [],
       ports: new Set(runs && isSeen ? [2379, 2380, 6443] : []),
       addresses: new Set([host]),
@@ -141,7 +151,7 @@ export class World implements Shape {
     const { hostname, port, pathname, searchParams } = new URL(url);
     const part = this.part(hostname === '127.0.0.1' ? from : hostname);
     if (part === undefined || part.state === 'down' || part.state === 'looping') return { status: 'refused', why: 'connection refused' };
-    if (part.state === 'frozen') return { status: 'silent', why: 'no answer in time' };
+    if (part.state === 'frozen' || (part.isBlocked && part.host !== from)) return { status: 'silent', why: 'no answer in time' };
     // No load balancer stands before them.
     if (port === '8405') return { status: 'refused', why: 'connection refused' };
     if (port === '6443') return this.#readyz(part, pathname, login !== undefined);

@@ -1,13 +1,12 @@
 import { expect, test, vi } from 'vitest';
-import { Chance, simulate } from './_runs.ts';
-import type { Remedy } from './_world.ts';
+import { Chance, type Off, simulate } from './_runs.ts';
 
 /** KPLAY_MODEL_RUNS=100000 looks further; KPLAY_MODEL_FROM elsewhere. */
 const RUNS = Number(process.env['KPLAY_MODEL_RUNS'] ?? 1_000);
 const FROM = Number(process.env['KPLAY_MODEL_FROM'] ?? 1);
 
 /** The first simulation that breaks a law. */
-const search = async (off: readonly (Remedy | 'again')[], runs: number, from = 1): Promise<string | undefined> => {
+const search = async (off: readonly Off[], runs: number, from = 1): Promise<string | undefined> => {
   const random = vi.spyOn(Math, 'random');
   for (let seed = from; seed < from + runs; seed++) {
     const chance = new Chance(seed);
@@ -26,7 +25,7 @@ test(
   },
 );
 
-test.for<[remedy: Remedy | 'again', law: string]>([
+test.for<[remedy: Off, law: string]>([
   ['alarms', 'needless refusal'],
   ['learners', 'needless refusal'],
   ['users', 'needless refusal'],
@@ -34,6 +33,7 @@ test.for<[remedy: Remedy | 'again', law: string]>([
   ['claims', 'quorum'],
   ['acts', 'quorum'],
   ['again', 'quorum'],
+  ['pacing', 'quorum'],
 ])('without what was learnt of %s the model finds the fault again', async ([remedy, law]) => {
   expect(await search([remedy], 20_000)).toContain(law);
 });
