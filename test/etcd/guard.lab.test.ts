@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { setTimeout as after } from 'node:timers/promises';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
+import { tierOf } from '../setup/tiers.ts';
 import { everywhere, found, gateway, INVENTORY, MEMBERS, wipe } from './_cluster.ts';
 import { Sampler } from './_sampler.ts';
 
@@ -37,7 +38,7 @@ const restart = async (cwd: string, delayMs: number): Promise<string> => {
 };
 
 /** Each stays for those that follow. */
-test.each<[state: string, bring: () => unknown]>([
+const STATES: readonly [state: string, bring: () => unknown][] = [
   ['as they are', () => undefined],
   ['with their store said to be full', () => gateway(first, 'maintenance/alarm', { action: 'ACTIVATE', memberID: '0', alarm: 'NOSPACE' })],
   [
@@ -55,13 +56,17 @@ test.each<[state: string, bring: () => unknown]>([
       await gateway(first, 'auth/enable');
     },
   ],
-])('two runs that restart all members at once leave a quorum of them, %s', async (state, bring) => {
-  await bring();
-  for (let pair = 0; pair < PAIRS; pair++) {
-    const sampler = new Sampler();
-    const said = await Promise.all(folders.map(folder => restart(folder, Math.random() * 4_000)));
-    const { fewest, leaderless, samples } = await sampler.end();
-    console.log(`${state}: at least ${fewest} members in ${samples} samples, ${leaderless} without a leader${said.join('')}`);
-    expect([fewest, ...said]).toEqual([2, '', '']);
-  }
-});
+];
+test.each(tierOf(process.env) === 'e2e' ? STATES : STATES.slice(0, 2))(
+  'two runs that restart all members at once leave a quorum of them, %s',
+  async (state, bring) => {
+    await bring();
+    for (let pair = 0; pair < PAIRS; pair++) {
+      const sampler = new Sampler();
+      const said = await Promise.all(folders.map(folder => restart(folder, Math.random() * 4_000)));
+      const { fewest, leaderless, samples } = await sampler.end();
+      console.log(`${state}: at least ${fewest} members in ${samples} samples, ${leaderless} without a leader${said.join('')}`);
+      expect([fewest, ...said]).toEqual([2, '', '']);
+    }
+  },
+);
