@@ -50,7 +50,11 @@ export const simulate = async (seed: number, off: ReadonlySet<Off>): Promise<Bro
   const time = new SimulatedTime();
   const world = new World(time, shapeOf(chance), off as ReadonlySet<Remedy>);
   const names = world.parts.map(({ host }) => host);
-  const scripts = Array.from({ length: chance.of([1, 2, 2, 3]) }, (_, index) => scriptOf(chance, names, (seed + index) % 3 === 0));
+  // The search for a permit's fault is faster without them.
+  const hasOpaqueRuns = off.size === 0 || off.has('pacing');
+  const scripts = Array.from({ length: chance.of([1, 2, 2, 3]) }, (_, index) =>
+    scriptOf(chance, names, hasOpaqueRuns && (seed + index) % 3 === 0),
+  );
   for (let fault = chance.of([0, 0, 0, 1, 2]); fault > 0; fault--) befall(world, chance);
   const watch = new Watch(world);
   const runs = scripts.map((script, index) => new Run(`run${index}`, script, world, watch, new Chance(seed * 7 + index), off).work());
@@ -264,7 +268,7 @@ class Run {
       if (!(error instanceof KplayError) || error.code !== 'E_GUARD') throw error;
       this.#stopped = true;
       // What does not come back is no refusal.
-      if (!isDone && !error.message.includes('task "opaque"'))
+      if (!isDone && !error.message.includes('did not come back'))
         this.#watch.refused(host, this.#name, this.#script.known, since, error.message);
     } finally {
       this.#watch.taken.delete(this.#world.part(host)!);

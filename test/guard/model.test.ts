@@ -6,13 +6,13 @@ const RUNS = Number(process.env['KPLAY_MODEL_RUNS'] ?? 1_000);
 const FROM = Number(process.env['KPLAY_MODEL_FROM'] ?? 1);
 
 /** The first simulation that breaks a law. */
-const search = async (off: readonly Off[], runs: number, from = 1): Promise<string | undefined> => {
+const search = async (off: readonly Off[], runs: number, from = 1, law = ''): Promise<string | undefined> => {
   const random = vi.spyOn(Math, 'random');
   for (let seed = from; seed < from + runs; seed++) {
     const chance = new Chance(seed);
     random.mockImplementation(() => chance.below(1_000) / 1_000);
     const broken = await simulate(seed, new Set(off));
-    if (broken) return `${broken.law}: ${broken.what} (seed ${seed})`;
+    if (broken?.law.startsWith(law)) return `${broken.law}: ${broken.what} (seed ${seed})`;
   }
   return undefined;
 };
@@ -35,5 +35,5 @@ test.for<[remedy: Off, law: string]>([
   ['again', 'quorum'],
   ['pacing', 'quorum'],
 ])('without what was learnt of %s the model finds the fault again', async ([remedy, law]) => {
-  expect(await search([remedy], 20_000)).toContain(law);
+  expect(await search([remedy], 20_000, 1, law)).toContain(law);
 });

@@ -48,7 +48,7 @@ const MEANINGS: Readonly<Record<Keyword, readonly [meaning: string, value?: Sche
   gather_subset: ['Which facts to gather.'],
   gather_timeout: ['Seconds that gathering facts may take.', NUMBER],
   guard: [
-    'Guards that must permit what takes a host down; `none` where nothing in here does.',
+    'Guards that must permit what takes a host down; `none` declares it harmless, so that it is not paced either.',
     orText({ enum: GUARDS }, `^${GUARD}([\\s,]+${GUARD})+$`),
   ],
   handlers: ['Tasks that run at the end of a section, where they were notified.', TASKS],
