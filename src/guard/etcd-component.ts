@@ -19,8 +19,10 @@ export const etcdComponent: Component = {
     if (ownState === 'silent' || processes.some(({ hasLostData }) => hasLostData)) return { ...around, condition: 'unknown' };
 
     const question = { isLearner: registered.own.isLearner, path: cluster.healthPath };
+    // The first URL only: clients do not fall back on another port.
+    const advertised = registered.own.clientUrls.filter(url => !LOOPBACK.test(url)).slice(0, 1);
     const isHealthyFrom = async (from: MemberHost): Promise<boolean> => {
-      const urls = from === memberHost ? from.access.client : (registered.own?.clientUrls ?? []).filter(url => !LOOPBACK.test(url));
+      const urls = from === memberHost ? from.access.client : advertised;
       return (await stateAt(from.host, urls, from.access.logins, question, ask)) === 'healthy';
     };
     const witness = await witnessIn(cluster, ask, isHealthyFrom);

@@ -39,6 +39,8 @@ export class Pacer {
   readonly #processes = new Map<string, Promise<readonly Process[] | undefined>>();
   /** Members that were not healthy for longer than an election takes. They are not waited for again. */
   readonly #degraded = new Set<string>();
+  /** Members are inspected at the same time, and queue in the order of their arrival. */
+  #arrivals = Promise.resolve();
 
   constructor(component: Component, options: PacerOptions, permits: Permits) {
     this.#component = component;
@@ -50,9 +52,13 @@ export class Pacer {
   /** `work` is told whether it has a turn. A member that is down has nothing to lose, and needs none. */
   async run<T>(action: Action, work: (isPaced: boolean) => Promise<T>): Promise<T> {
     const held = this.#permits.heldBy(action.host, action);
-    const seen = held.includes(action.on) ? undefined : (this.#inspections.get(action.on) ?? (await this.#find(action)));
+    if (held.includes(action.on)) return this.unpaced(() => work(false));
+    const [earlier, found] = [this.#arrivals, this.#inspections.get(action.on) ?? this.#find(action)];
+    this.#arrivals = Promise.allSettled([earlier, found]).then(() => undefined);
+    const seen = await found;
     if (seen === undefined || (seen.condition === 'failing' && this.#degraded.has(action.on))) return this.unpaced(() => work(false));
     const { failure } = this.#permits;
+    await earlier;
     // Everybody else waits for a permit's holder already.
     let turn = held.length > 0 ? undefined : await this.#take(action, seen);
     try {
