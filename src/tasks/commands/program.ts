@@ -45,12 +45,18 @@ trap 'exit 143' HUP INT TERM PIPE`);
  * Runs beside the program, whose endless output would else fill the host's memory before a byte of it reaches the controller. Past the
  * limit it kills the process groups of all that write to the files, and exits with 3. A limit on file size would also hold for the
  * program's own files. GNU's sleep is started under another name, so that a playbook's `pgrep sleep` does not find it.
+ *
+ * A shell that was just forked loses a signal that its parent traps. So the trap is off for the fork, and the loop also ends by itself,
+ * once the program's end is written to descriptor 5.
  */
 const WATCH_OUTPUT = `kplay_watch() {
   ${RESTORE_PATH}
-  trap 'kill $!; wait; exit 0' TERM
-  while kill -0 $$; do
-    /proc/self/fd/4 0.5 4</bin/sleep & wait $! || { sleep 1 & wait $!; } || exit 0
+  kplay_timer=
+  trap 'kill -KILL $kplay_timer; wait; exit 0' TERM
+  while kill -0 $$ && ! [ -s /proc/self/fd/5 ]; do
+    /proc/self/fd/4 0.5 4</bin/sleep & kplay_timer=$!
+    wait $! || { sleep 1 & kplay_timer=$!; wait $!; } || exit 0
+    kplay_timer=
     set -- $(stat -L -c %s /proc/self/fd/8 /proc/self/fd/9)
     [ $# = 2 ] || exit 0
     [ "$1" -gt ${LIMITS.output.max} ] || [ "$2" -gt ${LIMITS.output.max} ] || continue
@@ -78,10 +84,10 @@ done
 if [ -z "$kplay_at" ]; then echo ran; (${EXEC_IN_SESSION} "$@"); exit; fi
 exec 5>"$kplay_to.end" 6>"$kplay_to.out" 7>"$kplay_to.err" 8<"$kplay_to.out" 9<"$kplay_to.err"
 ${RESTORE_PATH} rm -f "$kplay_to.end" "$kplay_to.out" "$kplay_to.err"
-kplay_watch </dev/null >/dev/null 2>&1 &
+trap - TERM; kplay_watch </dev/null >/dev/null 2>&1 & trap 'exit 143' TERM
 { (${EXEC_IN_SESSION} "$@") >&6 2>&7 5>&- 6>&- 7>&- 8<&- 9<&-; kplay_rc=$?; printf '%5000s' '' >&5; } 2>/dev/null
 ${RESTORE_PATH}
-{ kill $!; wait $!; } 2>/dev/null
+{ if [ -s /proc/self/fd/5 ]; then kill $!; else kill -KILL $!; fi; wait $!; } 2>/dev/null
 if [ $? = 3 ]; then echo endless; exit 1; fi
 if [ -s /proc/self/fd/5 ] || [ ! -e /proc/self/fd/5 ]; then echo ran; else echo "cut $kplay_at"; fi
 if [ -s /proc/self/fd/8 ] || [ ! -e /proc/self/fd/8 ]; then cat <&8; fi

@@ -3,9 +3,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { command, shell } from '../../../src/tasks/commands/command.ts';
+import { programStep } from '../../../src/tasks/commands/program.ts';
 import { raw } from '../../../src/tasks/commands/raw.ts';
 import { script } from '../../../src/tasks/commands/script.ts';
-import { runOnce, shells } from '../_converge.ts';
+import { execute, runOnce, shells } from '../_converge.ts';
 
 const fresh = () => mkdtempSync(join(tmpdir(), 'kplay-command-'));
 const check = { check: true, diff: false };
@@ -13,6 +14,14 @@ const check = { check: true, diff: false };
 describe.for(shells)('in $name', shellHere => {
   const run = async (module: typeof command | typeof shell, args: unknown) =>
     (await runOnce(module as typeof command, args, { shell: shellHere })).result;
+
+  test('quick programs, and those of a shell that ignores TERM, do not hang on the watcher of their output', () => {
+    const { script: once } = programStep('set -- true');
+    const many = `i=0; while [ $i -lt 50 ]; do (\n${once}\n); i=$((i + 1)); done`;
+    expect(execute(shellHere, many).stdout.toString()).toBe('ran\n'.repeat(50));
+    const deaf = { ...shellHere, argv: ['/bin/sh', '-c', `trap '' TERM; exec "$@"`, 'sh', ...shellHere.argv] };
+    expect(execute(deaf, once).stdout.toString()).toBe('ran\n');
+  });
 
   test('command runs words without a shell', async () => {
     const result = await run(command, { cmd: `printf '%s|' a 'b c' "$HOME" '$NOPE' '*' ';' ''` });
