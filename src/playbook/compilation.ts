@@ -161,7 +161,11 @@ export const staticVars = ({
   return new Map(layers.flatMap(layer => [...layer]));
 };
 /** A role and those that depend on it or include it, outermost first. */
-export const lineageOf = (role: Role): readonly Role[] => [...(role.parent ? lineageOf(role.parent) : []), role];
+export const lineageOf = (role: Role): readonly Role[] => {
+  const outward: Role[] = [];
+  for (let one: Role | undefined = role; one; one = one.parent) outward.push(one);
+  return outward.toReversed();
+};
 export const withDependencies = (role: Role): readonly Role[] => [...role.dependencies.flatMap(withDependencies), role];
 
 /** A value that must be known before the run. Undefined if it cannot be; that is reported. */

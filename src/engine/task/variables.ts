@@ -24,9 +24,8 @@ import type { Templating } from './templating.ts';
 
 /** Roles that included this one or imported it, nearest first; not those that depend on it. */
 const including = (role: Role): readonly Role[] => {
-  const { parent } = role;
-  if (!parent) return [];
-  return parent.dependencies.includes(role) ? including(parent) : [parent, ...including(parent)];
+  const inward = lineageOf(role);
+  return inward.filter((parent, at) => parent !== role && !parent.dependencies.includes(inward[at + 1]!)).toReversed();
 };
 const namesOf = (roles: readonly Role[]): Pick<PlayContext, 'roles' | 'dependencies'> => ({
   roles: roles.map(({ name }) => name),
