@@ -68,7 +68,7 @@ export interface RunOptions extends FactRules {
   /** A check asks guards, too: an act that would get no permit fails with E_GUARD. */
   readonly asksGuards?: boolean;
   readonly diff: boolean;
-  /** No report shows the results of tasks that did not fail, so they need not be fetched. */
+  /** No report shows the results of tasks that did not fail, so the journal omits them. It must never affect what is sent to a host. */
   readonly resultsUnread?: boolean;
   /** `kplay exec`: most commands only look, although they count as changed, so no disk is synced for them. */
   readonly adHoc?: boolean;

@@ -136,17 +136,6 @@ export interface Foresight {
   guess(probe: Probe, before: unknown): unknown;
   /** Whether an act that has succeeded leaves no doubt of it. */
   isSure?(probe: Probe): boolean;
-  readonly joint?: Joint | undefined;
-}
-/**
- * Lets one script stand for executions in a row that have the same key, where nobody reads their results. All their guesses are confirmed before it, so none
- * may change what another has to confirm.
- */
-export interface Joint<Part = unknown> {
-  readonly key: string;
-  readonly part: Part;
-  /** Leaves what their acts would, or fails and leaves all as it was. Undefined where that does not pay. */
-  script(parts: readonly Part[]): string | undefined;
 }
 
 /**
@@ -174,8 +163,8 @@ export interface Module<Args extends z.ZodObject, Seen, Ready = z.output<Args>, 
   prepare(args: z.output<Args>, controller: Controller): Ready | Promise<Ready>;
   observe(ready: Ready, mode: Mode): Probes<Seen>;
   analyze(ready: Ready, seen: Seen, mode: Mode): Plan;
-  /** Not called in check mode, nor without changes. Unless `needsResult`, it may leave out what only serves `result` and `predict`. */
-  act(ready: Ready, seen: Seen, plan: Plan, needsResult: boolean): readonly Step[];
+  /** Not called in check mode, nor without changes. */
+  act(ready: Ready, seen: Seen, plan: Plan): readonly Step[];
   /** What probes would see after a successful `act`, exactly as the same user would see it. Those probes are not run again. */
   predict?(ready: Ready, seen: Seen, plan: Plan): readonly PredictedState[];
   /**

@@ -45,10 +45,7 @@ const note = defineModule<string>()({
   reach: 'host',
   observe: ({ cell }) => at(cells, cell),
   analyze: ({ value }, now) => differing({ value: now }, { value }),
-  act: ({ cell, value }, _seen, _changes, resultNeeded) => [
-    { script: `set ${cell} ${value}` },
-    ...(resultNeeded ? [{ script: `cells ${cell}` }] : []),
-  ],
+  act: ({ cell, value }) => [{ script: `set ${cell} ${value}` }, { script: `cells ${cell}` }],
   result: (_given, before, _changes, outputs) => {
     const value = outputs ? outputs[1]?.stdout.toString().trim() : before;
     return value === undefined ? {} : { value };

@@ -28,6 +28,7 @@ export interface Options {
   readonly check?: boolean;
   readonly profile?: boolean;
   readonly resultsUnread?: boolean;
+  readonly verbosity?: number;
   readonly guards?: ReadonlyMap<string, string>;
   /** Instead of HOSTS. */
   readonly hosts?: Readonly<Record<string, string>>;
@@ -96,7 +97,7 @@ export const runOn = async (
     selection: { tags: options.tags ?? [], skipTags: [] },
     limit: options.limit ?? [],
     connection: { timeoutMs: 1000, become: false },
-    verbosity: 0,
+    verbosity: options.verbosity ?? 0,
     forks: options.forks ?? 1,
     check: options.check ?? false,
     profile: options.profile ?? false,

@@ -98,7 +98,7 @@ export const runOnce = async <Args extends z.ZodObject, Seen, Ready, Plan extend
   const changes = changesOf(plan);
   if (changes.length === 0 || mode.check) return { changes, result: module.result(ready, seen, plan, undefined) };
   const outputs: Output[] = [];
-  for (const step of module.act(ready, seen, plan, true)) {
+  for (const step of module.act(ready, seen, plan)) {
     const fed = typeof step.stdin === 'function' ? step.stdin(outputs.at(-1)!) : step.stdin;
     const stdin = fed === undefined || fed instanceof Uint8Array ? fed : await collect(fed.open());
     const output = execute(shell, step.script, stdin);

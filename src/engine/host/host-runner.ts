@@ -220,13 +220,11 @@ export class HostRunner implements HostRun {
       batch.context.options.emit({ type: 'host-start', task: info, host: host.name });
       const includedTasks: TaskRun['includedTasks'] = (...include) => tasksOf(prefetchInclude(batch, ...include));
       const company = (): Company => companyOf(batch, task, round, cursor);
-      const { rescued } = cursor;
       const taskRun = {
         host,
         task,
         info,
         once,
-        rescued,
         upcoming: () => upcoming(cursor.remaining),
         includedTasks,
         chain: this.#chain,

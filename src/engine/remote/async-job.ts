@@ -111,7 +111,7 @@ const launch = async (
       changes,
       result: module.result(ready, seen, plan, outputs),
     });
-    const steps = changes.length === 0 ? [] : module.act(ready, seen, plan, true);
+    const steps = changes.length === 0 ? [] : module.act(ready, seen, plan);
     if (steps.length === 0) return { folder: asyncOptions.folder, done: conclude(undefined) };
     return startSteps({ steps, reach: module.reach, conclude }, where, runtime, asyncOptions);
   });

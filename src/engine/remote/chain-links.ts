@@ -1,6 +1,6 @@
 import type { AnyModule } from '../../model/catalog.ts';
 import { KplayError } from '../../model/errors.ts';
-import { changesOf, type Foresight, type Joint, type Step } from '../../model/module.ts';
+import { changesOf, type Foresight, type Step } from '../../model/module.ts';
 import { type Confirmation, mapProbes, type Probe, probesIn } from '../../model/probe.ts';
 import type { Task } from '../../playbook/types.ts';
 import type { SentLink } from './chain-script.ts';
@@ -14,13 +14,11 @@ export interface Follower {
   readonly module: AnyModule;
   readonly ready: unknown;
   readonly diff: boolean;
-  readonly resultNeeded: boolean;
   readonly acting: ModuleRuntime['acting'];
 }
 export interface Link extends SentLink {
   readonly follower: Follower;
   readonly step: Step | undefined;
-  readonly joint: Joint | undefined;
   /** What its probes would have seen, once the host has confirmed the guesses. */
   seen(said: readonly string[]): unknown;
 }
@@ -75,7 +73,7 @@ const linkOf = (
   guesses: ReadonlyMap<Probe, unknown>,
   lastAct: Foresight,
 ): { readonly link: Link; readonly foresight: Foresight } | undefined => {
-  const { module, ready, diff, resultNeeded } = follower;
+  const { module, ready, diff } = follower;
   const confirmations = new Map<Probe, Confirmation>();
   for (const [probe, guess] of guesses) {
     if (lastAct.isSure?.(probe) === true) continue;
@@ -93,10 +91,9 @@ const linkOf = (
     const plan = module.analyze(ready, guessed, { check: false, diff });
     const foresight = module.foresee?.(ready, guessed, plan);
     const acts = changesOf(plan).length > 0;
-    const step = foresight && acts ? travelling(module.act(ready, guessed, plan, resultNeeded)) : undefined;
+    const step = foresight && acts ? travelling(module.act(ready, guessed, plan)) : undefined;
     if (foresight === undefined || (acts && step === undefined)) return undefined;
-    const joint = resultNeeded ? undefined : foresight.joint;
-    return { link: { follower, step, joint, act: step?.script, confirmations: [...confirmations.values()], seen }, foresight };
+    return { link: { follower, step, act: step?.script, confirmations: [...confirmations.values()], seen }, foresight };
   } catch (error) {
     if (error instanceof KplayError) return undefined;
     throw error;

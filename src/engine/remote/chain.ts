@@ -1,7 +1,6 @@
 import { KplayError } from '../../model/errors.ts';
 import { changesOf, type Foresight, type Output, type Step } from '../../model/module.ts';
 import type { Task } from '../../playbook/types.ts';
-import { joined, parted } from './chain-joints.ts';
 import { type Follower, type Link, linksAfter, travelling } from './chain-links.ts';
 import { type AnsweredLink, chainScript } from './chain-script.ts';
 import { acting, type Converged, type ModuleRuntime } from './converge.ts';
@@ -93,13 +92,12 @@ const sendChain = (
   runtime: ModuleRuntime,
 ): Promise<readonly [AnsweredLink, ...AnsweredLink[]]> =>
   acting(where, 'host', runtime, async () => {
-    const sent = joined(links);
-    const { script, read } = chainScript([{ confirmations: [], act: first.script }, ...sent]);
+    const { script, read } = chainScript([{ confirmations: [], act: first.script }, ...links]);
     for (const { step, follower } of links) if (step) follower.acting.begin();
     const whole = await send({ script, exit: 'any' }, where, runtime, undefined, () => undefined);
     // Where the shell itself was ended, the link that it was at has failed.
     const [own = { said: [], output: { ...whole, rc: whole.rc || 1 } }, ...rest] = read(whole);
-    return [own, ...parted(sent, rest)];
+    return [own, ...rest];
   });
 
 const answerOf = (link: Link, { said, output }: AnsweredLink, where: ExecutionContext): Answer => {

@@ -48,8 +48,6 @@ export interface Invocation<Module = AnyModule> {
   /** Makes the act together with those of later tasks; undefined where it has sent nothing. */
   readonly lead?: (steps: readonly Step[], foresight: Foresight) => Promise<readonly Output[] | undefined>;
   readonly timeoutMs?: number;
-  /** Will a later task or a report read the result? */
-  readonly resultNeeded: boolean;
 }
 
 /** Observe, analyze, act: one module on one host, in its turn. */
@@ -76,7 +74,7 @@ export const converge = async (given: Invocation, runtime: ModuleRuntime): Promi
     if (differs && module.checkMode !== 'skip') where.target.machine.prefetchWindow.acted();
     // In strict order nothing is predicted.
     const left = (invocation.prefetch && module.predict?.(ready, seen, plan)) ?? [];
-    const doing = { steps: module.act(ready, seen, plan, invocation.resultNeeded || left.length > 0), left };
+    const doing = { steps: module.act(ready, seen, plan), left };
     const foresight = invocation.lead && !paced && !runtime.guarded(module) ? module.foresee?.(ready, seen, plan) : undefined;
     const chained = foresight && (await invocation.lead?.(doing.steps, foresight));
     const outputs = chained ?? (await act(invocation, runtime, doing, module.reconnection?.(ready, seen)));

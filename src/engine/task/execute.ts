@@ -21,7 +21,7 @@ import type { HostState } from './host-state.ts';
 import { withApiTunnel } from './api-tunnel.ts';
 import { failureText, type Result } from './result/result.ts';
 import { returnedDiff } from './result/returned-diff.ts';
-import { isResultNeeded, type TaskRun } from './task-run.ts';
+import type { TaskRun } from './task-run.ts';
 import { syncDisks } from '../remote/disk-sync.ts';
 import type { TaskRunner } from './task-runner.ts';
 
@@ -80,7 +80,7 @@ const convergeOnce = async (
   const timeoutSeconds = timeoutOf(runner, taskRun, scope, asyncOptions);
   const controller = controllerFor(task, scope, runner.variables.controllerServices(), mode);
   const limit = timeoutSeconds > 0 && { timeoutMs: timeoutSeconds * 1000 };
-  const invocation = { args, where, mode, controller, resultNeeded: isResultNeeded(runner.context.options, task, taskRun), ...limit };
+  const invocation = { args, where, mode, controller, ...limit };
   const runtime = moduleRuntime(runner, taskRun, scope, args);
   const toForeign = () => ({ ...invocation, isAsync: asyncOptions !== undefined, variable: variableThere(runner, host, task, scope) });
   if (asyncOptions && !polls && module.kind !== 'api') {

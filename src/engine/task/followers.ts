@@ -15,7 +15,7 @@ import { Keywords } from './keywords.ts';
 import { itemsOf, itemVars, labelOf, withNames } from './loop.ts';
 import { guardClientFor, intentionOf } from './module-runtime.ts';
 import type { RunContext } from './run-context.ts';
-import { isResultNeeded, type TaskRun } from './task-run.ts';
+import type { TaskRun } from './task-run.ts';
 import type { TaskRunner } from './task-runner.ts';
 import { templating, type Templating } from './templating.ts';
 
@@ -122,8 +122,7 @@ class Evaluation {
     // What is made once is large, and takes long.
     const ready = await module.prepare(args, { ...controller, once: () => Promise.reject(IN_TURN) });
     this.#requireCertain();
-    const resultNeeded = isResultNeeded(options, task, this.#taskRun);
-    yield { task, item, module, ready, diff, resultNeeded, acting: context.acting(host.name, task, infoOf(context, this.#taskRun, task)) };
+    yield { task, item, module, ready, diff, acting: context.acting(host.name, task, infoOf(context, this.#taskRun, task)) };
   }
 
   /** Also of what this host skips: where others run it, it must stay on their own machines. */

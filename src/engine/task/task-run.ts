@@ -2,7 +2,6 @@ import type { TaskInfo } from '../../model/event.ts';
 import type { RawVars, Task } from '../../playbook/types.ts';
 import type { Scope } from '../../value/scope.ts';
 import type { Chain } from '../remote/chain.ts';
-import type { RunOptions } from '../settings.ts';
 import type { HostState } from './host-state.ts';
 import type { Templating } from './templating.ts';
 
@@ -21,8 +20,6 @@ export interface TaskRun {
   /** Unset where each act keeps its turn. */
   readonly chain: Chain | undefined;
   readonly company: () => Company;
-  /** A block around it has a rescue, which may read the result of a failure. */
-  readonly rescued: boolean;
   /** In a loop: an item before this one has failed. */
   readonly hasFailedItem?: boolean;
   /** It runs once for all hosts that have come to it. */
@@ -32,11 +29,3 @@ export interface TaskRun {
   /** In a loop: aborted when it has ended. */
   readonly loopEnds?: AbortSignal;
 }
-
-/** Once its act has succeeded, an execution without these keywords cannot fail: only reports would read its result, and a rescue where another item fails. */
-export const isResultNeeded = (
-  { resultsUnread }: Pick<RunOptions, 'resultsUnread'>,
-  { register, failedWhen, changedWhen, until, loop }: Task,
-  { rescued }: Pick<TaskRun, 'rescued'>,
-): boolean =>
-  resultsUnread !== true || [register, failedWhen, changedWhen, until].some(one => one !== undefined) || (loop !== undefined && rescued);

@@ -100,7 +100,7 @@ export const blockinfile = defineModule<EditSeen, EditPlan>()({
   contents: ['block'],
   observe: observeEdit,
   analyze: (params, seen, mode) => planEdit(params, seen, editing(params), mode),
-  act: (params, seen, plan, needsResult) => [editStep(params, seen, plan, needsResult)],
+  act: (params, seen, plan) => [editStep(params, seen, plan)],
   predict: predictEdit,
   foresee: foreseeEdit,
   result: (params, { at, bytes }, plan, outputs) => {

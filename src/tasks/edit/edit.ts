@@ -1,7 +1,7 @@
 import { hash } from 'node:crypto';
 import { posix } from 'node:path';
 import { KplayError } from '../../model/errors.ts';
-import type { Change, Changes, Fields, Foresight, Joint, PredictedState, Mode, Output, Step } from '../../model/module.ts';
+import type { Change, Changes, Fields, Foresight, PredictedState, Mode, Output, Step } from '../../model/module.ts';
 import type { ProbeKind } from '../../model/probe.ts';
 import { content, MAX_DIFF_BYTES } from '../../probes/content.ts';
 import { type Node, type Stat, stat } from '../../probes/stat.ts';
@@ -127,11 +127,11 @@ const contentChange = (path: string, before: Buffer | undefined, after: Buffer, 
 const sha256 = (bytes: Buffer): string => hash('sha256', bytes);
 
 /** Like Ansible, it writes the target of a symlink, but sets the owner of the symlink itself. */
-export const editStep = (params: EditArgs, { at }: EditSeen, { after, attributes }: EditPlan, printsNode = true): Step => {
+export const editStep = (params: EditArgs, { at }: EditSeen, { after, attributes }: EditPlan): Step => {
   const link = at.node?.type === 'link';
   const real = link ? (at.realPath ?? at.path) : at.path;
   if (after === undefined)
-    return { script: ['set -e', applyAttributes(at.path, attributes), printsNode ? printNode(at.path) : ''].join('\n'), writes: [at.path] };
+    return { script: ['set -e', applyAttributes(at.path, attributes), printNode(at.path)].join('\n'), writes: [at.path] };
   const step = atomicWrite({
     path: real,
     from: after,
@@ -143,7 +143,7 @@ export const editStep = (params: EditArgs, { at }: EditSeen, { after, attributes
     backup: params.backup && at.target !== undefined,
     validate: params.validate,
     unsafeWrites: params.unsafe_writes,
-    printsNode,
+    printsNode: true,
   });
   const parents = at.parent ? '' : makeParents(real);
   return { ...step, script: ['set -e', parents, step.script, link ? applyAttributes(at.path, attributes) : ''].join('\n') };
@@ -177,23 +177,7 @@ export const foreseeEdit = (params: EditArgs, seen: EditSeen, plan: EditPlan): F
   if (params.validate !== undefined) return undefined;
   const { after, attributes } = plan;
   const bytes = after ?? seen.bytes;
-  const foresight = foreseeFile({ ...seen.at, attributes, bytes, sha256: bytes && sha256(bytes), rewrite: after !== undefined });
-  return { ...foresight, joint: jointOfEdit(params, seen, plan) };
-};
-
-/** Of edits that change nothing but the text of one file, only the last has to be written. Each is made of the text before only where its path is written out. */
-const jointOfEdit = (params: EditArgs, seen: EditSeen, plan: EditPlan): Joint<EditPlan> | undefined => {
-  const { path, node } = seen.at;
-  const isTextOnly = plan.changes.length === (plan.after === undefined ? 0 : 1);
-  if (node?.type !== 'file' || !isTextOnly || path !== params.path || params.backup || params.unsafe_writes) return undefined;
-  return {
-    key: JSON.stringify([path, plan.attributes]),
-    part: plan,
-    script: plans => {
-      const writing = plans.filter(({ after }) => after !== undefined);
-      return writing.length < 2 ? undefined : editStep(params, seen, writing.at(-1)!, false).script;
-    },
-  };
+  return foreseeFile({ ...seen.at, attributes, bytes, sha256: bytes && sha256(bytes), rewrite: after !== undefined });
 };
 
 export const backupPathOf = (params: EditArgs, { after }: EditPlan, outputs: readonly Output[] | undefined): string | undefined =>

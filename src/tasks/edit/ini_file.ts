@@ -93,7 +93,7 @@ export const iniFile = defineModule<EditSeen, EditPlan>()({
   contents: ['value', 'values'],
   observe: observeEdit,
   analyze: (params, seen, mode) => planEdit(params, seenBy(params, seen), editing(params), mode),
-  act: (params, seen, plan, needsResult) => [editStep(params, seenBy(params, seen), plan, needsResult)],
+  act: (params, seen, plan) => [editStep(params, seenBy(params, seen), plan)],
   predict: predictEdit,
   foresee: foreseeEdit,
   result: (params, { at }, plan, outputs) => {

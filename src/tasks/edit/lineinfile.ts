@@ -164,7 +164,7 @@ export const lineinfile = defineModule<EditSeen, EditPlan>()({
   contents: ['line'],
   observe: observeEdit,
   analyze: (params, seen, mode) => planEdit(params, seen, editing(params), mode),
-  act: (params, seen, plan, needsResult) => [editStep(params, seen, plan, needsResult)],
+  act: (params, seen, plan) => [editStep(params, seen, plan)],
   predict: predictEdit,
   foresee: foreseeEdit,
   result: (params, { bytes }, plan, outputs) => {

@@ -126,7 +126,7 @@ export const replace = definePrepared<EditSeen, Args, EditPlan>()({
   },
   observe: observeEdit,
   analyze: (params, seen, mode) => planEdit(params, seen, editing(params), mode),
-  act: (params, seen, plan, needsResult) => [editStep(params, seen, plan, needsResult)],
+  act: (params, seen, plan) => [editStep(params, seen, plan)],
   predict: predictEdit,
   foresee: foreseeEdit,
   result: (params, _seen, plan, outputs) => {

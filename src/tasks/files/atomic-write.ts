@@ -155,7 +155,7 @@ ${raw(printsNode ? String.raw`printf '\0%s\n' "$about"` : '')}`;
  * the file system reports only at close(2) goes unnoticed.
  */
 const MAX_INLINE_BYTES = 16 * 1024;
-export const inlineText = (from: AtomicWrite['from']): string | undefined => {
+const inlineText = (from: AtomicWrite['from']): string | undefined => {
   if (!(from instanceof Uint8Array) || from.byteLength > MAX_INLINE_BYTES) return undefined;
   return isUtf8(from) && !from.includes(0) ? Buffer.from(from).toString() : undefined;
 };
@@ -193,8 +193,7 @@ cp -- "$dest" "$new.old" || { rm -f -- "$new.old"; exit 1; }
 cat -- "$new" >"$dest" || { cat -- "$new.old" >"$dest"; rm -f -- "$new.old"; exit 1; }
 rm -f -- "$new.old"
 }`;
-export const restoreContexts = (paths: Sh): string =>
-  sh`if [ -e /sys/fs/selinux/enforce ]; then restorecon -- ${paths} 2>/dev/null || :; fi`;
+const restoreContexts = (paths: Sh): string => sh`if [ -e /sys/fs/selinux/enforce ]; then restorecon -- ${paths} 2>/dev/null || :; fi`;
 /** Copies `$dest` to `$backup`, named as Ansible does, by process and time. `$$` would be the same for two tasks in one second. */
 export const BACKUP = `{ read -r pid rest </proc/self/stat; } 2>/dev/null || pid=$$
 backup=$dest.$pid.$(date +%Y-%m-%d@%H:%M:%S~)

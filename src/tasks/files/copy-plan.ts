@@ -4,7 +4,6 @@ import { accountProbes, type Attributes, type AccountIds, nodeFields, printedNod
 import type { FileSeen, StatePlan } from './file-states.ts';
 import { stateStep } from './state-step.ts';
 import { foreseeFile } from './foresight.ts';
-import { jointOfNewFile } from './new-files.ts';
 import { file } from './file.ts';
 import {
   placementSteps,
@@ -83,8 +82,8 @@ export const planCopy = ({ params, items, tree }: CopyRequest, { items: seen, ..
 const withPath = (path: string, changes: Changes): Changes => changes.map(change => ({ path: path.replace('\0', ''), ...change }));
 
 /** A directory's result has nothing that must be read from the host after the copy. */
-export const copySteps = ({ params, tree, ids, items }: CopyPlan, needsResult: boolean): readonly Step[] => {
-  const reports = needsResult && tree === undefined;
+export const copySteps = ({ params, tree, ids, items }: CopyPlan): readonly Step[] => {
+  const reports = tree === undefined;
   return items.flatMap((each): readonly Step[] => {
     if (!('plan' in each)) return each.changes.length === 0 ? [] : [stateStep(each, reports)];
     return each.plan.changes.length === 0 ? [] : placementSteps(each.item, ids, each.plan, { ...params, reports });
@@ -97,7 +96,7 @@ export const foreseeCopy = ({ params, tree, items: [only] }: CopyPlan): Foresigh
   const { item, plan } = only;
   const { input, sha256 } = item.source;
   if (!(input instanceof Uint8Array)) return undefined;
-  return { ...foreseeFile({ ...plan, bytes: input, sha256 }), joint: jointOfNewFile(plan, input) };
+  return foreseeFile({ ...plan, bytes: input, sha256 });
 };
 
 /** As in Ansible: all fields for one file, only `src` and `dest` for a directory. */

@@ -104,7 +104,7 @@ export const file = defineModule<Seen, StatePlan>()({
     if (params._diff_peek !== undefined) return { ...ONLY_PEEKED, path: seen.at.path, times };
     return warning(ownerWarnings(params, seen.owners), () => planState({ ...params, times }, seen, mode));
   },
-  act: (_given, _seen, plan, needsResult) => [stateStep(plan, needsResult)],
+  act: (_given, _seen, plan) => [stateStep(plan)],
   foresee: (_given, { at }, plan) => foreseeState(plan, at.umask),
 
   result: (params, seen, done, outputs): Fields => {

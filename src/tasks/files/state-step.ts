@@ -8,8 +8,8 @@ import type { StatePlan } from './file-states.ts';
 import { applyToAll } from './recurse.ts';
 import { touch } from './timestamps.ts';
 
-/** One step. With `needsResult` it prints what `printNode` prints. */
-export const stateStep = (done: StatePlan, needsResult: boolean): Step => {
+/** One step. With `printsNode` it prints what `printNode` prints. */
+export const stateStep = (done: StatePlan, printsNode = true): Step => {
   const { path, attributes, times, attributeTarget: target } = done;
   if (done.make === 'nothing') return { script: sh`rm -rf -- ${path}`, writes: [path] };
   const made = make(done);
@@ -24,7 +24,7 @@ export const stateStep = (done: StatePlan, needsResult: boolean): Step => {
     isTentative ? 'trap - EXIT' : '',
     target && done.setsTimes ? touch(target.path, times) : '',
     applyToAll(done.deviations, times),
-    needsResult ? printNode(path) : '',
+    printsNode ? printNode(path) : '',
   ];
   const step = { script: lines.filter(Boolean).join('\n'), explain: refusal(target?.path ?? path) };
   return done.deviations.length > 0 ? step : { ...step, writes: [path, ...(target ? [target.path] : [])] };

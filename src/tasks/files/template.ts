@@ -83,7 +83,7 @@ export const template = definePrepared<CopySeen, CopyRequest, CopyPlan>()({
   prepare,
   observe: observeCopy,
   analyze: planCopy,
-  act: (_copies, _seen, plan, needsResult) => copySteps(plan, needsResult),
+  act: (_copies, _seen, plan) => copySteps(plan),
   foresee: (_copies, _seen, plan) => foreseeCopy(plan),
   result: (_copies, _seen, plan, outputs) => copyResult(plan, outputs),
 });

@@ -7,6 +7,14 @@ import { connectBy, shells, tempFolder } from '../../transport/_shells.ts';
 
 const TREE = String.raw`find . -mindepth 1 -printf '%p %y %m %U:%G %n %l\n' | LC_ALL=C sort; find . -type f | LC_ALL=C sort | xargs -r grep -a ''; :`;
 
+/** A chain prints its mark four times for each link that it reached. */
+const actsIn = (script: string, stdout: string): readonly string[] => {
+  const mark = /^kplay_m=(.*)/m.exec(script)?.[1];
+  if (mark === undefined) return script.includes('kplay:') ? [] : [script];
+  const reached = [...script.matchAll(/^kplay_link(?: ((?:'[^']*'|\\')+))?$/gm)].slice(0, (stdout.split(mark).length - 1) / 4);
+  return reached.flatMap(([, quoted]) => quoted?.slice(1, -1).replaceAll(`'\\''`, "'") ?? []);
+};
+
 export interface Habits {
   /** Which of `shells`. */
   readonly shell?: number;
@@ -21,6 +29,8 @@ export class Machines {
   readonly folder = tempFolder();
   /** Scripts, as they were sent. */
   readonly requests: string[] = [];
+  /** The acts that ran, in a chain or alone. */
+  readonly acts: string[] = [];
   onRequest: (script: string) => void = () => undefined;
   readonly #habits: Habits;
 
@@ -52,10 +62,12 @@ export class Machines {
       return {
         ...connection,
         target: host === 'here' ? connection.target : machine,
-        run: request => {
+        run: async request => {
           this.requests.push(request.script);
           this.onRequest(request.script);
-          return connection.run(request);
+          const response = await connection.run(request);
+          this.acts.push(...actsIn(request.script, response.stdout.toString()));
+          return response;
         },
       };
     },

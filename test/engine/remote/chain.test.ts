@@ -34,17 +34,16 @@ const go = async ({ tasks, play, before, habits, options }: Case, more: Options 
   return { ...ran, machines };
 };
 const VARYING: ReadonlySet<string> = new Set('durationMs start end delta atime mtime ctime inode dev'.split(' '));
-const observed = ({ exitCode, events, machines }: Awaited<ReturnType<typeof go>>, { resultsUnread }: Options = {}): unknown => {
-  const kept = (key: string, value: unknown): unknown =>
-    VARYING.has(key) ? undefined : key === 'result' && resultsUnread === true ? (value as Data)['msg'] : value;
-  const same = (text: string): string => text.replaceAll(machines.folder, '').replaceAll(/\.kplay\.[\w.]+/g, '.kplay');
+const observed = ({ exitCode, events, machines }: Awaited<ReturnType<typeof go>>): unknown => {
+  const kept = (key: string, value: unknown): unknown => (VARYING.has(key) ? undefined : value);
+  const same = (text: string): string => text.replaceAll(machines.folder, '').replaceAll(/\.kplay\.[\w.]+|\.\d+\.[\d-]+@[\d:]+~/g, '.kplay');
   const told = events.map(event => same(JSON.stringify(event, kept)));
   return { exitCode, told, tree: machines.tree().map(same) };
 };
 /** Gives the run with chains. */
 const sameAsStrict = async (made: Case): Promise<Machines> => {
   const [chained, strict] = await Promise.all([go(made), go(made, { window: 1 })]);
-  expect(observed(chained, made.options)).toEqual(observed(strict, made.options));
+  expect(observed(chained)).toEqual(observed(strict));
   expect(strict.machines.chains).toEqual([]);
   return chained.machines;
 };
@@ -140,20 +139,20 @@ describe('no host acts ahead of', () => {
   });
 });
 
-describe('where nobody reads results', () => {
-  const options = { hosts: ONE, resultsUnread: true };
+describe('in a row of edits or new files', () => {
+  const options = { hosts: ONE };
   const add = (line: string, more: Data = {}): Data => ({ lineinfile: { path: 'x', line, ...more } });
   const files = (...names: readonly string[]): Data => write('d/{{ item }}', { loop: names });
   const chainsOf = async (before: string, ...tasks: readonly Data[]): Promise<readonly number[]> =>
     (await sameAsStrict({ options, before: [before], tasks: [write('first'), ...tasks] })).chains;
 
-  test('edits of one file are one act, and so are new files of one folder', async () => {
-    expect(await chainsOf('mkdir d; echo b >x', add('a'), add('b'), add('c'), files('x', 'y', 'z'))).toEqual([3]);
+  test('each is a link of its own', async () => {
+    expect(await chainsOf('mkdir d; echo b >x', add('a'), add('b'), add('c'), files('x', 'y', 'z'))).toEqual([7]);
   });
   test.for<[string, readonly Data[]]>([
     ['edits that keep backups', [add('a', { backup: true }), add('c', { backup: true }), { shell: 'ls x.* | wc -l >count; rm x.*' }]],
     ['edits that change more than text', [add('a', { mode: '0600' }), add('c', { mode: '0600' })]],
-  ])('%s are not', async ([, tasks]) => {
+  ])('so are %s', async ([, tasks]) => {
     expect(await chainsOf('mkdir d; echo b >x', ...tasks)).toEqual([3]);
   });
   test('a rescue still reads all of the items before one that has failed', async () => {
@@ -177,7 +176,7 @@ describe('where nobody reads results', () => {
       const before = [sh`mkdir d; mount -t tmpfs -o ${limit} ${disk} d; echo b >d/x`];
       const edits = ['a', 'c', 'e'].map(line => add(line, { path: 'd/x' }));
       const tasks = [write('first'), ...edits, ...[...'pqrst'].map(name => write(`d/${name}`))];
-      expect((await sameAsStrict({ options, before, tasks })).chains[0]).toBe(3);
+      expect((await sameAsStrict({ options, before, tasks })).chains[0]).toBe(9);
     },
   );
   test('a file that cannot be put in place fails its own task, and those behind it are not there', async () => {
@@ -186,7 +185,7 @@ describe('where nobody reads results', () => {
     const before = [sh`mkdir d bin; printf '%s\n' '#!/bin/sh' ${mv} >bin/mv; chmod +x bin/mv`];
     const tasks = ['v', 'w', 'x', 'bad', 'y'].map(name => write(`d/${name}`));
     const machines = await sameAsStrict({ options, before, play: { environment: { PATH: 'bin:/usr/bin:/bin' } }, tasks });
-    expect([machines.chains[0], machines.on('m1', 'ls -A d')]).toEqual([2, 'v\nw\nx\n']);
+    expect([machines.chains[0], machines.on('m1', 'ls -A d')]).toEqual([5, 'v\nw\nx\n']);
   });
 });
 
@@ -309,17 +308,32 @@ test('a run with chains equals one in strict order', { timeout: 3_600_000 }, asy
   expect(chains).toBeGreaterThan(numRuns / 2);
 });
 
-test('and so does one whose acts are joined', { timeout: 3_600_000 }, async () => {
-  const numRuns = Number(process.env['KPLAY_CHAIN_RUNS'] ?? 60);
-  let joined = 0;
+/** Temporary names and separators are random. */
+const comparable = (scripts: readonly string[], { folder }: Machines): readonly string[] =>
+  scripts.map(script => script.replaceAll(folder, '').replaceAll(/[\da-f]{24}\b|[\da-f]{8}-[\da-f-]{27}/g, 'RANDOM'));
+const scriptsOf = (machines: Machines): readonly string[] => comparable(machines.requests, machines);
+const actsOf = (machines: Machines): readonly string[] => comparable(machines.acts, machines);
+
+test('verbosity and reports change no script, and --diff changes no act', { timeout: 3_600_000 }, async () => {
+  const numRuns = Math.ceil(Number(process.env['KPLAY_CHAIN_RUNS'] ?? 60) / 2);
+  let chains = 0;
   await fc.assert(
-    fc.asyncProperty(made, fc.array(row, { minLength: 1, maxLength: 3 }), async (one, rows) => {
+    fc.asyncProperty(made, fc.array(row, { minLength: 1, maxLength: 3 }), fc.nat(4), async (one, rows, verbosity) => {
       const tasks = [CONNECT, ...rows.flatMap((some, at) => [one.tasks[at]!, ...some])];
       const places = one.before!.map(more => `mkdir -m 777 d; ln -s d l; echo one >d/x; chmod 666 d/x\n${more}`);
-      const { requests } = await sameAsStrict({ ...one, tasks, before: places, options: { ...one.options, resultsUnread: true } });
-      joined += requests.filter(script => script.includes('"$at"/ ||')).length;
+      const run = (options: Options) => go({ ...one, tasks, before: places, options: { hosts: ONE, ...options } });
+      const [quiet, verbose, diff, strict] = await Promise.all([
+        run({ resultsUnread: true }),
+        run({ verbosity, profile: true }),
+        run({ diff: true }),
+        run({ window: 1 }),
+      ]);
+      expect(scriptsOf(verbose.machines)).toEqual(scriptsOf(quiet.machines));
+      expect(actsOf(diff.machines)).toEqual(actsOf(quiet.machines));
+      expect(observed(quiet)).toEqual(observed(strict));
+      chains += quiet.machines.chains.length;
     }),
-    { numRuns },
+    { numRuns, endOnFailure: true },
   );
-  expect(joined).toBeGreaterThan(numRuns / 20);
+  expect(chains).toBeGreaterThan(numRuns / 2);
 });

@@ -155,30 +155,14 @@ test('a run that looks ahead equals one that never does', { timeout: 600_000 }, 
   );
 });
 
-/** Outcomes, those that are well without what their results tell. */
-const told = ({ outcomes }: Ran): readonly string[] => outcomes.map(line => line.replace(/^(\w+ \w+ (?:ok|changed|skipped)) .*/, '$1'));
-
-test('where no report tells results, all else is the same', { timeout: 600_000 }, async () => {
+test('verbosity and reports do not change what runs on a host', { timeout: 600_000 }, async () => {
   await fc.assert(
-    fc.asyncProperty(scenario, fc.constantFrom(0, 1_000), async (made, window) => {
-      const [read, unread] = [await go(made, { window }), await go(made, { window, resultsUnread: true })];
-      expect([told(unread), observed({ ...unread, outcomes: [] })]).toEqual([told(read), observed({ ...read, outcomes: [] })]);
+    fc.asyncProperty(scenario, fc.constantFrom(0, 1_000), fc.nat(4), async (made, window, verbosity) => {
+      const [quiet, verbose] = [await go(made, { window, resultsUnread: true }), await go(made, { window, verbosity })];
+      expect(verbose.world.trace).toEqual(quiet.world.trace);
     }),
-    { numRuns: 300 },
+    { numRuns: 150 },
   );
-});
-
-test.for<[string, TaskData, boolean]>([
-  ['with nothing else', {}, false],
-  ['with a register', { register: 'r' }, true],
-  ['that may fail all the same', { failed_when: 'nothing' }, true],
-  ['that may fail over its change', { changed_when: 'nothing' }, true],
-  ['that may be done in vain', { until: 'false', retries: 1 }, true],
-  ['with a loop', { loop: ['1'] }, false],
-])('what only a result tells is looked at for a task %s: %o', async ([, more, isLookedAt]) => {
-  const [made] = only([{ note: { cell: 'x', value: '1' }, ...onA, ...more, ignore_errors: true }]);
-  const { world } = await go(made, { resultsUnread: true });
-  expect(world.trace.filter(line => line === 'm1 root cells x').length > 1).toBe(isLookedAt);
 });
 
 test.for([1, 2])('a window of %i reaches that far, its own task counted', async window => {

@@ -300,7 +300,7 @@ describe('the key', () => {
       });
       const mode = { check: false, diff: false };
       const seen = lookAt(certificate.observe(ready, mode));
-      const steps = certificate.act(ready, seen, certificate.analyze(ready, seen, mode), true);
+      const steps = certificate.act(ready, seen, certificate.analyze(ready, seen, mode));
       for (const { script, stdin } of steps.slice(0, count)) execute(dash, script, stdin as Buffer);
       const { second } = await converge(certificate, raw, { controller });
       expect([steps.length, second.changes]).toEqual([3, []]);

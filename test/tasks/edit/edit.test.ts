@@ -183,7 +183,7 @@ describe.for(shells)('what an edit leaves, in $name', shell => {
     const seen = lookAt(lineinfile.observe(given, mode), shell);
     const plan = lineinfile.analyze(given, seen, mode);
     const left = lineinfile.predict!(given, seen, plan);
-    const outputs = lineinfile.act(given, seen, plan, true).map(({ script }) => act(script));
+    const outputs = lineinfile.act(given, seen, plan).map(({ script }) => act(script));
     return left.map(({ probe, read }) => [read(outputs)?.seen, look(probe, shell)]);
   };
   const asSeen = (pairs: readonly (readonly unknown[])[]): void => {

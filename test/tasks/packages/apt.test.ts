@@ -60,7 +60,7 @@ test.for([false, true])('what dpkg had begun is ended first, and may restart som
   const given = apt.args.parse({ package: 'a' });
   const seen = { lists: { ...LISTS, isInterrupted }, intents: undefined, packages: [fresh], debs: [] };
   const planned = apt.analyze(given, seen, REAL);
-  const [step] = apt.act(given, seen, planned, false);
+  const [step] = apt.act(given, seen, planned);
   expect(step!.script.includes('dpkg --force-confdef --force-confold --configure -a\napt-get install')).toBe(isInterrupted);
   expect(apt.disturbs!(given, seen, planned)).toBe(isInterrupted);
 });

@@ -24,7 +24,7 @@ export const adoptJob = async ({ runner, taskRun: { host, task }, scope, definit
   const limitMs = (runner.keywords(host, task, scope).number(task.async) ?? 0) * 1000;
   runner.context.jobs.set(id, {
     folder: jobFolder(scope),
-    steps: definition.act(ready, seen, plan, true),
+    steps: definition.act(ready, seen, plan),
     act: runner.context.observations.begin(target.machine.id, definition.reach, limitMs),
     conclude: outputs => ({ changes: plan, result: definition.result(ready, seen, plan, outputs) }),
   });
