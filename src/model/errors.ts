@@ -17,6 +17,7 @@ const ERROR_CODES = {
   E_VAULT: { retryable: false, why: 'what Ansible Vault encrypted cannot be decrypted with the passwords that were given' },
   E_STATE: { retryable: false, why: 'the host is in a state the module will not touch' },
   E_ACT: { retryable: false, why: 'an act ran on the host and failed' },
+  E_CONFLICT: { retryable: true, why: 'another process changed a file between reading and writing it' },
   E_PROBE: { retryable: false, why: 'the host could not be looked at' },
   E_TIMEOUT: { retryable: false, why: 'it took longer than allowed and was ended' },
   E_LIMIT: { retryable: false, why: 'an input or an output is past one of the limits' },

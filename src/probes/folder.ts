@@ -1,3 +1,4 @@
+import { hash } from 'node:crypto';
 import { KplayError } from '../model/errors.ts';
 import type { ProbeKind } from '../model/probe.ts';
 import { shellPath } from '../shell/path.ts';
@@ -10,7 +11,10 @@ export interface FolderFile {
   readonly realPath: string;
   /** What a symlink leads to. */
   readonly node: Node;
+  /** Without NUL bytes. */
   readonly text: string;
+  /** Of the bytes of `text`, which need not be UTF-8. */
+  readonly sha256: string;
 }
 
 const FIELDS = 4;
@@ -27,15 +31,17 @@ printf '\\0'
 }
 ${subjects.map(subject => `look ${shellPath(subject).text}`).join('\n')}`,
   parse(stdout, subjects) {
-    const fields = stdout.toString().split('\0');
+    const fields = stdout.toString('latin1').split('\0');
     return subjects.map((subject): readonly FolderFile[] | Error => {
       const end = fields.findIndex((field, i) => field === '' && i % FIELDS === 0);
       if (end < 0) return new KplayError('E_PROBE', `the files of ${subject} could not be looked at`);
       const own = fields.splice(0, end + 1);
       return Array.from({ length: (own.length - 1) / FIELDS }, (_, i) => i * FIELDS).flatMap(at => {
-        const [path = '', target = '', about = '', text = ''] = own.slice(at, at + FIELDS);
+        const bytes = own.slice(at, at + FIELDS).map(field => Buffer.from(field, 'latin1'));
+        const [path = '', target = '', about = '', text = ''] = bytes.map(String);
+        const sha256 = hash('sha256', bytes.at(-1)!.subarray(0, -1));
         const node = parseNode(about);
-        return node === undefined ? [] : [{ path, realPath: target || path, node, text: text.slice(0, -1) }];
+        return node === undefined ? [] : [{ path, realPath: target || path, node, text: text.slice(0, -1), sha256 }];
       });
     });
   },

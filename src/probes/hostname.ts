@@ -1,3 +1,4 @@
+import { hash } from 'node:crypto';
 import { KplayError } from '../model/errors.ts';
 import type { ProbeKind } from '../model/probe.ts';
 import { FILES_FIRST, FQDN, fqdnOf } from './facts/names.ts';
@@ -16,6 +17,8 @@ export interface Names {
   readonly system: readonly string[];
   /** Texts of the files, '' where there is none. */
   readonly files: Readonly<Record<NameFile, string>>;
+  /** SHA-256 of the bytes of each text, which need not be UTF-8. */
+  readonly digests: Readonly<Record<NameFile, string>>;
 }
 
 /** Prints what `parseNames` reads. */
@@ -35,7 +38,11 @@ export const parseNames = (stdout: Buffer): Names | undefined => {
   const fqdn = rest[NAME_FILES.length];
   if (rest.length <= NAME_FILES.length || fqdn === undefined) return undefined;
   const files = Object.fromEntries(NAME_FILES.map((file, i) => [file, rest[i] ?? ''])) as Record<NameFile, string>;
-  return { current, systemd: systemd === '1', system: system.split(' '), files, fqdn: fqdnOf(fqdn, current) };
+  const bytes = stdout.toString('latin1').split('\0').slice(3);
+  const digests = Object.fromEntries(
+    NAME_FILES.map((file, i) => [file, hash('sha256', Buffer.from(bytes[i]!, 'latin1'))]),
+  ) as Names['digests'];
+  return { current, systemd: systemd === '1', system: system.split(' '), files, digests, fqdn: fqdnOf(fqdn, current) };
 };
 
 /** The subject is ignored: a machine has one name. */

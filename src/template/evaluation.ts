@@ -18,6 +18,8 @@ export type Test = (input: Value, args: readonly Value[], named: NamedArguments,
 export interface TemplateServices {
   readonly semantics: Semantics;
   readonly io: TemplateIo;
+  /** Called before a lookup runs a program or sends a request. */
+  onExternalCall(): void;
   filter(name: string): Filter | undefined;
   test(name: string): Test | undefined;
   lookup(name: string): Lookup | undefined;
@@ -80,6 +82,11 @@ export class EvaluationContext {
   /** To be called before anything impure: what gives another answer each time. */
   rejectIfSpeculative(what: string): void {
     if (this.speculative) throw new SpeculationRejected(what);
+  }
+  /** To be called before running a program or sending a request, which may change a host or wait until it has changed. */
+  beforeExternalCall(what: string): void {
+    this.rejectIfSpeculative(what);
+    this.services.onExternalCall();
   }
 }
 interface EvaluationOptions {

@@ -82,6 +82,8 @@ export class Templar {
   readonly #services: TemplateServices;
   readonly #semantics: Semantics;
   readonly #python: PythonPlugins | undefined;
+  /** Called before a lookup runs a program or sends a request. */
+  onExternalCall = (): void => undefined;
 
   constructor(
     io: TemplateIo,
@@ -102,6 +104,7 @@ export class Templar {
     this.#services = {
       semantics: this.#semantics,
       io,
+      onExternalCall: () => this.onExternalCall(),
       filter: name => python?.filter(name, true) ?? findFilter(name) ?? plugins.find(name) ?? python?.filter(name),
       test: name => python?.test(name, true) ?? findTest(name) ?? python?.test(name),
       lookup: name => python?.lookup(name, true) ?? findLookup(name) ?? python?.lookup(name),

@@ -1,5 +1,6 @@
 import { Duplex } from 'node:stream';
 import type { Clock } from '../../src/model/clock.ts';
+import { CONFLICT_MESSAGE, CONFLICT_STATUS } from '../../src/model/conflict.ts';
 import { KplayError } from '../../src/model/errors.ts';
 import type { Address, Connection, Connector, Request, Response } from '../../src/model/session.ts';
 
@@ -29,6 +30,8 @@ export class World {
   refused = 0;
   /** How many programs ran at the same time, on all machines together. */
   mostAtOnce = 0;
+  /** Called before each request runs on a machine: another process may write there. */
+  beforeRequest: (machine: Machine) => void = () => undefined;
   #running = 0;
   readonly clock = new FakeClock();
   #seed: number;
@@ -62,6 +65,7 @@ export class World {
             await this.#dawdle();
             this.#running -= 1;
             machine.used.set(login, (machine.used.get(login) ?? new Set()).add(self));
+            this.beforeRequest(machine);
             return this.#execute(id, user, request);
           });
           shells.set(
@@ -115,7 +119,8 @@ export class World {
     try {
       return ok(this.#run(id, user, program, environment));
     } catch (error) {
-      if (error instanceof Refused) return { rc: 1, stdout: Buffer.alloc(0), stderr: Buffer.from(error.message) };
+      if (error instanceof Refused)
+        return { rc: error instanceof Conflict ? CONFLICT_STATUS : 1, stdout: Buffer.alloc(0), stderr: Buffer.from(error.message) };
       throw error;
     }
   }
@@ -140,6 +145,10 @@ export class World {
       case 'set':
         machine.cells.set(name, value);
         if (value === 'boom') throw new Refused(`${name} went boom`);
+        return '';
+      case 'swap':
+        if ((machine.cells.get(name) ?? '-') !== rest[2]) throw new Conflict(CONFLICT_MESSAGE + name);
+        machine.cells.set(name, value);
         return '';
       case 'spread':
         for (const other of this.machines.values()) other.cells.set(name, value);
@@ -166,6 +175,7 @@ export class World {
   }
 }
 class Refused extends Error {}
+class Conflict extends Refused {}
 const ok = (stdout: string): Response => ({ rc: 0, stdout: Buffer.from(stdout), stderr: Buffer.alloc(0) });
 
 /** Stands still until somebody waits. */

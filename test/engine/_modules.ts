@@ -51,6 +51,17 @@ const note = defineModule<string>()({
     return value === undefined ? {} : { value };
   },
 });
+/** Adds a word to the cell `list` unless it is there, as lineinfile adds a line: it writes back what it has observed. */
+const addWord = defineModule<string>()({
+  name: 'add_word',
+  summary: '',
+  args: z.strictObject({ word: z.coerce.string() }),
+  reach: 'host',
+  observe: () => at(cells, 'list'),
+  analyze: ({ word }, now) => (now.split(',').includes(word) ? [] : [{ key: word, before: 'absent', after: 'present' }]),
+  act: ({ word }, now) => [{ script: `swap list ${now},${word} ${now}` }],
+  predict: ({ word }, now) => [{ probe: at(cells, 'list'), read: () => ({ seen: `${now},${word}` }) }],
+});
 /** Sets a cell of every host. */
 const spread = defineModule<string>()({
   ...setCell,
@@ -133,6 +144,6 @@ const publish = defineApi({
 /** Cells are on no disk. */
 const diskless = (module: AnyModule): AnyModule =>
   module.kind === 'module' ? { ...module, act: (...given) => module.act(...given).map(step => ({ writes: [], ...step })) } : module;
-export const fakeModules = [setCell, setAndPredict, note, spread, serve, look, peek, age, bump, setAndSignal, adduser, publish]
+export const fakeModules = [setCell, setAndPredict, note, addWord, spread, serve, look, peek, age, bump, setAndSignal, adduser, publish]
   .map(anyModule)
   .map(diskless);

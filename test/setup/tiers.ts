@@ -51,6 +51,7 @@ const CASE_COUNTS: Readonly<Record<Tier, Readonly<Record<string, string>>>> = {
     KPLAY_SECRET_RUNS: '2',
     KPLAY_LIMIT_RUNS: '25',
     KPLAY_CHAIN_RUNS: '20',
+    KPLAY_CONFLICT_RUNS: '10',
     KPLAY_RANDOM_PLANS: '4',
     KPLAY_RANDOM_PLAYBOOKS: '25',
     KPLAY_SHARD_RUNS: '60',

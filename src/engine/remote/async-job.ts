@@ -104,6 +104,8 @@ const launch = async (
 ): Promise<AsyncJob | undefined> => {
   const ready = await module.prepare(args, controller);
   return where.target.machine.exclusive(async () => {
+    // A job cannot observe again after a conflict, so it starts from a fresh observation.
+    runtime.observations.void({ targets: [where.target.machine.id], isAll: false });
     const { seen, plan, changes } = await runtime.observer.observeToAct(where, module.observe(ready, mode), all =>
       module.analyze(ready, all, mode),
     );

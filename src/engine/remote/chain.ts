@@ -1,3 +1,4 @@
+import { conflictIn } from '../../model/conflict.ts';
 import { KplayError } from '../../model/errors.ts';
 import { changesOf, type Foresight, type Output, type Step } from '../../model/module.ts';
 import type { Task } from '../../playbook/types.ts';
@@ -97,7 +98,8 @@ const sendChain = (
     const whole = await send({ script, exit: 'any' }, where, runtime, undefined, () => undefined);
     // Where the shell itself was ended, the link that it was at has failed.
     const [own = { said: [], output: { ...whole, rc: whole.rc || 1 } }, ...rest] = read(whole);
-    return [own, ...rest];
+    // A link with a conflict has written nothing and ended the chain: like an unconfirmed one, it observes again in its turn.
+    return [own, ...rest.filter(({ output }) => conflictIn(output) === undefined)];
   });
 
 const answerOf = (link: Link, { said, output }: AnsweredLink, where: ExecutionContext): Answer => {

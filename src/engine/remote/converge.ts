@@ -4,6 +4,7 @@ import type { ForeignResult } from '../../model/foreign.ts';
 import type { AnyApiModule, AnyModule, HostModule } from '../../model/catalog.ts';
 import type { ApiTunnel } from '../../model/api-tunnel.ts';
 import { probesIn } from '../../model/probe.ts';
+import { Progress, retryConflicts } from './conflicts.ts';
 import type { Contents } from './contents.ts';
 import { awaitHost, answerOfLeaving } from './reconnect.ts';
 import type { Prefetch, Found, Observer } from './observer.ts';
@@ -64,27 +65,39 @@ export const converge = async (given: Invocation, runtime: ModuleRuntime): Promi
   const see = (): Promise<Found> =>
     runtime.observer.observeToAct(where, probes, seen => module.analyze(ready, seen, mode), invocation.prefetch);
 
+  const progress = new Progress();
+  const conclude = (changes: Changes, result: Fields): Converged => {
+    const earlier = progress.before(changes);
+    const note = progress.steps.length > 0 && { note: () => noteWrites(where, progress.steps) };
+    return earlier.length === 0
+      ? { changes, result, ...note }
+      : { changes: [...earlier, ...changes], result: { ...result, changed: true }, ...note };
+  };
+
   const attempt = async ({ permitted, paced }: Clearance, before?: Found): Promise<Converged | Blocked> => {
     const { seen, plan, changes } = before ?? (await see());
     const differs = changes.some(({ key }) => module.nonDisruptive?.includes(key) !== true);
     if (differs && !permitted && module.disturbs?.(ready, seen, plan) !== false) return { forbidden: changes };
-    if (changes.length === 0 || mode.check) return { changes, result: module.result(ready, seen, plan, undefined) };
+    if (changes.length === 0 || mode.check) return conclude(changes, module.result(ready, seen, plan, undefined));
     if (differs && !paced && (await runtime.isPaced(module))) return { unpaced: true };
     // A command always runs: that is no sign that later tasks will find something to do.
     if (differs && module.checkMode !== 'skip') where.target.machine.prefetchWindow.acted();
     // In strict order nothing is predicted.
     const left = (invocation.prefetch && module.predict?.(ready, seen, plan)) ?? [];
-    const doing = { steps: module.act(ready, seen, plan), left };
+    const doing = { steps: module.act(ready, seen, plan), left, completed: (step: Step) => progress.record(step, changes) };
     const foresight = invocation.lead && !paced && !runtime.guarded(module) ? module.foresee?.(ready, seen, plan) : undefined;
     const chained = foresight && (await invocation.lead?.(doing.steps, foresight));
+    if (chained) doing.steps.forEach(doing.completed);
     const outputs = chained ?? (await act(invocation, runtime, doing, module.reconnection?.(ready, seen)));
-    return { changes, result: module.result(ready, seen, plan, outputs), note: () => noteWrites(where, doing.steps) };
+    return conclude(changes, module.result(ready, seen, plan, outputs));
   };
   // Waiting for a permit or a turn holds no lock, so everything is observed again afterwards.
   const proceed = async (clearance: Clearance): Promise<Converged | Forbidden> => {
-    // Observing something outside of the host may take long, so it holds no lock on the machine.
-    const before = looksOutward ? await see() : undefined;
-    const done = await inTurn(where, () => attempt(clearance, before));
+    const done = await retryConflicts(async () => {
+      // Observing something outside of the host may take long, so it holds no lock on the machine.
+      const before = looksOutward ? await see() : undefined;
+      return inTurn(where, () => attempt(clearance, before));
+    }, runtime.wait);
     return 'unpaced' in done ? runtime.pace(module, () => proceed({ ...clearance, paced: true })) : done;
   };
   for (let permitted = !runtime.guarded(module); ; permitted = true) {
@@ -132,7 +145,7 @@ export const convergeApi = async (
 const act = (
   { module, where, prefetch, timeoutMs }: Invocation,
   runtime: ModuleRuntime,
-  { steps, left }: { readonly steps: readonly Step[]; readonly left: readonly PredictedState[] },
+  { steps, left, completed }: { readonly steps: readonly Step[]; readonly left: readonly PredictedState[]; completed(step: Step): void },
   reconnection: Reconnection | undefined,
 ): Promise<readonly Output[]> =>
   acting(where, module.reach, runtime, async begun => {
@@ -148,6 +161,7 @@ const act = (
         if (last && prefetch && module.reach === 'host' && where.aside !== true) runtime.observer.behind(where, begun, prefetch, answered);
       });
       outputs.push(await (reconnection === undefined ? answer : answer.catch(error => answerOfLeaving(error, runtime.now()))));
+      completed(step);
     }
     if (reconnection !== undefined && outputs.every(({ rc }) => rc === 0)) outputs.push(await awaitHost(reconnection, where, runtime));
     runtime.observer.hold(where, stamp, left, outputs);

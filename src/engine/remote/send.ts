@@ -1,3 +1,4 @@
+import { conflictIn } from '../../model/conflict.ts';
 import { KplayError } from '../../model/errors.ts';
 import { reasonIn } from '../../model/text/reason.ts';
 import type { Input, Output, Step } from '../../model/module.ts';
@@ -38,11 +39,11 @@ export const send = async (
   return judged(step, { rc, stdout, stderr, startedAt, endedAt: runtime.now() });
 };
 
-/** E_ACT where a step had to succeed and did not. */
+/** E_ACT where a step had to succeed and did not; E_CONFLICT where its precondition did not hold. */
 export const judged = (step: Step, output: Output): Output => {
   const { rc, stdout, stderr } = output;
   if (rc === 0 || step.exit === 'any') return output;
-  const explained = step.explain?.(output);
+  const explained = conflictIn(output) ?? step.explain?.(output);
   if (explained) throw explained;
   const detail = stderr.toString().trim() || stdout.toString().trim();
   throw new KplayError('E_ACT', reasonIn(detail) || `the act ended with status ${rc}`, { detail });

@@ -106,6 +106,8 @@ const runPlays = async (context: RunContext, states: ReadonlyMap<string, HostSta
 const contextOf = (given: RunOptions, states: Map<string, HostState>): RunContext => {
   const lookAhead = given.lookAhead ?? LOOK_AHEAD_POLICY;
   const observations = new ObservationCache(given.clock, lookAhead);
+  // A lookup's program or request may change a host, or wait until it has changed.
+  given.templar.onExternalCall = () => observations.passed();
   const options = { ...given, clock: voiding(given.clock, observations) };
   const membership = new Membership();
   return new RunContext(options, {

@@ -185,8 +185,8 @@ const plan = (ready: Ready, { at, keyAt, pem, keyPem, ...ids }: Seen, mode: Mode
   const key = reissue && params.rekey ? undefined : usable;
   const { owner, group } = params;
   const files = {
-    certificate: planFile(at, { owner, group, mode: params.mode }, ids, reissue, mode),
-    key: planFile(keyAt, { owner, group, mode: params.key_mode }, ids, key === undefined, mode),
+    certificate: planFile(at, pem, { owner, group, mode: params.mode }, ids, reissue, mode),
+    key: planFile(keyAt, keyPem, { owner, group, mode: params.key_mode }, ids, key === undefined, mode),
   };
   const replaced = old ? `${typeOf(old)} (old)` : keyPem ? 'no private key' : null;
   const keyed = key ? [] : [{ path: files.key.path, key: 'key', before: replaced, after: `${params.key_type} (new)` }];

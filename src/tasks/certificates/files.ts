@@ -13,9 +13,10 @@ import {
   pathFields,
   type ResolvedAttributes,
   resolveAttributes,
-  applyAttributes,
+  updateAttributes,
 } from '../files/attributes.ts';
 import { atomicWrite } from '../files/atomic-write.ts';
+import { type Precondition, unchangedFile } from '../files/precondition.ts';
 
 /** A file mode; unlike copy's without `preserve`. */
 export const fileMode = modeArg.refine(value => value !== 'preserve', 'there is no source whose permissions could be preserved');
@@ -24,13 +25,21 @@ export const fileMode = modeArg.refine(value => value !== 'preserve', 'there is 
 export interface FilePlan {
   readonly path: string;
   readonly node?: Node | undefined;
+  readonly precondition: Precondition;
   readonly attributes: ResolvedAttributes;
   /** Of the attributes; each names its file. */
   readonly changes: Changes;
 }
 
 /** E_STATE if the file cannot be created. `rewrite`: it will be written. */
-export const planFile = (seen: Stat, want: Attributes, ids: AccountIds, rewrite: boolean, mode: Mode): FilePlan => {
+export const planFile = (
+  seen: Stat,
+  bytes: Buffer | undefined,
+  want: Attributes,
+  ids: AccountIds,
+  rewrite: boolean,
+  mode: Mode,
+): FilePlan => {
   const { path, node } = followLink(seen, true);
   if (node && node.type !== 'file') throw new KplayError('E_STATE', `${path} is a ${node.type}, not a file`);
   if (rewrite && !mode.check && seen.parent === undefined)
@@ -44,13 +53,30 @@ export const planFile = (seen: Stat, want: Attributes, ids: AccountIds, rewrite:
     seen.umask,
     pathFields(path, node),
   );
-  return { path, node, attributes, changes: attributeChanges(want, attributes, node).map(change => ({ path, ...change })) };
+  return {
+    path,
+    node,
+    precondition: unchangedFile(seen, bytes),
+    attributes,
+    changes: attributeChanges(want, attributes, node).map(change => ({ path, ...change })),
+  };
 };
 
 /** Writes the file in one rename; nobody can read it who should not. Without a text, it only sets the attributes. */
-export const fileSteps = ({ path, node, attributes, changes }: FilePlan, text?: Buffer): readonly Step[] => {
+export const fileSteps = ({ path, node, precondition, attributes, changes }: FilePlan, text?: Buffer): readonly Step[] => {
   if (text === undefined)
-    return changes.length === 0 ? [] : [{ script: ['set -e', applyAttributes(path, attributes)].join('\n'), writes: [path] }];
+    return changes.length === 0 ? [] : [{ script: ['set -e', updateAttributes(path, attributes)].join('\n'), writes: [path] }];
   const sha256 = createHash('sha256').update(text).digest('hex');
-  return [atomicWrite({ path, from: text, sizeBytes: text.length, sha256, oldFile: node, attributes, bits: attributes.bits ?? 0o600 })];
+  return [
+    atomicWrite({
+      path,
+      from: text,
+      sizeBytes: text.length,
+      sha256,
+      precondition,
+      oldFile: node,
+      attributes,
+      bits: attributes.bits ?? 0o600,
+    }),
+  ];
 };

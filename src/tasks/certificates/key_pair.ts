@@ -52,8 +52,8 @@ const plan = (params: Args, { at, publicAt, pem, published, ...ids }: Seen, mode
   const publish = key === undefined || !published?.equals(publicPem(key));
   const { owner, group } = params;
   const files = {
-    secret: planFile(at, { owner, group, mode: params.mode }, ids, key === undefined, mode),
-    public: planFile(publicAt, { owner, group, mode: params.public_mode }, ids, publish, mode),
+    secret: planFile(at, pem, { owner, group, mode: params.mode }, ids, key === undefined, mode),
+    public: planFile(publicAt, published, { owner, group, mode: params.public_mode }, ids, publish, mode),
   };
   const made: Change = { path: files.secret.path, key: 'key', before: null, after: `${params.key_type} (new)` };
   const fits: Change = {

@@ -10,8 +10,9 @@ import { secret } from '../../probes/content.ts';
 import { type Stat, stat } from '../../probes/stat.ts';
 import { argsOf, bool, choice, dict, path, str } from '../arguments/args.ts';
 import { definePrepared } from '../arguments/define.ts';
+import { removeFile, stillHolds, unchangedFile } from '../files/precondition.ts';
 import { sourcesArg, sourcesOf } from './artifact-args.ts';
-import { removeStep, writeSteps } from './host-text.ts';
+import { writeSteps } from './host-text.ts';
 
 const args = argsOf(() => ({
   path: path.default('/etc/containerd/config.toml').describe('The file. One that kplay did not write is backed up beside it.'),
@@ -59,7 +60,14 @@ const planConfig = ({ path: file, settings }: Ready, { at, config }: Seen): Plan
     const { text, changes } = mergeContainerdConfig(old, settings);
     if (changes.length === 0) return { changes, steps: [] };
     const backup = config !== undefined && !old.startsWith(WRITTEN_BY_KPLAY);
-    const steps = writeSteps({ path: at.realPath ?? file, text, backup, oldFile: at.target, isPrivate: settings.logins.size > 0 });
+    const steps = writeSteps({
+      path: at.realPath ?? file,
+      text,
+      precondition: unchangedFile(at, config),
+      backup,
+      oldFile: at.target,
+      isPrivate: settings.logins.size > 0,
+    });
     return { changes: changes.map(change => ({ ...change, path: file })), steps };
   } catch (error) {
     throw error instanceof KplayError ? extendError(error, { message: `${file}: ${error.message}` }) : error;
@@ -68,9 +76,13 @@ const planConfig = ({ path: file, settings }: Ready, { at, config }: Seen): Plan
 
 const planProxy = ({ proxyFile, dropIn }: Ready, seen: Seen): Plan => {
   if (dropIn === seen.dropIn?.toString()) return { changes: [], steps: [] };
+  const precondition = stillHolds(proxyFile, seen.dropIn);
   return {
     changes: [{ path: proxyFile, key: 'proxy', before: seen.dropIn ? HIDDEN : null, after: dropIn ? HIDDEN : null }],
-    steps: dropIn === undefined ? [removeStep(proxyFile)] : writeSteps({ path: proxyFile, text: dropIn, isPrivate: true }),
+    steps:
+      dropIn === undefined
+        ? [removeFile(proxyFile, precondition)]
+        : writeSteps({ path: proxyFile, text: dropIn, precondition, isPrivate: true }),
   };
 };
 

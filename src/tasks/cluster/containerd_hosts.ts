@@ -8,8 +8,9 @@ import type { Change, Changes, Step } from '../../model/module.ts';
 import { content } from '../../probes/content.ts';
 import { argsOf, list, path } from '../arguments/args.ts';
 import { definePrepared } from '../arguments/define.ts';
+import { removeFile, stillAbsent, stillHasDigest } from '../files/precondition.ts';
 import { sourcesArg, sourcesOf } from './artifact-args.ts';
-import { removeStep, writeSteps } from './host-text.ts';
+import { writeSteps } from './host-text.ts';
 
 const args = argsOf(() => ({
   directory: path.default('/etc/containerd/certs.d').describe("containerd's registry.config_path."),
@@ -34,13 +35,14 @@ interface Edit {
   readonly steps: readonly Step[];
 }
 
-const write = (file: string, text: string, exists: boolean, backup = false): Edit => ({
-  change: { path: file, key: 'state', before: exists ? 'outdated' : 'absent', after: 'current' },
-  steps: writeSteps({ path: file, text, backup }),
+/** `old`: the digest of the file that is there. */
+const write = (file: string, text: string, old: string | undefined, backup = false): Edit => ({
+  change: { path: file, key: 'state', before: old !== undefined ? 'outdated' : 'absent', after: 'current' },
+  steps: writeSteps({ path: file, text, backup, precondition: old === undefined ? stillAbsent(file) : stillHasDigest(file, old) }),
 });
-const remove = (file: string): Edit => ({
+const remove = (file: string, old: string): Edit => ({
   change: { path: file, key: 'state', before: 'file', after: 'absent' },
-  steps: [removeStep(file)],
+  steps: [removeFile(file, stillHasDigest(file, old))],
 });
 
 /** In an order in which no hosts.toml names a CA file that is missing. */
@@ -51,15 +53,16 @@ const editsOf = ({ directory, caPath, ca, files, except }: Ready, seen: Seen): r
     const old = seen.files.find(file => file.directory === registry);
     const isUsers = old !== undefined && !isKplays(old);
     if (except.includes(registry) || old?.sha256 === hash('sha256', text) || (isUsers && !isMirrored)) return [];
-    return [write(pathOf(registry), text, old !== undefined, isUsers)];
+    return [write(pathOf(registry), text, old?.sha256, isUsers)];
   });
+  const oldCa = seen.ca && hash('sha256', seen.ca);
   const inUse = [...except, ...files.map(({ registry }) => registry)];
   const stale = seen.files.filter(file => isKplays(file) && !inUse.includes(file.directory));
   return [
-    ...(ca !== '' && ca !== seen.ca?.toString() ? [write(caPath, ca, seen.ca !== undefined)] : []),
+    ...(ca !== '' && ca !== seen.ca?.toString() ? [write(caPath, ca, oldCa)] : []),
     ...written,
-    ...stale.map(file => remove(pathOf(file.directory))),
-    ...(ca === '' && seen.ca !== undefined ? [remove(caPath)] : []),
+    ...stale.map(file => remove(pathOf(file.directory), file.sha256)),
+    ...(ca === '' && oldCa !== undefined ? [remove(caPath, oldCa)] : []),
   ];
 };
 

@@ -20,9 +20,11 @@ import {
   type ResolvedAttributes,
   resolveAttributes,
   applyAttributes,
+  updateAttributes,
 } from '../files/attributes.ts';
 import { backupPathIn, atomicWrite } from '../files/atomic-write.ts';
 import { foreseeFile } from '../files/foresight.ts';
+import { unchangedFile } from '../files/precondition.ts';
 
 /** The common part of lineinfile, blockinfile and replace: they read a file, edit its bytes on the controller, and replace it if it has changed. */
 
@@ -127,16 +129,17 @@ const contentChange = (path: string, before: Buffer | undefined, after: Buffer, 
 const sha256 = (bytes: Buffer): string => hash('sha256', bytes);
 
 /** Like Ansible, it writes the target of a symlink, but sets the owner of the symlink itself. */
-export const editStep = (params: EditArgs, { at }: EditSeen, { after, attributes }: EditPlan): Step => {
+export const editStep = (params: EditArgs, { at, bytes }: EditSeen, { after, attributes }: EditPlan): Step => {
   const link = at.node?.type === 'link';
   const real = link ? (at.realPath ?? at.path) : at.path;
   if (after === undefined)
-    return { script: ['set -e', applyAttributes(at.path, attributes), printNode(at.path)].join('\n'), writes: [at.path] };
+    return { script: ['set -e', updateAttributes(at.path, attributes), printNode(at.path)].join('\n'), writes: [at.path] };
   const step = atomicWrite({
     path: real,
     from: after,
     sizeBytes: after.length,
     sha256: sha256(after),
+    precondition: unchangedFile(at, bytes),
     oldFile: at.target,
     attributes: link ? {} : attributes,
     bits: newNode('file', at.umask).bits,

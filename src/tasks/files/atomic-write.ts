@@ -9,6 +9,7 @@ import { EXEC_IN_SESSION } from '../../shell/session.ts';
 import { quote, raw, type Sh, sh } from '../../shell/sh.ts';
 import { statCommand, printNode, type ResolvedAttributes, applyAttributes } from './attributes.ts';
 import { PartialUpload } from './partial-upload.ts';
+import { lockDirectoryOf, type Precondition, requireUnchanged } from './precondition.ts';
 import { outputFields } from '../commands/program.ts';
 import { shlexSplit } from '../../value/text/shlex.ts';
 
@@ -22,6 +23,8 @@ export interface AtomicWrite {
   readonly sha256: string;
   /** An old file whose owner, permissions, ACLs and extended attributes stay. */
   readonly oldFile?: Node | undefined;
+  /** Checked just before the rename. Undefined only where the write does not depend on what was at `path`. */
+  readonly precondition: Precondition | undefined;
   readonly attributes: ResolvedAttributes;
   /** Permissions if neither `oldFile` nor `attributes` has them. */
   readonly bits: number;
@@ -68,7 +71,9 @@ ${raw(oldFile ? copyAttributes(oldFile) : '')}
 ${raw(applyAttributes(raw('"$new"'), { ...attributes, bits: toSet, context: undefined, flags: undefined }))}
 ${raw(file.validate === undefined ? '' : validationScript(file.validate, file.errorFields ?? {}))}
 ${raw('path' in from ? sh`touch -r ${from.path} -- "$new"` : '')}
-${raw(file.backup === true ? BACKUP : '')}
+${raw(file.precondition ? lockDirectoryOf(path) : '')}
+${raw(file.backup === true ? backupScript(file) : '')}
+${raw(file.precondition ? requireUnchanged(file.precondition, file.backup === true ? 'rm -f -- "$backup"' : undefined) : '')}
 ${raw(file.unsafeWrites === true ? OVERWRITE : 'mv -f -- "$new" "$dest"')}
 ${raw(oldFile ? '' : restoreContexts(raw('"$dest"')))}
 ${raw(applyAttributes(raw('"$dest"'), { context: attributes.context, flags: attributes.flags }))}
@@ -199,6 +204,9 @@ export const BACKUP = `{ read -r pid rest </proc/self/stat; } 2>/dev/null || pid
 backup=$dest.$pid.$(date +%Y-%m-%d@%H:%M:%S~)
 cp -p -- "$dest" "$backup" || { rm -f -- "$backup"; exit 1; }`;
 
+/** A file that was removed meanwhile is a conflict, not a failed backup. */
+const backupScript = ({ precondition }: AtomicWrite): string => (precondition ? `${requireUnchanged(precondition)}\n${BACKUP}` : BACKUP);
+
 const validationScript = (command: string, fields: Fields): string => {
   if (!command.includes('%s')) throw new KplayError('E_ARGS', `validate must contain %s: ${command}`, { fields });
   const words = shlexSplit(command).map(word =>
@@ -235,10 +243,16 @@ const validationError =
   };
 
 /** Replaces a text file in one rename. Without an old file, the new one is readable for everybody. */
-export const writeTextFile = (path: string, text: string | Uint8Array, oldFile?: Node, unsafeWrites = false): Step => {
+export const writeTextFile = (
+  path: string,
+  text: string | Uint8Array,
+  precondition: Precondition,
+  oldFile?: Node,
+  unsafeWrites = false,
+): Step => {
   const from = Buffer.from(text);
   const sha256 = createHash('sha256').update(from).digest('hex');
-  return atomicWrite({ path, from, sizeBytes: from.length, sha256, oldFile, attributes: {}, bits: 0o644, unsafeWrites });
+  return atomicWrite({ path, from, sizeBytes: from.length, sha256, precondition, oldFile, attributes: {}, bits: 0o644, unsafeWrites });
 };
 
 /** The path of the backup in the output of `atomicWrite`; undefined if there was none. */

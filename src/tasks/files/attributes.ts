@@ -7,6 +7,7 @@ import { type Node, NODE_FORMAT, parseNode, type Stat } from '../../probes/stat.
 import { raw, type Sh, sh } from '../../shell/sh.ts';
 import { bool, mode, optional, str } from '../arguments/args.ts';
 import { octal, permissions } from './mode.ts';
+import { requireUnchanged, stillHasMode } from './precondition.ts';
 
 /** Arguments that all file modules share (ansible-core's FILE_COMMON_ARGUMENTS). */
 export const attributeArgs = {
@@ -61,6 +62,8 @@ export interface ResolvedAttributes {
   readonly uid?: number | undefined;
   readonly gid?: number | undefined;
   readonly bits?: number | undefined;
+  /** The observed permissions that a symbolic mode, such as `g+w`, was applied to. */
+  readonly oldBits?: number | undefined;
   /** The wanted parts of the SELinux context, each with its option of chcon(1). */
   readonly context?: readonly string[] | undefined;
   /** The argument of chattr(1). */
@@ -93,6 +96,7 @@ export const resolveAttributes = (
     want.mode === undefined || node.type === 'link'
       ? undefined
       : permissions(want.mode, { bits: node.bits, directory: node.type === 'directory', umask }),
+  oldBits: /[+=-]/.test(want.mode ?? '') && node.type !== 'link' && node.inode !== undefined ? node.bits : undefined,
   context: contextOf(want, node),
   flags: flagsOf(want.attributes, ids.flags),
 });
@@ -153,6 +157,12 @@ export const applyAttributes = (path: string | Sh, { uid, gid, bits, context, fl
   if (context) lines.push(sh`if [ -e /sys/fs/selinux/enforce ]; then chcon -h ${context} -- ${path}; fi`);
   if (flags !== undefined) lines.push(sh`chattr ${flags} ${path} || { echo 'chattr failed' >&2; exit 1; }`);
   return lines.join('\n');
+};
+
+/** The same for a path that stays as it is otherwise. A symbolic mode must not undo another process's chmod. */
+export const updateAttributes = (path: string, attributes: ResolvedAttributes): string => {
+  const { oldBits } = attributes;
+  return (oldBits === undefined ? '' : `${requireUnchanged(stillHasMode(path, oldBits))}\n`) + applyAttributes(path, attributes);
 };
 
 const fiveDigits = (bits: number): string => bits.toString(8).padStart(5, '0');

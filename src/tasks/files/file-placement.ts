@@ -15,10 +15,11 @@ import {
   printNode,
   type ResolvedAttributes,
   resolveAttributes,
-  applyAttributes,
+  updateAttributes,
 } from './attributes.ts';
 import type { ContentSource } from './content-source.ts';
 import { resumableWrite, type AtomicWrite } from './atomic-write.ts';
+import { stillAbsent } from './precondition.ts';
 
 /** One file that copy or template puts on a host. */
 export interface FilePlacement {
@@ -149,7 +150,7 @@ export const placementSteps = (
   const { source, directories } = placement;
   const { path, node, oldFile, bits, rewrite, attributes, umask } = planned;
   if (!rewrite)
-    return [{ script: ['set -e', applyAttributes(path, attributes), options.reports ? printNode(path) : ''].join('\n'), writes: [path] }];
+    return [{ script: ['set -e', updateAttributes(path, attributes), options.reports ? printNode(path) : ''].join('\n'), writes: [path] }];
   const folder = posix.dirname(path);
   const parents =
     directories === undefined
@@ -160,6 +161,8 @@ export const placementSteps = (
     from: source.input,
     sizeBytes: source.sizeBytes,
     sha256: source.sha256,
+    // A file that has appeared meanwhile must be kept, or backed up. Otherwise the task replaces whatever is there.
+    precondition: node === undefined && (!options.force || options.backup) ? stillAbsent(path) : undefined,
     oldFile,
     attributes,
     bits,

@@ -3,7 +3,7 @@ import { KplayError } from '../../model/errors.ts';
 import type { Output, Step } from '../../model/module.ts';
 import { raw, sh } from '../../shell/sh.ts';
 import { noteFolder, TEMP_PREFIX } from '../../shell/temp-files.ts';
-import { applyAttributes, makeDirectories, printNode } from './attributes.ts';
+import { applyAttributes, makeDirectories, printNode, updateAttributes } from './attributes.ts';
 import type { StatePlan } from './file-states.ts';
 import { applyToAll } from './recurse.ts';
 import { touch } from './timestamps.ts';
@@ -13,7 +13,8 @@ export const stateStep = (done: StatePlan, printsNode = true): Step => {
   const { path, attributes, times, attributeTarget: target } = done;
   if (done.make === 'nothing') return { script: sh`rm -rf -- ${path}`, writes: [path] };
   const made = make(done);
-  const settled = target && done.make !== 'directory' ? applyAttributes(target.path, attributes) : '';
+  const setAttributes = done.make === undefined ? updateAttributes : applyAttributes;
+  const settled = target && done.make !== 'directory' ? setAttributes(target.path, attributes) : '';
   // What was made for an owner who cannot have it goes again.
   const isTentative = done.make === 'file' && settled !== '';
   const lines = [

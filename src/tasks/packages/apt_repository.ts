@@ -1,13 +1,14 @@
+import { posix } from 'node:path';
 import type * as z from 'zod';
 import { KplayError } from '../../model/errors.ts';
 import type { Change, Output, Step } from '../../model/module.ts';
 import { type FolderFile, folderFiles } from '../../probes/folder.ts';
 import type { Node } from '../../probes/stat.ts';
-import { sh } from '../../shell/sh.ts';
 import { argsOf, bool, choice, int, mode, optional, str } from '../arguments/args.ts';
 import { defineModule } from '../arguments/define.ts';
 import { type EditArgs, editOnly, type EditPlan, type EditSeen, editStep, observeEdit, planEdit } from '../edit/edit.ts';
 import { writeTextFile } from '../files/atomic-write.ts';
+import { removeFile, stillHolds, unchangedFile, unchangedFolderFile } from '../files/precondition.ts';
 import { updateListsScript } from './apt-script.ts';
 import { enableIn, fileNameFor, type ListChange, readLine, removeFrom, type SourceList, withSource } from './source-lists.ts';
 
@@ -52,9 +53,21 @@ interface Seen {
   readonly folder: readonly FolderFile[];
   readonly target: EditSeen;
 }
+const isReadByApt = (path: string): boolean =>
+  path === MAIN_LIST || (posix.dirname(path) === FOLDER && /^[^.].*\.list$/s.test(posix.basename(path)));
 const listsIn = ({ main: { at, bytes }, folder }: Seen): readonly SourceList[] => [
-  ...(at.target && bytes ? [{ path: MAIN_LIST, realPath: at.realPath ?? MAIN_LIST, node: at.target, text: bytes.toString() }] : []),
-  ...folder.filter(({ path }) => /\/[^./][^/]*\.list$/.test(path)),
+  ...(at.target && bytes
+    ? [
+        {
+          path: MAIN_LIST,
+          realPath: at.realPath ?? MAIN_LIST,
+          node: at.target,
+          text: bytes.toString(),
+          precondition: unchangedFile(at, bytes),
+        },
+      ]
+    : []),
+  ...folder.filter(({ path }) => isReadByApt(path)).map(file => ({ ...file, precondition: unchangedFolderFile(file) })),
 ];
 
 interface Plan {
@@ -88,7 +101,7 @@ export const aptRepository = defineModule<Seen, Plan>()({
       };
     const target = targetOf(params);
     // What apt does not read is written anew.
-    const old = lists.find(({ path }) => path === target.path)?.text ?? '';
+    const old = isReadByApt(target.path) ? (seen.target.bytes?.toString() ?? '') : '';
     const addition = planEdit(target, seen.target, () => ({ after: Buffer.from(withSource(old, source)), msg: '' }), when);
     return {
       addition: { ...addition, isFirst: old === '' },
@@ -98,16 +111,21 @@ export const aptRepository = defineModule<Seen, Plan>()({
   },
 
   act(params, { target }, { addition, rewrites }) {
+    const distinct = withoutAliases(rewrites);
     const writes = [
       ...(addition ? [editStep(targetOf(params), target, addition)] : []),
-      ...rewrites.map(({ list, after }) =>
-        after === undefined ? { script: sh`rm -f -- ${list.path}`, writes: [list.path] } : writeTextFile(list.realPath, after, list.node),
+      ...distinct.map(({ list: { path, realPath, node, precondition }, after }) =>
+        after === undefined ? removeFile(path, precondition) : writeTextFile(realPath, after, precondition, node),
       ),
     ];
     if (!params.update_cache) return writes;
     const { at, bytes } = target;
-    const before = addition ? [{ path: at.path, realPath: at.realPath ?? at.path, node: at.target, text: bytes?.toString() }] : [];
-    return [...writes, updateStep(params, [...before, ...rewrites.map(({ list }) => list)].map(restore))];
+    const added = { path: at.path, realPath: at.realPath ?? at.path, node: at.target, text: bytes?.toString() };
+    const undo = [
+      ...(addition ? [restore(added, addition.after ?? bytes)] : []),
+      ...distinct.map(({ list, after }) => restore(list, after)),
+    ];
+    return [...writes, updateStep(params, undo)];
   },
 
   result: ({ repo, state }, { target }, { addition, rewrites }) => ({
@@ -124,9 +142,18 @@ interface Was {
   readonly node: Node | undefined;
   readonly text: string | undefined;
 }
-/** Writes a file as it was, or removes it again. */
-const restore = ({ path, realPath, node, text }: Was): Step =>
-  text === undefined ? { script: sh`rm -f -- ${path}`, writes: [path] } : writeTextFile(realPath, text, node);
+/** Writes a file as it was, or removes it again; unless another process has changed what the task left there (`written`). */
+const restore = ({ path, realPath, node, text }: Was, written: Uint8Array | string | undefined): Step => {
+  const precondition = stillHolds(path, written);
+  return text === undefined ? removeFile(path, precondition) : writeTextFile(realPath, text, precondition, node);
+};
+
+/** Symlinks can make several lists one file, whose second write would conflict with the first. It is written once, and links are removed before it. */
+const withoutAliases = (rewrites: readonly ListChange[]): readonly ListChange[] =>
+  [...Map.groupBy(rewrites, ({ list }) => list.realPath).values()].flatMap(same =>
+    same[0]!.after === undefined ? same.toSorted((one, other) => Number(isLink(other)) - Number(isLink(one))) : same.slice(0, 1),
+  );
+const isLink = ({ list }: ListChange): boolean => list.path !== list.realPath;
 
 /** Fetches the lists; where that fails, nothing is left of the change. */
 const updateStep = (params: Args, undo: readonly Step[]): Step => {

@@ -1,8 +1,11 @@
 import type { FolderFile } from '../../probes/folder.ts';
 import { linesWithEnds } from '../../value/text/lines.ts';
+import type { Precondition } from '../files/precondition.ts';
 
 /** A file of sources.list(5) in its one-line style. */
-export type SourceList = FolderFile;
+export interface SourceList extends Omit<FolderFile, 'sha256'> {
+  readonly precondition: Precondition;
+}
 /** A file with the text that it is to have; undefined: it is to go. */
 export interface ListChange {
   readonly list: SourceList;

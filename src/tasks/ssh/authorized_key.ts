@@ -12,6 +12,7 @@ import { defineModule } from '../arguments/define.ts';
 import { latin1Bytes, latin1Text } from '../edit/edit.ts';
 import { nodeFields, printedNode } from '../files/attributes.ts';
 import { atomicWrite } from '../files/atomic-write.ts';
+import { unchangedFile } from '../files/precondition.ts';
 import { httpProbe } from '../network/http-probe.ts';
 import { type HttpResponse, plainGet } from '../network/http.ts';
 import { editKeys, type Key, keyIn, optionsOf } from './authorized-keys.ts';
@@ -90,7 +91,7 @@ export const authorizedKey = defineModule<Seen, Plan>()({
     return { after, changes: after === before ? [] : [{ path: at.path, key: 'content', before: shown(before), after: shown(after) }] };
   },
 
-  act(params, { at, user }, { after }) {
+  act(params, { at, bytes, user }, { after }) {
     const file = params.follow ? (at.realPath ?? at.path) : at.path;
     const from = latin1Bytes(after);
     const { uid, gid } = user!;
@@ -99,6 +100,7 @@ export const authorizedKey = defineModule<Seen, Plan>()({
       from,
       sizeBytes: from.length,
       sha256: createHash('sha256').update(from).digest('hex'),
+      precondition: unchangedFile(at, bytes),
       oldFile: at.target,
       attributes: { uid, gid, bits: 0o600 },
       bits: 0o600,

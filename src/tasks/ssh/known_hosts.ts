@@ -17,6 +17,7 @@ import {
   predictEdit,
 } from '../edit/edit.ts';
 import { nodeFields, printedNode } from '../files/attributes.ts';
+import { requireUnchanged, unchangedFile } from '../files/precondition.ts';
 
 const args = argsOf(() => ({
   name: str.describe('The host, as `ssh` is told it; with another port than 22 `[HOST]:PORT`.'),
@@ -111,10 +112,10 @@ export const knownHosts = defineModule<EditSeen, EditPlan>()({
   },
   act(params, seen, plan) {
     const step = editStep(editOnly(params.path), seen, plan);
+    if (params.state !== 'absent' || params.key !== undefined) return [step];
     // As ssh-keygen -R does.
-    const keepOld =
-      params.state === 'absent' && params.key === undefined ? sh`ln -f -- ${seen.at.path} ${`${seen.at.path}.old`} || exit\n` : '';
-    return [{ ...step, script: keepOld + step.script }];
+    const keepOld = sh`ln -f -- ${seen.at.path} ${`${seen.at.path}.old`} || exit`;
+    return [{ ...step, script: [requireUnchanged(unchangedFile(seen.at, seen.bytes)), keepOld, step.script].join('\n') }];
   },
   predict: (params, seen, plan) => predictEdit(editOnly(params.path), seen, plan),
   result(params, { at, bytes }, plan, outputs) {

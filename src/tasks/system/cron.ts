@@ -1,3 +1,4 @@
+import { hash } from 'node:crypto';
 import { posix } from 'node:path';
 import type * as z from 'zod';
 import type { Change, Fields, Step } from '../../model/module.ts';
@@ -20,6 +21,7 @@ import {
 } from './crontab.ts';
 import { defineModule } from '../arguments/define.ts';
 import { writeTextFile } from '../files/atomic-write.ts';
+import { type Precondition, printsDigest, removeFile, requireUnchanged, unchangedFile } from '../files/precondition.ts';
 
 const when = (what: string) => str.default('*').describe(`${what}, as crontab(5) has it.`);
 const args = argsOf(() => ({
@@ -56,7 +58,7 @@ const args = argsOf(() => ({
 type Args = z.output<typeof args>;
 /** Of a crontab its text, of a cron_file the others. */
 interface Seen {
-  readonly tab: string | undefined;
+  readonly tab: Buffer | undefined;
   readonly at: Stat | undefined;
   readonly bytes: Buffer | undefined;
 }
@@ -80,7 +82,7 @@ interface Plan {
 }
 const plan = (params: Args, { tab, at, bytes }: Seen): Plan => {
   const { name, job = '', env, state, insertafter: after, insertbefore: before } = params;
-  const text = tab === undefined ? (bytes?.toString() ?? '') : withoutHeader(tab);
+  const text = tab === undefined ? (bytes?.toString() ?? '') : withoutHeader(tab.toString());
   const old = readCrontab(text);
   const place = { ...(after !== undefined && { after }), ...(before !== undefined && { before }) };
   const present = (): Crontab => (env ? withVariable(old, name, job, place) : withJob(old, name, lineOf(params)));
@@ -104,12 +106,20 @@ const warningsOf = ({ cron_file, job = '', env, state }: Args): readonly string[
   ];
 };
 
-const keepOld = (text: string): Step => ({
-  script: `f=$(mktemp "\${TMPDIR:-/tmp}/crontab.XXXXXX") && { cat >"$f" || { rm -f "$f"; exit 1; }; } && printf %s "$f"`,
+const unchangedCrontab = ({ user = '' }: Args, tab: Buffer): Precondition => ({
+  name: user === '' ? 'the crontab' : `the crontab of ${user}`,
+  test: `${CRONTAB}\n${printsDigest(sh`tab ${user} -l`, hash('sha256', tab))}`,
+});
+
+/** It checks the precondition too, so that an attempt with a conflict leaves no backup. */
+const keepOld = (text: string, precondition: Precondition): Step => ({
+  script: `${requireUnchanged(precondition)}
+f=$(mktemp "\${TMPDIR:-/tmp}/crontab.XXXXXX") && { cat >"$f" || { rm -f "$f"; exit 1; }; } && printf %s "$f"`,
   stdin: Buffer.from(text),
 });
-const install = ({ user = '' }: Args, text: string): Step => ({
+const install = ({ user = '' }: Args, text: string, precondition: Precondition): Step => ({
   script: sh`${raw(CRONTAB)}
+${raw(requireUnchanged(precondition))}
 tab ${user} -`,
   stdin: Buffer.from(text),
 });
@@ -132,16 +142,17 @@ export const cron = defineModule<Seen, Plan>()({
 
   analyze: plan,
 
-  act(params, { at }, { before, after, remove }) {
+  act(params, { tab, at, bytes }, { before, after, remove }) {
     const text = renderCrontab(after);
     const file = at?.realPath ?? at?.path;
+    const precondition = at ? unchangedFile(at, bytes) : unchangedCrontab(params, tab!);
     const move =
       file === undefined
-        ? install(params, text)
+        ? install(params, text, precondition)
         : remove
-          ? { script: sh`rm -f -- ${file}`, writes: [file] }
-          : writeTextFile(file, text, at?.target);
-    return [...(params.backup ? [keepOld(renderCrontab(readCrontab(before)))] : []), move];
+          ? removeFile(file, precondition)
+          : writeTextFile(file, text, precondition, at?.target);
+    return [...(params.backup ? [keepOld(renderCrontab(readCrontab(before)), precondition)] : []), move];
   },
 
   result(params, _seen, { after, remove }, outputs): Fields {

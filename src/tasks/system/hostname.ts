@@ -7,6 +7,7 @@ import { sh } from '../../shell/sh.ts';
 import { argsOf, choice, optional, str } from '../arguments/args.ts';
 import { defineModule } from '../arguments/define.ts';
 import { writeTextFile } from '../files/atomic-write.ts';
+import { type Precondition, printsDigest, unchangedNode } from '../files/precondition.ts';
 
 const args = argsOf(() => ({
   name: str.describe('The name.'),
@@ -75,6 +76,10 @@ const keeperOf = ({ use }: Args, seen: Names): NameKeeper => {
 };
 const permanent = ({ file, pattern }: NameKeeper, { files }: Names): string => pattern.exec(files[file])?.[1] ?? '';
 
+/** The probe drops the newlines at the end, and reads a missing file as empty. */
+const unchanged = (file: NameFile, at: Stat, { digests }: Names): Precondition =>
+  unchangedNode(at, printsDigest(sh`printf %s "$(cat ${file})"`, digests[file]));
+
 interface Plan {
   readonly keeper: NameKeeper;
   readonly changes: Changes;
@@ -103,12 +108,18 @@ export const hostname = defineModule<Seen, Plan>()({
 
   act({ name }, { names: seen, files }, { keeper, changes }): readonly Step[] {
     const has = (key: string): boolean => changes.some(change => change.key === key);
-    const file = files[NAME_FILES.indexOf(keeper.file)];
+    const file = files[NAME_FILES.indexOf(keeper.file)]!;
     const keep =
       keeper === systemd
         ? { script: sh`hostnamectl --pretty --static set-hostname ${name}` }
         : // A container's is mounted: it can only be written to.
-          writeTextFile(file?.realPath ?? keeper.file, keeper.text(name, seen.files[keeper.file]), file?.target, true);
+          writeTextFile(
+            file.realPath ?? keeper.file,
+            keeper.text(name, seen.files[keeper.file]),
+            unchanged(keeper.file, file, seen),
+            file.target,
+            true,
+          );
     const move = has('current') ? keeper.move?.(name) : undefined;
     return [
       ...(has('permanent') ? [keep] : []),

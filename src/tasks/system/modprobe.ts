@@ -7,6 +7,7 @@ import { argsOf, choice, str } from '../arguments/args.ts';
 import { defineModule } from '../arguments/define.ts';
 import { shlexSplit } from '../../value/text/shlex.ts';
 import { writeTextFile } from '../files/atomic-write.ts';
+import { stillHolds, unchangedFolderFile } from '../files/precondition.ts';
 
 const args = argsOf(() => ({
   name: str.describe('The kernel module.'),
@@ -104,7 +105,12 @@ export const modprobe = defineModule<Seen, Plan>()({
 
   act(wanted, _seen, { moves, rewrites: files }) {
     const move = wanted.state === 'present' ? load(wanted) : { script: sh`modprobe -r -- ${wanted.name}`, writes: [] };
-    return [...(moves ? [move] : []), ...files.map(({ path, old, after }) => writeTextFile(path, after, old?.node))];
+    return [
+      ...(moves ? [move] : []),
+      ...files.map(({ path, old, after }) =>
+        writeTextFile(path, after, old ? unchangedFolderFile(old) : stillHolds(path, undefined), old?.node),
+      ),
+    ];
   },
 
   result({ name, params, state }, _seen, { moves, changes }, outputs) {

@@ -9,6 +9,7 @@ import { defineModule } from '../arguments/define.ts';
 import { editStep, backupPathOf, type EditArgs, editOnly, type EditPlan, type EditSeen, observeEdit, planEdit } from '../edit/edit.ts';
 import { type Entry, withEntry, withoutEntry } from './fstab.ts';
 import { writeTextFile } from '../files/atomic-write.ts';
+import { stillHolds } from '../files/precondition.ts';
 
 const FSTAB = '/etc/fstab';
 const args = argsOf(() => ({
@@ -97,17 +98,17 @@ while parent=\${top%/*}; [ -n "$parent" ] && ! [ -e "$parent" ]; do top=$parent;
 unmake() { cd "\${top%/*}/" && rmdir -p -- "\${name#"\${top%/*}/"}" 2>/dev/null; }
 said=$(mkdir -p -- "$name" 2>&1) || fail "Error making dir $name"`;
 
-/** Mounts; where that fails fstab gets its old text again, and folders made on the way go. */
+/** Mounts; where that fails fstab gets its old text again, unless another process has changed the `written` one, and folders made on the way go. */
 const mountStep = (
   params: Args,
   action: 'mount' | 'remount',
   { at: fstab, bytes: before, point: { path: name, target: there } }: Seen,
-  isEdited: boolean,
+  written: Buffer | undefined,
 ): Step => {
   const entry = { ...entryOf(params, name), ...(params.state === 'ephemeral' && { opts: params.opts ?? 'defaults' }) };
   const makes = there === undefined && params.state !== 'remounted';
   const act = action === 'mount' ? sh`said=$(mount ${mountArguments(params, entry)} 2>&1)` : remountScript(params, entry);
-  const old = isEdited ? writeTextFile(fstab.realPath ?? fstab.path, before ?? '', fstab.target) : undefined;
+  const old = written && writeTextFile(fstab.realPath ?? fstab.path, before ?? '', stillHolds(fstab.path, written), fstab.target);
   const undo = [...(old ? [`(\n${old.script}\n) >/dev/null`] : []), ...(makes ? ['unmake'] : [])];
   const script = sh`${raw(FAIL)}
 name=${name}
@@ -157,7 +158,7 @@ export const mount = defineModule<Seen, Plan>()({
     return [
       ...(isEdited ? [editStep(fstabEdit(params), seen, fstab)] : []),
       ...(action === 'unmount' ? [unmountStep(point.path)] : []),
-      ...(action === 'mount' || action === 'remount' ? [mountStep(params, action, seen, isEdited)] : []),
+      ...(action === 'mount' || action === 'remount' ? [mountStep(params, action, seen, fstab.after)] : []),
       ...(params.state === 'absent' && changes.length > 0 && point.target !== undefined
         ? [{ script: sh`rmdir -- ${point.path}`, writes: [point.path] }]
         : []),

@@ -123,7 +123,7 @@ const env: Lookup = (terms, named, context) =>
   });
 
 const output = (term: Value, context: EvaluationContext): string => {
-  context.rejectIfSpeculative('a command lookup');
+  context.beforeExternalCall('a command lookup');
   return context.io.pipe(str(term));
 };
 

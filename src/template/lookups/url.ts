@@ -42,7 +42,7 @@ const requestOf = (url: string, named: ReadonlyMap<string, Value>): WebRequest =
 
 /** https://docs.ansible.com/ansible/latest/collections/ansible/builtin/url_lookup.html: lines, or with `split_lines=false` the whole text. */
 export const url: Lookup = (terms, named, context) => {
-  context.rejectIfSpeculative('the url lookup');
+  context.beforeExternalCall('the url lookup');
   const splits = flag(named.get('split_lines'), true);
   return terms.flatMap(term => {
     const { status, body } = context.io.fetch(requestOf(str(term), named));

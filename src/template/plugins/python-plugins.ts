@@ -41,7 +41,7 @@ export class PythonPlugins {
   lookup(name: string, own = false): Lookup | undefined {
     if (!this.#has('lookup', name, own)) return undefined;
     return (terms, named, context) => {
-      context.rejectIfSpeculative(`the lookup ${name}`);
+      context.beforeExternalCall(`the lookup ${name}`);
       // The other side makes a list of whatever it gives.
       return this.#run('lookup', name, terms, named, context) as Value[];
     };

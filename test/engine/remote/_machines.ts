@@ -7,6 +7,8 @@ import { connectBy, shells, tempFolder } from '../../transport/_shells.ts';
 
 const TREE = String.raw`find . -mindepth 1 -printf '%p %y %m %U:%G %n %l\n' | LC_ALL=C sort; find . -type f | LC_ALL=C sort | xargs -r grep -a ''; :`;
 
+const OWN_ETC = 'mkdir -p "$0"; ln -sf "$(realpath /usr/bin/awk)" "$0/awk"; ln -sfn . "$0/alternatives"; mount --bind "$0" /etc; exec "$@"';
+
 /** A chain prints its mark four times for each link that it reached. */
 const actsIn = (script: string, stdout: string): readonly string[] => {
   const mark = /^kplay_m=(.*)/m.exec(script)?.[1];
@@ -21,6 +23,8 @@ export interface Habits {
   readonly umask?: string;
   /** Logins are nobody's. */
   readonly isUnprivileged?: boolean;
+  /** The machine's directory `etc` is mounted over /etc. It needs root. */
+  readonly hasOwnEtc?: boolean;
 }
 
 /** Two machines, `m1` and `m2`, that are real shells in folders of their own. What follows a dot in an address is one more name; `here` is the controller. */
@@ -54,11 +58,16 @@ export class Machines {
 
   readonly connector: Connector = {
     connect: async ({ host }) => {
-      const { shell = 0, umask = '022', isUnprivileged = false } = this.#habits;
+      const { shell = 0, umask = '022', isUnprivileged = false, hasOwnEtc = false } = this.#habits;
       const machine = host === 'here' ? 'm1' : host.split('.')[0]!;
       const login = isUnprivileged && process.getuid?.() === 0 ? ['setpriv', '--reuid=65534', '--regid=65534', '--clear-groups'] : [];
       const argv = login.length > 0 ? shells[0]!.argv : shells[shell % shells.length]!.argv;
-      const connection = await connectBy(command => [...login, ...argv(`${sh`cd ${this.folder}/${machine}; umask ${umask}`}; ${command}`)]);
+      const ownEtc = hasOwnEtc ? ['unshare', '--mount', 'sh', '-ec', OWN_ETC, `${this.folder}/${machine}/etc`] : [];
+      const connection = await connectBy(command => [
+        ...ownEtc,
+        ...login,
+        ...argv(`${sh`cd ${this.folder}/${machine}; umask ${umask}`}; ${command}`),
+      ]);
       return {
         ...connection,
         target: host === 'here' ? connection.target : machine,

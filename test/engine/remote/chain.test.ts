@@ -36,7 +36,8 @@ const go = async ({ tasks, play, before, habits, options }: Case, more: Options 
 const VARYING: ReadonlySet<string> = new Set('durationMs start end delta atime mtime ctime inode dev'.split(' '));
 const observed = ({ exitCode, events, machines }: Awaited<ReturnType<typeof go>>): unknown => {
   const kept = (key: string, value: unknown): unknown => (VARYING.has(key) ? undefined : value);
-  const same = (text: string): string => text.replaceAll(machines.folder, '').replaceAll(/\.kplay\.[\w.]+|\.\d+\.[\d-]+@[\d:]+~/g, '.kplay');
+  const same = (text: string): string =>
+    text.replaceAll(machines.folder, '').replaceAll(/\.kplay\.[\w.]+|\.\d+\.[\d-]+@[\d:]+~/g, '.kplay');
   const told = events.map(event => same(JSON.stringify(event, kept)));
   return { exitCode, told, tree: machines.tree().map(same) };
 };
@@ -73,11 +74,11 @@ test('folders, files in them and edits of these take one request', async () => {
   expect(machines.chains).toEqual([9]);
 });
 
-test('the host is not asked what a file holds that the act just before has written, but is after any other', async () => {
+test('between two links the host is not asked what a file holds that the act just before has written, but is after any other', async () => {
   const add = (line: string): Data => ({ lineinfile: { path: 'x', line } });
   const sums = async (...tasks: readonly Data[]): Promise<number> => {
     const { requests } = await sameAsStrict({ options: { hosts: ONE }, tasks });
-    return requests.find(script => script.includes('kplay_link'))!.split('exec sha256sum').length - 1;
+    return requests.find(script => script.includes('kplay_link'))!.split(/^\[ -f x \] && .*sha256sum.* \|\| exit 0$/m).length - 1;
   };
   expect([await sums(write('x'), add('a'), add('b')), await sums(write('x'), write('y'), add('a'))]).toEqual([0, 1]);
 });

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { World } from '../_fake.ts';
+import { type Machine, World } from '../_fake.ts';
 import type { Rule } from '../_rules.ts';
 import { HOSTS, type Options, type Ran, runOn } from '../_run.ts';
 
@@ -20,6 +20,7 @@ const module: fc.Arbitrary<TaskData> = fc.oneof(
   { weight: 2, arbitrary: fc.record({ note: fc.record({ cell, value }) }) },
   { weight: 2, arbitrary: fc.record({ note: fc.record({ cell, value }), register: fc.constantFrom('r', 's') }) },
   { weight: 4, arbitrary: fc.record({ look: fc.record({ cell }), register: fc.constantFrom('r', 's') }) },
+  { weight: 4, arbitrary: fc.record({ add_word: fc.record({ word: value }) }) },
   { weight: 2, arbitrary: fc.record({ spread: fc.record({ cell, value }) }) },
   { weight: 2, arbitrary: fc.record({ bump: fc.record({ cell }) }) },
   { weight: 1, arbitrary: fc.record({ serve: fc.record({ cell, value }) }) },
@@ -92,8 +93,11 @@ const named = (nodes: readonly TaskData[], prefix = 't'): TaskData[] =>
 const scenario = fc.record({ plays: fc.array(play, { minLength: 1, maxLength: 2 }), one: tasks, two: tasks, seed: fc.nat() });
 type Scenario = typeof scenario extends fc.Arbitrary<infer T> ? T : never;
 
-const go = async ({ plays, one, two, seed }: Scenario, options: Options): Promise<Ran & { readonly world: World }> => {
-  const world = new World(seed);
+const go = async (
+  { plays, one, two, seed }: Scenario,
+  options: Options,
+  world = new World(seed),
+): Promise<Ran & { readonly world: World }> => {
   for (const address of Object.values(HOSTS)) world.machine(address.split('.')[0]!);
   const flat = (list: readonly TaskData[]): TaskData[] => named(list.filter(item => !('include_tasks' in item)));
   return { ...(await runOn(world, plays, options, { '/one.yml': flat(one), '/two.yml': flat(two) })), world };
@@ -153,6 +157,39 @@ test('a run that looks ahead equals one that never does', { timeout: 600_000 }, 
     fc.asyncProperty(scenario, made => holds(made)),
     { numRuns: 700, examples },
   );
+});
+
+test('and it loses nothing that a concurrent writer adds', { timeout: 600_000 }, async () => {
+  // A conflict after the first makes kplay wait, which `age` would show.
+  const timeless = scenario.filter(made => !JSON.stringify(made).includes('"age"'));
+  await fc.assert(
+    fc.asyncProperty(timeless, fc.uniqueArray(fc.nat(60), { minLength: 4, maxLength: 15 }), async (made, moments) => {
+      const world = new World(made.seed);
+      const added = new Map<Machine, string[]>();
+      let requests = 0;
+      world.beforeRequest = machine => {
+        if (!moments.includes((requests += 1))) return;
+        machine.cells.set('list', `${machine.cells.get('list') ?? '-'},other${requests}`);
+        added.set(machine, [...(added.get(machine) ?? []), `other${requests}`]);
+      };
+      const raced = await go(made, {}, world);
+      for (const [{ cells }, words] of added) {
+        expect(cells.get('list')!.match(/other\d+/g)).toEqual(words);
+        cells.set('list', cells.get('list')!.replaceAll(/,other\d+/g, ''));
+        if (cells.get('list') === '-') cells.delete('list');
+      }
+      expect(observed(raced)).toEqual(observed(await go(made, { window: 0 })));
+    }),
+    { numRuns: 150 },
+  );
+});
+
+test("a lookup's program voids what was observed before it", async () => {
+  const [made] = only([{ look: { cell: 'y' } }, { set_fact: { v: "{{ lookup('pipe', 'count') }}" } }, { look: { cell: 'x' } }], {
+    hosts: 'a',
+  });
+  const { world } = await go(made, {});
+  expect(world.trace.filter(line => / cells .*\bx\b/.test(line))).toEqual(['m1 root cells x', 'm1 root cells x']);
 });
 
 test('verbosity and reports do not change what runs on a host', { timeout: 600_000 }, async () => {

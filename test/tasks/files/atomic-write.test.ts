@@ -16,6 +16,7 @@ test('a file that others may not read is not in the open before, whatever the ol
   const keep = { bits: 0o644, uid: process.getuid!(), gid: process.getgid!() } as Node;
   const from = Buffer.from('secret\n');
   const { script } = atomicWrite({
+    precondition: undefined,
     path,
     from,
     sizeBytes: from.length,
@@ -40,6 +41,7 @@ test.for([true, false])(
     const made = (path: string): readonly [told: boolean, text: string] => {
       const from = Buffer.from('text\n');
       const { script } = atomicWrite({
+        precondition: undefined,
         path,
         from,
         sizeBytes: from.length,
@@ -73,7 +75,16 @@ test('a file that runs as its owner still does, where cp has dropped that', () =
   writeFileSync(join(programs, 'cp'), '#!/bin/sh\n/bin/cp "$@"; for to do :; done; exec /bin/chmod u-s "$to"\n', { mode: 0o755 });
   const keep = { bits: 0o4755, uid: process.getuid!(), gid: process.getgid!() } as Node;
   const from = Buffer.from('new\n');
-  const { script } = atomicWrite({ path, from, sizeBytes: from.length, sha256: '', oldFile: keep, attributes: {} as never, bits: 0o644 });
+  const { script } = atomicWrite({
+    precondition: undefined,
+    path,
+    from,
+    sizeBytes: from.length,
+    sha256: '',
+    oldFile: keep,
+    attributes: {} as never,
+    bits: 0o644,
+  });
   const { status, stderr } = spawnSync('/bin/sh', ['-c', script], { env: { PATH: `${programs}:${process.env['PATH']}` } });
   expect([status, stderr.toString(), statSync(path).mode & 0o7777]).toEqual([0, '', 0o4755]);
   expect(readFileSync(path, 'utf8')).toBe('new\n');
@@ -89,6 +100,7 @@ const programsThat = (before: Readonly<Record<string, string>>): string => {
 const SECRET = Buffer.from('secret\n');
 const putSecret = (path: string, bits: number, programs: string, keep?: Node, reports = true) => {
   const { script } = atomicWrite({
+    precondition: undefined,
     path,
     from: SECRET,
     sizeBytes: SECRET.length,
@@ -139,6 +151,7 @@ test('what is written into an old file that cannot be replaced is closed as well
   const path = join(tempFolder(), 'key');
   writeFileSync(path, 'old\n', { mode: 0o644 });
   const { script } = atomicWrite({
+    precondition: undefined,
     path,
     from: SECRET,
     sizeBytes: SECRET.length,

@@ -11,7 +11,15 @@ const BYTES = randomBytes(1 << 21);
 
 const stepsFor = (path: string, bytes: Buffer, open: (fromByte?: number) => AsyncIterable<Uint8Array>): readonly Step[] => {
   const sha256 = createHash('sha256').update(bytes).digest('hex');
-  return resumableWrite({ path, from: { sizeBytes: bytes.length, open }, sizeBytes: bytes.length, sha256, attributes: {}, bits: 0o644 });
+  return resumableWrite({
+    path,
+    from: { sizeBytes: bytes.length, open },
+    sizeBytes: bytes.length,
+    sha256,
+    precondition: undefined,
+    attributes: {},
+    bits: 0o644,
+  });
 };
 
 /** Sends a file as far as the link holds; says how it ended, and from which byte on it was sent. */
