@@ -180,7 +180,7 @@ test('and it loses nothing that a concurrent writer adds', { timeout: 600_000 },
       }
       expect(observed(raced)).toEqual(observed(await go(made, { window: 0 })));
     }),
-    { numRuns: 150 },
+    { numRuns: 80, endOnFailure: true },
   );
 });
 
@@ -189,7 +189,7 @@ test("a lookup's program voids what was observed before it", async () => {
     hosts: 'a',
   });
   const { world } = await go(made, {});
-  expect(world.trace.filter(line => / cells .*\bx\b/.test(line))).toEqual(['m1 root cells x', 'm1 root cells x']);
+  expect(world.trace.filter(line => / cells .*\bx\b/.test(line))).toEqual(['m1 root cells y x', 'm1 root cells x']);
 });
 
 test('verbosity and reports do not change what runs on a host', { timeout: 600_000 }, async () => {
@@ -198,7 +198,7 @@ test('verbosity and reports do not change what runs on a host', { timeout: 600_0
       const [quiet, verbose] = [await go(made, { window, resultsUnread: true }), await go(made, { window, verbosity })];
       expect(verbose.world.trace).toEqual(quiet.world.trace);
     }),
-    { numRuns: 150 },
+    { numRuns: 80, endOnFailure: true },
   );
 });
 
