@@ -1,4 +1,4 @@
-import { conflictIn } from '../../model/conflict.ts';
+import { conflictIn } from '../../shell/conflict.ts';
 import { KplayError } from '../../model/errors.ts';
 import { changesOf, type Foresight, type Output, type Step } from '../../model/module.ts';
 import type { Task } from '../../playbook/types.ts';

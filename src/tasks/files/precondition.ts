@@ -1,6 +1,6 @@
 import { hash } from 'node:crypto';
 import { posix } from 'node:path';
-import { CONFLICT_MESSAGE, CONFLICT_STATUS } from '../../model/conflict.ts';
+import { CONFLICT_MESSAGE, CONFLICT_STATUS } from '../../shell/conflict.ts';
 import type { Step } from '../../model/module.ts';
 import type { FolderFile } from '../../probes/folder.ts';
 import type { Node, Stat } from '../../probes/stat.ts';

@@ -1,5 +1,5 @@
-import { KplayError } from './errors.ts';
-import type { Output } from './module.ts';
+import { KplayError } from '../model/errors.ts';
+import type { Output } from '../model/module.ts';
 
 /*
  * A step that finds a file changed since it was observed leaves the file alone, prints CONFLICT_MESSAGE and the file's name on stderr, and exits with
