@@ -96,7 +96,8 @@ const sameAsWrittenBefore = async (name: string, how: keyof typeof WRITERS, shel
   const { task, file = 'x', text = '# first\n', setup = '' } = EDITS[name]!;
   const { writer, wasThere } = WRITERS[how];
   const before = `${sh`f=${file}; mkdir -p "$(dirname $f)"`}\n${wasThere ? sh`printf %s ${text} >$f` : ''}\n${setup}`;
-  const habits: Habits = { shell, hasOwnEtc: file.startsWith('etc/') };
+  // busybox prefers its own crontab to the one on PATH, and would write this machine's.
+  const habits: Habits = { shell: setup === CRONTAB ? 0 : shell, hasOwnEtc: file.startsWith('etc/') };
   const write = `${sh`f=${file}`}; ${writer}`;
   const [raced, calm] = [new Machines([before], habits), new Machines([`${before}\n${write}`], habits)];
   beforeFirstAct(raced, write);
