@@ -66,6 +66,20 @@ test("nothing uses Node's recursive mkdir, which spins below /proc", () => {
   expect(users).toEqual(['shards/doorman.ts']);
 });
 
+/** What they read is no input of a playbook: a cache, a destination, pipes, and the Python installation. */
+const READS_UNRECORDED = [
+  'python/installed-core.ts',
+  'python/interpreter.ts',
+  'python/process.ts',
+  'tasks/files/fetch.ts',
+  'vars/fact-cache.ts',
+];
+test('inputs of a playbook are read through model/files/reads.ts, so that plans record them', () => {
+  const reads = /import (?!type)[^;]*(?:\* as|\b(?:read|open|glob|l?stat|exists|realpath|createReadStream))[^;]* from 'node:fs/;
+  const ofPlaybooks = files.filter(file => /^(?:engine|inventory|playbook|python|tasks|template|vars|yaml)\//.test(file));
+  expect(ofPlaybooks.filter(file => reads.test(readFileSync(join('src', file), 'utf8'))).toSorted()).toEqual(READS_UNRECORDED);
+});
+
 test('rooms are named for what they hold', () => {
   expect(files.filter(file => /(^|\/)(utils?|helpers?|common|misc|shared)(\/|\.ts$)/.test(file))).toEqual([]);
 });

@@ -1,6 +1,6 @@
-import { existsSync, readdirSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
+import { existsSync, readdirSync } from '../model/files/reads.ts';
 import { KplayError, extendError } from '../model/errors.ts';
 import { isFolder } from '../model/file-at.ts';
 import { pythonRegex } from '../value/text/python-regex.ts';

@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { readFileSync } from '../model/files/reads.ts';
 import { KplayError } from '../model/errors.ts';
 import { fileAt } from '../model/file-at.ts';
 import { nearest } from '../model/text/nearest.ts';

@@ -1,5 +1,6 @@
-import { accessSync, constants, existsSync } from 'node:fs';
+import { accessSync, constants } from 'node:fs';
 import { extname } from 'node:path';
+import { existsSync } from '../model/files/reads.ts';
 import { KplayError } from '../model/errors.ts';
 import { isProgram } from '../model/program.ts';
 import { isTruthy } from '../value/kinds.ts';

@@ -1,5 +1,6 @@
-import { accessSync, constants, readFileSync } from 'node:fs';
+import { accessSync, constants } from 'node:fs';
 import { dirname } from 'node:path';
+import { readFileSync } from '../model/files/reads.ts';
 import { decodeIni, decodeText } from '../model/text/decode-text.ts';
 import { KplayError } from '../model/errors.ts';
 import type { Vault } from '../vault/vault.ts';

@@ -53,6 +53,8 @@ const planFile = z.object({
   diff: z.boolean(),
   runsReadOnly: z.boolean(),
   salt: text,
+  /** Missing in plans of earlier versions. */
+  inputs: z.record(text, text).optional(),
   hosts: texts,
   tasks: z.array(
     z.object({ id: text, play: text, name: text, handler: z.boolean(), at: source, written: text, prospects: z.array(prospect) }),

@@ -11,6 +11,7 @@ import { changesOf } from '../model/module.ts';
 import type { Deviation, Plan, Prospect } from '../model/plan.ts';
 import type { ProbeTree } from '../model/probe.ts';
 import { byHost, differenceOf, proofsOf } from './deviations.ts';
+import type { Inputs } from './inputs.ts';
 import { type Execution, failStrictly, type Look, lookAt, sightsIn } from './look.ts';
 import { filesIn, Proofs } from './proofs.ts';
 import { shownChanges } from './shown.ts';
@@ -18,6 +19,7 @@ import { TaskIds } from './task-ids.ts';
 
 export interface FollowerOptions {
   readonly salt: string;
+  readonly inputs: Inputs;
   /** As the plan was made: modules tell their changes otherwise with it. */
   readonly diff: boolean;
   /** The error with which a host stops. */
@@ -102,9 +104,11 @@ export class Follower implements Overseer {
     const { host, task, begun = 0 } = execution.taskRun;
     const expected = proofsOf(planned, host.name).filter(([item]) => item === begun);
     if (!execution.runner.mode(host, task, execution.scope).check) failStrictly(execution, look);
-    const of = differenceOf(expected, look.changes.length > 0 ? [this.#proofs.ofLook(execution, look)] : []);
+    const acts = look.changes.length > 0;
+    const isEdited = acts && look.sources.some(path => this.#options.inputs.hasChanged(path));
+    const of = isEdited ? 'wanted' : differenceOf(expected, acts ? [this.#proofs.ofLook(execution, look)] : []);
     if (of === undefined) return;
-    const state = isFailed(look.result) ? 'fails' : look.changes.length > 0 ? 'changes' : 'nothing';
+    const state = isFailed(look.result) ? 'fails' : acts ? 'changes' : 'nothing';
     throw new Deviated({ of, found: { state, changes: shownChanges(execution, look, false), hosts: [] } });
   }
 }

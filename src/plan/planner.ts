@@ -6,14 +6,16 @@ import type { TaskRun } from '../engine/task/task-run.ts';
 import type { TaskRunner } from '../engine/task/task-runner.ts';
 import { KplayError } from '../model/errors.ts';
 import type { Plan, Until } from '../model/plan.ts';
-import type { Task } from '../playbook/types.ts';
+import type { Node, Task } from '../playbook/types.ts';
 import { moduleOf } from '../playbook/whose-module.ts';
 import type { VariableSources } from '../vars/precedence.ts';
 import { Forecast } from './forecast.ts';
 import { Forecasts } from './forecasts.ts';
 import { assumed, foresee, type Foresight } from './foresee.ts';
+import type { Inputs } from './inputs.ts';
 import { Machines } from './machines.ts';
 import { Notices } from './notices.ts';
+import { PossibleReads } from './possible-reads.ts';
 import { Proofs } from './proofs.ts';
 import { metaVerb, TaskIds } from './task-ids.ts';
 import { unevaluated } from './unevaluated.ts';
@@ -22,6 +24,7 @@ import { UnknownValue, untilOf, Veils } from './veils.ts';
 
 export interface PlannerOptions extends Pick<Foresight, 'diff' | 'runsReadOnly'> {
   readonly salt: string;
+  readonly inputs: Inputs;
 }
 interface Current {
   readonly turn: Turn;
@@ -50,11 +53,15 @@ export class Planner implements Overseer {
   readonly #notices = new Notices();
   readonly #forecasts: Forecasts;
   readonly #foresight: Foresight;
+  readonly #possibleReads: PossibleReads;
+  /** Lists of tasks that were searched for what runs only after a failure or a notification. */
+  readonly #searched = new Map<HostState, WeakSet<object>>();
   readonly #current = new Map<HostState, Current>();
   /** Hosts of which all later tasks are unknown, as tasks may come between that the plan cannot see. */
   readonly #open = new Map<HostState | 'all', Until>();
 
-  constructor({ salt, ...options }: PlannerOptions) {
+  constructor({ salt, inputs, ...options }: PlannerOptions) {
+    this.#possibleReads = new PossibleReads(inputs);
     const proofs = new Proofs(salt);
     this.#foresight = { ...options, machines: new Machines(proofs), proofs };
     this.#forecasts = new Forecasts(proofs);
@@ -77,16 +84,35 @@ export class Planner implements Overseer {
     this.#current.set(host, current);
     const steers = task.action === 'meta' || task.action.startsWith('include_');
     if (own && steers) this.#opens(current, own);
+    let next: Next | undefined;
     try {
       // A host that may have left before is still there for the plan.
-      return forecast.until && metaVerb(task)?.startsWith('end_') ? this.#opens(current, forecast.until) : await take();
+      return forecast.until && metaVerb(task)?.startsWith('end_') ? this.#opens(current, forecast.until) : (next = await take());
     } catch (error) {
       if (error instanceof HostFailed && steers && !current.hasRun && !turn.cursor.rescued)
         forecast.ends = { state: 'fails', message: error.message };
       if (!isNotYetKnown(error)) throw error;
       forecast.proofs = [this.#foresight.proofs.ofUnknown(batch.runner, turn)];
       return this.#opens(current, (forecast.until = untilOf(error)));
+    } finally {
+      // The tasks of an include that is followed have turns of their own.
+      const isUnknown = forecast.until !== undefined && next === undefined;
+      const isOpaque = moduleOf(task, batch.runner.context.options.catalog)?.kind === 'foreign-action';
+      this.#possibleReads.of(batch.runner, host, [...(isUnknown || isOpaque ? [task] : []), ...this.#withoutTurn(turn)]);
     }
+  }
+
+  /** Tasks that the run may come to although the plan does not: rescues, gates, rollbacks, and handlers that those or unknown includes notify. */
+  #withoutTurn({ batch, host, cursor }: Turn): readonly Node[] {
+    const searched = this.#searched.get(host) ?? new WeakSet();
+    this.#searched.set(host, searched);
+    const once = (list: readonly Node[] = []): readonly Node[] => (searched.has(list) ? [] : (searched.add(list), list));
+    const { rolling } = batch.runner.variables.play;
+    const nodes = [...once(rolling?.gate), ...once(rolling?.rollback)];
+    for (let around = cursor.remaining; around; around = around.next)
+      nodes.push(...once(around.nodes).flatMap(node => (node.kind === 'block' ? node.rescue : [])));
+    const isOpen = nodes.length > 0 || this.#open.has(host) || this.#open.has('all');
+    return isOpen ? [...nodes, ...batch.handlers.flatMap(once)] : nodes;
   }
 
   async run(runner: TaskRunner, taskRun: TaskRun): Promise<Result> {

@@ -114,7 +114,7 @@ const FOLDERS: Readonly<Record<string, 'templates' | 'tasks' | 'vars'>> = {
 };
 
 export const writtenText = (task: Task): string => textOf(task, key => NOT_WRITTEN.has(key));
-const textOf = (of: unknown, leavesOut?: (key: string) => boolean): string =>
+export const textOf = (of: unknown, leavesOut?: (key: string) => boolean): string =>
   JSON.stringify(of, function (this: Record<string, unknown>, key, value: unknown) {
     const given = this[key];
     if (leavesOut?.(key)) return undefined;

@@ -1,4 +1,4 @@
-import { existsSync, readFileSync, readdirSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from '../model/files/reads.ts';
 import { KplayError } from '../model/errors.ts';
 import { isFolder } from '../model/file-at.ts';
 import type { Catalog } from '../model/catalog.ts';

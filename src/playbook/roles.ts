@@ -1,5 +1,5 @@
-import { realpathSync } from 'node:fs';
 import { dirname } from 'node:path';
+import { realpathSync } from '../model/files/reads.ts';
 import type { Source } from '../model/source.ts';
 import type { Value } from '../value/value.ts';
 import { Float } from '../value/value.ts';

@@ -1,6 +1,6 @@
-import { createReadStream, existsSync, readFileSync, statSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import type { Socket } from 'node:net';
+import { createReadStream, existsSync, readFileSync, statSync } from '../model/files/reads.ts';
 import { KplayError } from '../model/errors.ts';
 import { parsePlain } from '../model/json.ts';
 import type { Fields, Input, Output, Step } from '../model/module.ts';

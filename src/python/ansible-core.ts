@@ -1,6 +1,7 @@
 import { once } from 'node:events';
 import { createConnection, type Socket } from 'node:net';
 import { join } from 'node:path';
+import { reportRead } from '../model/files/reads.ts';
 import { KplayError } from '../model/errors.ts';
 import type { NamedArguments } from '../value/call.ts';
 import { messageOf } from '../value/errors.ts';
@@ -67,6 +68,7 @@ export class AnsibleCore {
   /** Adds a playbook's or role's folder, with its `filter_plugins` and the like, and its `collections`. */
   addFolder(folder: string): void {
     this.#folders.add(folder);
+    for (const kind of ['filter', 'test', 'lookup', 'vars', 'inventory']) reportRead('tree', join(folder, `${kind}_plugins`));
   }
 
   /** The file that a plugin is in; undefined if there is no such plugin, or no ansible-core. */
@@ -78,6 +80,7 @@ export class AnsibleCore {
     if (path === undefined) {
       path = this.#exchange({ do: 'find', kind, name }) as string | null;
       this.#found.set(key, path);
+      if (path?.startsWith('/')) reportRead('content', path);
     }
     return path ?? undefined;
   }

@@ -1,5 +1,5 @@
-import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { existsSync, readFileSync } from '../model/files/reads.ts';
 import { KplayError } from '../model/errors.ts';
 import type { DocumentedOptions } from '../model/catalog.ts';
 import { parseYaml } from '../yaml/parse.ts';

@@ -1,5 +1,5 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { extname, join } from 'node:path';
+import { existsSync, readdirSync, readFileSync, reportRead } from '../model/files/reads.ts';
 import { isFolder } from '../model/file-at.ts';
 import { Routing } from './routing.ts';
 
@@ -58,11 +58,14 @@ export class ModuleFinder {
     this.addLibrary(join(folder, 'library'), 'first');
     this.addActions(join(folder, 'action_plugins'), 'first');
     add(this.#utilities, join(folder, 'module_utils'));
+    // Which of these a module imports is known only when it runs.
+    reportRead('tree', join(folder, 'module_utils'));
     const own = join(folder, 'collections', 'ansible_collections');
     if (existsSync(own) && !this.#collectionRoots.includes(own)) this.#collectionRoots.unshift(own);
   }
   addLibrary(folder: string, place: 'first' | 'last'): void {
     if (!add(this.#libraries, folder)) return;
+    reportRead('tree', folder);
     const modules = place === 'first' ? this.#own : this.#configured;
     // Of several files for one module the Python program counts.
     for (const entry of readdirSync(folder, { withFileTypes: true }).toSorted((one, other) => rank(one.name) - rank(other.name))) {
@@ -73,6 +76,7 @@ export class ModuleFinder {
     }
   }
   addActions(folder: string, place: 'first' | 'last'): void {
+    reportRead('tree', folder);
     const actions = place === 'first' ? this.#ownActions : this.#configuredActions;
     for (const file of isFolder(folder) ? readdirSync(folder) : []) {
       const name = file.replace(/\.py$/, '');
@@ -129,6 +133,7 @@ export class ModuleFinder {
   #fileOf(name: string, collection: string, rest: readonly string[]): FoundModule | FoundAction | undefined {
     const folder = this.collection(collection);
     if (folder === undefined || rest.length === 0) return undefined;
+    reportRead('tree', join(folder, 'plugins'));
     const [action, file] = ['action', 'modules'].map(kind => join(folder, 'plugins', kind, `${join(...rest)}.py`)) as [string, string];
     const [group = ''] = rest.at(-1)!.split('_');
     const ofGroup = NETWORK_GROUPS.has(group) && existsSync(join(folder, 'plugins/action', `${group}.py`));

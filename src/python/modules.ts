@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { readFileSync } from '../model/files/reads.ts';
 import { KplayError } from '../model/errors.ts';
 import type { Fields, Output } from '../model/module.ts';
 import type { ForeignAction, ForeignContext, ForeignJob, ForeignModule } from '../model/foreign.ts';

@@ -1,5 +1,5 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { existsSync, readdirSync, readFileSync } from '../model/files/reads.ts';
 import { type Archive, archiveOf } from './archive.ts';
 import { ansibleVersion, type FoundModule, type ModuleFinder } from './finder.ts';
 import { importsOf } from './imports.ts';

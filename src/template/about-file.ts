@@ -1,4 +1,4 @@
-import { statSync } from 'node:fs';
+import { statSync } from '../model/files/reads.ts';
 import { controllerHost, controllerUser } from '../model/identity.ts';
 import type { TemplateOptions } from '../model/module.ts';
 import { DateTime, strftime } from '../value/datetime.ts';

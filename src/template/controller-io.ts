@@ -1,8 +1,9 @@
 import { spawnSync } from 'node:child_process';
 import { randomInt } from 'node:crypto';
-import { globSync, lstatSync, readFileSync, realpathSync, statSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { LIMITS, limitError } from '../model/limits/limits.ts';
+import { globSync, lstatSync, readFileSync, realpathSync, statSync } from '../model/files/reads.ts';
 import { makeDirectory } from '../model/files/make-directory.ts';
 import { KplayError } from '../model/errors.ts';
 import type { Clock } from '../model/clock.ts';

@@ -1,6 +1,7 @@
 import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { makeDirectory } from '../model/files/make-directory.ts';
+import { withReadListener } from '../model/files/reads.ts';
 import { fileAt } from '../model/file-at.ts';
 import { fromJson, toJson } from '../value/json.ts';
 import { VaultedText } from '../value/vaulted.ts';
@@ -37,7 +38,14 @@ export class FactCache {
   read(host: string): Vars {
     const { maxAgeMs, now, warn } = this.#settings;
     const file = this.#fileOf(host);
-    const stat = file === undefined ? undefined : fileAt(file);
+    // The cache is no input of a plan: other runs fill it.
+    const stat =
+      file === undefined
+        ? undefined
+        : withReadListener(
+            () => undefined,
+            () => fileAt(file),
+          );
     if (file === undefined || !stat || (maxAgeMs > 0 && now() - stat.mtimeMs > maxAgeMs)) return new Map();
     try {
       const facts = fromJson(readFileSync(file, 'utf8'));

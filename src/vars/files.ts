@@ -1,5 +1,5 @@
-import { readFileSync, readdirSync } from 'node:fs';
 import { extname, join } from 'node:path';
+import { readdirSync, readFileSync } from '../model/files/reads.ts';
 import { KplayError } from '../model/errors.ts';
 import { fileAt, isFolder } from '../model/file-at.ts';
 import { str } from '../value/repr.ts';

@@ -3,6 +3,7 @@ import { resolve } from 'node:path';
 import { KplayError } from '../../model/errors.ts';
 import { escapeControls } from '../../model/text/controls.ts';
 import { HEAD, keptOptions, type PlanFile, readPlan, refuseUnwritable } from '../../plan/file.ts';
+import { Inputs } from '../../plan/inputs.ts';
 import { isRefused, planText } from '../../report/plan/text.ts';
 import { EXIT } from '../exit-codes.ts';
 import { withJournal } from '../journal/settings.ts';
@@ -12,7 +13,8 @@ import type { planning } from '../options/definitions/plan.ts';
 import type { ValuesOf } from '../options/option.ts';
 import { playbookPath, runSettings } from '../options/settings.ts';
 import { withInventoryLock } from '../run/inventory-lock.ts';
-import { followPlan, makePlan, writePlan } from '../run/plan.ts';
+import { refuseApplied, runIdOf, writePlan } from '../run/plan-claim.ts';
+import { followPlan, makePlan } from '../run/plan.ts';
 import { withReports } from '../run/reports.ts';
 import type { System } from '../system.ts';
 
@@ -23,14 +25,15 @@ export const planPlaybooks = async (
   system: System,
 ): Promise<number> => {
   const { output, asJson = false, runsReadOnly = false } = flags;
-  const config = await loadConfig(system.cwd, system.env);
+  const how = { runsReadOnly, salt: randomBytes(16).toString('base64url') };
+  const inputs = new Inputs(how.salt, output);
+  const config = await inputs.record(() => loadConfig(system.cwd, system.env));
   const settings = { ...(await runSettings(names, flags, config, system)), asksGuards: true };
   const { playbooks, inventory, extraVars, limit, diff, color, verbosity } = settings;
   if (output !== undefined) refuseUnwritable(output);
   return await withReports(settings, 'none', system, async io => {
     for (const message of config.warnings) io.emit({ type: 'warning', message });
-    const how = { diff, runsReadOnly, salt: randomBytes(16).toString('base64url') };
-    const { exitCode, plan, shown } = await makePlan({ ...settings, verbosity: 0 }, how, io);
+    const { exitCode, plan, shown } = await makePlan({ ...settings, verbosity: 0 }, { ...how, diff, inputs }, io);
     if (!plan || !shown) return exitCode;
     const fromHere = (given: string): string => (isFile(given) ? `@${resolve(system.cwd, given.slice(1))}` : given);
     const options = keptOptions({
@@ -40,7 +43,8 @@ export const planPlaybooks = async (
       limit: limit && fromHere(limit),
     });
     const givenVars = extraVars.filter(one => !isFile(one)).length;
-    const file: PlanFile = { ...HEAD, madeAt: new Date().toISOString(), playbooks: [...playbooks], options, givenVars, ...how, ...plan };
+    const made = { madeAt: new Date().toISOString(), playbooks: [...playbooks], options, givenVars, diff, ...how };
+    const file: PlanFile = { ...HEAD, ...made, inputs: inputs.digests, ...plan };
     const view = { color, columns: system.stdout.columns, cwd: system.cwd, showsAll: verbosity > 0 };
     io.write(asJson ? `${escapeControls(JSON.stringify(file))}\n` : planText(shown, view));
     if (output !== undefined) writePlan(output, file);
@@ -52,7 +56,9 @@ const isFile = (given: string): boolean => given.startsWith('@');
 /** `kplay run --plan`. What is given on the command line beats what the plan has kept, and must come to the same. */
 export const runPlan = async (path: string, names: readonly string[], flags: Options, system: System): Promise<number> => {
   const plan = readPlan(path);
-  const config = await loadConfig(system.cwd, system.env);
+  const inputs = new Inputs(plan.salt, path);
+  const config = await inputs.record(() => loadConfig(system.cwd, system.env));
+  refuseApplied(path, plan);
   refuseUnfit(
     path,
     plan,
@@ -62,16 +68,15 @@ export const runPlan = async (path: string, names: readonly string[], flags: Opt
   const { extraVars = [] } = plan.options;
   const given = flags.extraVars ?? [];
   const all = { ...(plan.options as Options), ...flags, extraVars: given.some(isFile) ? given : [...extraVars, ...given] };
-  const settings = withJournal(await runSettings(plan.playbooks, all, config, system), 'plan', all, system);
+  const { journalling, ...rest } = withJournal(await runSettings(plan.playbooks, all, config, system), 'plan', all, system);
+  const settings = { ...rest, ...(journalling && { journalling: { ...journalling, run: runIdOf(plan) } }) };
   return await withReports(settings, 'lines', system, io => {
     for (const message of config.warnings) io.emit({ type: 'warning', message });
-    return withInventoryLock(settings.inventory, 'run', () => followPlan(path, plan, settings, io, system.cwd));
+    return withInventoryLock(settings.inventory, 'run', () => followPlan(path, plan, inputs, settings, io, system.cwd));
   });
 };
 
 const refuseUnfit = (path: string, plan: PlanFile, playbooks: readonly string[], { extraVars = [] }: Options): void => {
-  if (plan.appliedAt !== undefined)
-    throw new KplayError('E_PLAN', `${path} was run already, at ${plan.appliedAt}`, { hint: 'see what is left to do with kplay plan' });
   if (playbooks.length > 0 && playbooks.join('\0') !== plan.playbooks.join('\0'))
     throw new KplayError('E_USAGE', `${path} is a plan of ${plan.playbooks.join(', ')}`, { hint: 'with --plan no playbook need be named' });
   if (plan.givenVars > 0 && extraVars.every(isFile))

@@ -1,6 +1,6 @@
-import { existsSync, readFileSync, statSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
+import { existsSync, readFileSync, statSync } from '../../model/files/reads.ts';
 import { KplayError } from '../../model/errors.ts';
 import { decodeIni, decodeText } from '../../model/text/decode-text.ts';
 import type { ServerSettings } from '../../galaxy/server.ts';

@@ -1,5 +1,5 @@
-import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { existsSync, readFileSync } from '../../model/files/reads.ts';
 import type { SemanticsVersion } from '../../model/semantics.ts';
 import { installedCore } from '../../python/installed-core.ts';
 import type { Env } from '../system.ts';

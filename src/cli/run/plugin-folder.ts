@@ -1,4 +1,4 @@
-import { readdirSync } from 'node:fs';
+import { readdirSync } from '../../model/files/reads.ts';
 
 /** Are there plugins for Ansible in it? Most projects have no such folder. */
 export const holdsPlugins = (folder: string): boolean => {

@@ -1,4 +1,4 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from '../../model/files/reads.ts';
 import { KplayError } from '../../model/errors.ts';
 import type { Catalog } from '../../model/catalog.ts';
 import { parseYaml } from '../../yaml/parse.ts';

@@ -1,7 +1,8 @@
 import { randomUUID } from 'node:crypto';
-import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { renameSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import * as z from 'zod';
+import { readFileSync } from '../../model/files/reads.ts';
 import { KplayError } from '../../model/errors.ts';
 import { type ImageReference, isDigest } from './reference.ts';
 

@@ -1,4 +1,4 @@
-import type { Task } from '../../playbook/types.ts';
+import type { Node, Task } from '../../playbook/types.ts';
 import { SpeculationRejected } from '../../template/io.ts';
 import type { VariableSources } from '../../vars/precedence.ts';
 import type { RunOptions } from '../settings.ts';
@@ -10,12 +10,27 @@ import type { TaskRunner } from './task-runner.ts';
 
 /** A host has come to a task. It is at one at a time. */
 export interface Turn {
-  readonly batch: { readonly runner: TaskRunner; readonly number: number; readonly hosts: readonly HostState[] };
+  readonly batch: {
+    readonly runner: TaskRunner;
+    readonly number: number;
+    readonly hosts: readonly HostState[];
+    readonly handlers: readonly (readonly Task[])[];
+  };
   readonly host: HostState;
   readonly task: Task;
   /** The same object for all hosts that take the task together. */
   readonly round: object;
-  readonly cursor: { readonly path: readonly number[]; readonly handler: boolean; readonly rescued: boolean };
+  readonly cursor: {
+    readonly path: readonly number[];
+    readonly handler: boolean;
+    readonly rescued: boolean;
+    readonly remaining: Around | undefined;
+  };
+}
+/** The lists of tasks that a task is in, from the innermost. */
+interface Around {
+  readonly nodes: readonly Node[];
+  readonly next?: Around;
 }
 
 /** Stands between a run and its tasks: to make a plan, or to hold the run to one. No act may be made but by its `execute`. */

@@ -1,5 +1,5 @@
-import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
+import { existsSync } from '../../model/files/reads.ts';
 import { Host } from '../../inventory/group.ts';
 import { KplayError } from '../../model/errors.ts';
 import { ANSIBLE_CORE } from '../../model/semantics.ts';

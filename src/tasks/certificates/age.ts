@@ -1,11 +1,12 @@
-import { createReadStream, createWriteStream } from 'node:fs';
-import { chmod, rename, rm, stat } from 'node:fs/promises';
+import { createWriteStream } from 'node:fs';
+import { chmod, rename, rm } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import type { ReadableStream } from 'node:stream/web';
 import type * as Age from 'age-encryption';
 import type * as z from 'zod';
+import { createReadStream, stat } from '../../model/files/reads.ts';
 import { KplayError } from '../../model/errors.ts';
 import { argsOf, choice, list, optional, path, str } from '../arguments/args.ts';
 import { defineAction } from '../arguments/define.ts';

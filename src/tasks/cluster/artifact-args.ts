@@ -1,7 +1,7 @@
-import { statSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { resolve } from 'node:path';
 import * as z from 'zod';
+import { statSync } from '../../model/files/reads.ts';
 import { Downloader, type Network, trusting } from '../../cluster/artifacts/download.ts';
 import { EMPTY_LOCK, type Lock, readLock } from '../../cluster/artifacts/lock.ts';
 import { parseReference } from '../../cluster/artifacts/reference.ts';

@@ -1,5 +1,5 @@
-import { existsSync, readdirSync } from 'node:fs';
 import type * as z from 'zod';
+import { existsSync, readdirSync } from '../../model/files/reads.ts';
 import { makeDirectory } from '../../model/files/make-directory.ts';
 import { bundleLockPath, checkAgreement } from '../../cluster/artifacts/bundle.ts';
 import { missingItems, writeItem } from '../../cluster/artifacts/bundle-writer.ts';

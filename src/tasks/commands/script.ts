@@ -1,6 +1,6 @@
-import { readFile } from 'node:fs/promises';
 import { basename } from 'node:path';
 import type * as z from 'zod';
+import { readFile } from '../../model/files/reads.ts';
 import { KplayError } from '../../model/errors.ts';
 import { glob } from '../../probes/glob.ts';
 import { escapeGlob } from '../../shell/expand.ts';

@@ -1,6 +1,6 @@
-import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type * as z from 'zod';
+import { readdirSync } from '../../model/files/reads.ts';
 import { KplayError } from '../../model/errors.ts';
 import { fileAt, isFolder } from '../../model/file-at.ts';
 import type { Controller } from '../../model/module.ts';

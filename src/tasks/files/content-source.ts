@@ -1,7 +1,7 @@
 import { createHash, hash } from 'node:crypto';
-import { type BigIntStats, readFileSync, statSync } from 'node:fs';
-import { open, readdir, readFile, readlink, realpath, stat } from 'node:fs/promises';
+import type { BigIntStats } from 'node:fs';
 import { join } from 'node:path';
+import { open, readdir, readFile, readFileSync, readlink, realpath, stat, statSync } from '../../model/files/reads.ts';
 import { extendError, KplayError } from '../../model/errors.ts';
 import type { Controller, Input } from '../../model/module.ts';
 import { MAX_DIFF_BYTES } from '../../probes/content.ts';

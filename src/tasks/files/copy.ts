@@ -1,6 +1,6 @@
-import { statSync } from 'node:fs';
 import { basename } from 'node:path';
 import type * as z from 'zod';
+import { statSync } from '../../model/files/reads.ts';
 import { bytesFromText } from '../../model/text/bytes-as-text.ts';
 import { KplayError } from '../../model/errors.ts';
 import type { Controller, Plain } from '../../model/module.ts';

@@ -1,6 +1,6 @@
-import { stat as statFile } from 'node:fs/promises';
 import { basename } from 'node:path';
 import type * as z from 'zod';
+import { stat as statFile } from '../../model/files/reads.ts';
 import { KplayError } from '../../model/errors.ts';
 import type { Controller } from '../../model/module.ts';
 import { joinLiteral } from '../../shell/path.ts';

@@ -1,6 +1,6 @@
-import { readdirSync } from 'node:fs';
 import { extname, join, relative, resolve } from 'node:path';
 import * as z from 'zod';
+import { readdirSync } from '../../model/files/reads.ts';
 import { KplayError } from '../../model/errors.ts';
 import { fileAt, isFolder } from '../../model/file-at.ts';
 import { isFields, mergedFields } from '../../model/json.ts';

@@ -1,5 +1,5 @@
-import { readFile } from 'node:fs/promises';
 import type * as z from 'zod';
+import { readFile } from '../../model/files/reads.ts';
 import { KplayError } from '../../model/errors.ts';
 import { parseJson, parsePlain } from '../../model/json.ts';
 import type { Fields, Plain } from '../../model/module.ts';

@@ -1,6 +1,6 @@
-import { existsSync, readdirSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
+import { existsSync, readdirSync, reportRead } from '../../model/files/reads.ts';
 import { KplayError } from '../../model/errors.ts';
 import type { Plain } from '../../model/module.ts';
 import { evaluationError, messageOf } from '../../value/errors.ts';
@@ -43,6 +43,8 @@ export class FilterPlugins {
     const folder = join(home, 'filter_plugins');
     if (this.#folders.has(folder) || !existsSync(folder)) return;
     this.#folders.add(folder);
+    // Node.js loads them, and whatever they import.
+    reportRead('tree', folder);
     for (const name of readdirSync(folder).toSorted()) {
       const path = join(folder, name);
       if (/\.[cm]?[jt]s$/.test(name) && !name.endsWith('.d.ts')) this.#load(path);

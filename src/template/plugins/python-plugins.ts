@@ -1,5 +1,5 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { existsSync, readdirSync, readFileSync } from '../../model/files/reads.ts';
 import type { AnsibleCore, PluginKind } from '../../python/ansible-core.ts';
 import type { NamedArguments } from '../../value/call.ts';
 import { isTruthy } from '../../value/kinds.ts';
