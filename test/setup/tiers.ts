@@ -49,6 +49,9 @@ const CASE_COUNTS: Readonly<Record<Tier, Readonly<Record<string, string>>>> = {
   quick: { KPLAY_LIMIT_RUNS: '25', KPLAY_SHARD_RUNS: '30' },
   ci: {
     KPLAY_SECRET_RUNS: '2',
+    KPLAY_EDITED_KILLS: '5',
+    KPLAY_KILLED_CHAINS: '10',
+    KPLAY_PLAN_INPUTS: '42',
     KPLAY_LIMIT_RUNS: '25',
     KPLAY_CHAIN_RUNS: '20',
     KPLAY_CONFLICT_RUNS: '10',

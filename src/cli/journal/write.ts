@@ -15,6 +15,7 @@ import { nameOf, removeOldLogs } from '../run/run-logs.ts';
 import { eventLines } from './events.ts';
 import { JournalFile } from './file.ts';
 import { type End, FORMAT, type Head } from './format.ts';
+import { journalKey } from './key.ts';
 import { withRunLock } from './lock.ts';
 import type { SittingLines } from './read.ts';
 import { isInFiles, type JournalSettings, keptFlags, type Resuming } from './settings.ts';
@@ -38,7 +39,8 @@ export const runJournalled = async (settings: Journalled, given: RunOptions, run
     return await run(options);
   }
   if (resuming) warn(`going on with run ${id}, begun ${resuming.sittings[0]!.head.time}: what it had done is told again, not done again`);
-  const work = (): Promise<number> => writing(file, head, { ...options, journal: new Journal(file, given.secrets, resumed) }, run);
+  const journal = new Journal(file, given.secrets, resumed, journalKey(folder, warn));
+  const work = (): Promise<number> => writing(file, head, { ...options, journal }, run);
   // Who resumes has the lock since before reading.
   const exitCode = await (resuming ? work() : withRunLock(id, work));
   try {

@@ -51,6 +51,7 @@ export class Batch {
   readonly permits: Permits;
   readonly forceHandlers: boolean;
   readonly isSelectedByTags: boolean;
+  readonly label: string;
   /** A host's failure may end the play for the others. */
   readonly hasSharedFate: boolean;
   readonly lockstep: Lockstep;
@@ -82,6 +83,7 @@ export class Batch {
     this.permits = parts.permits;
     this.forceHandlers = parts.forceHandlers;
     this.isSelectedByTags = parts.isSelectedByTags;
+    this.label = parts.label;
     this.hasSharedFate = parts.together || parts.maxFailPercentage !== undefined;
     this.ownHosts = parts.hosts.filter(({ name }) => parts.context.options.shard?.owns(name) !== false);
     this.lockstep = new Lockstep(this.ownHosts.map(({ name }) => name));

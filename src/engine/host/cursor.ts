@@ -2,6 +2,7 @@ import type { Located, Node, Task } from '../../playbook/types.ts';
 import type { Batch } from './batch.ts';
 import type { HostState } from '../task/host-state.ts';
 import type { Position, Round } from './lockstep.ts';
+import type { PendingHandlers } from './pending-handlers.ts';
 import type { Result } from '../task/result/result.ts';
 
 /** What follows a node, for prefetching. */
@@ -56,9 +57,24 @@ export interface Failure {
 export interface HostRun {
   readonly batch: Batch;
   readonly host: HostState;
+  /** Unset without a journal. */
+  readonly pending: PendingHandlers | undefined;
   nodes(nodes: readonly Node[], cursor: Cursor): Promise<void>;
   flush(path: Position): Promise<void>;
   together<T>(position: Position, step: (round: Round) => Promise<T>): Promise<T>;
   /** Fails the host at a task; the others too, for `run_once` and any_errors_fatal. */
   failAt(failure: Failure): never;
+}
+
+/**
+ * How a task ended for a host. A task that runs once is reported and counted for the first host. All hosts get the result of a `run_once` task, but only the
+ * first one that of a module which always runs once (add_host, pause).
+ */
+export interface TaskEnd {
+  readonly result: Result;
+  readonly once: boolean;
+  readonly own: boolean;
+  readonly absent: readonly HostState[];
+  readonly known: boolean;
+  readonly durationMs: number;
 }

@@ -39,7 +39,7 @@ const missing = ({ context: { options } }: Batch, { at }: Task, name: string): v
  * Searches lists from last to first, each from its start, for one handler with that name, and for all that listen to it; of several listeners with the same name,
  * the first (ansible.plugins.strategy.StrategyBase.search_handlers_by_notification).
  */
-const handlersFor = (batch: Batch, host: HostState, name: string): readonly Task[] => {
+export const handlersFor = (batch: Batch, host: HostState, name: string): readonly Task[] => {
   const handlers = batch.handlers.toReversed().flat();
   const chosen = handlers.find(handler => {
     const own = nameOf(batch, host, handler);
@@ -55,7 +55,7 @@ const handlersFor = (batch: Batch, host: HostState, name: string): readonly Task
 };
 
 /** A handler's name; undefined where it has none, or one that cannot be templated: then only its `listen` topics count. */
-const nameOf = ({ runner, context }: Batch, host: HostState, handler: Task): string | undefined => {
+export const nameOf = ({ runner, context }: Batch, host: HostState, handler: Task): string | undefined => {
   const { name, listen } = handler;
   if (!name) return undefined;
   try {

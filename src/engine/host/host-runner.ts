@@ -9,8 +9,19 @@ import type { Position, Round } from './lockstep.ts';
 import { requireTaskFitForShards } from './meetings.ts';
 import { runMeta } from './meta.ts';
 import { answer, notify } from './handlers.ts';
+import { PendingHandlers } from './pending-handlers.ts';
 import { failure, type Result, isChanged, isFailed, outcomeOf, statusOf } from '../task/result/result.ts';
-import { followedBy, type Remaining, type Cursor, type Failure, type Next, tasksOf, upcoming, type HostRun } from './cursor.ts';
+import {
+  followedBy,
+  type Remaining,
+  type Cursor,
+  type Failure,
+  type Next,
+  type TaskEnd,
+  tasksOf,
+  upcoming,
+  type HostRun,
+} from './cursor.ts';
 import type { Company, TaskRun } from '../task/task-run.ts';
 import { Chain } from '../remote/chain.ts';
 import { companyOf, linksAllowed } from './chaining.ts';
@@ -22,12 +33,15 @@ import { type Stumble, Trail } from './trail.ts';
 export class HostRunner implements HostRun {
   readonly batch: Batch;
   readonly host: HostState;
+  readonly pending: PendingHandlers | undefined;
   readonly #trail: Trail;
   readonly #chain: Chain | undefined;
   constructor(batch: Batch, host: HostState) {
     this.batch = batch;
     this.host = host;
-    this.#trail = new Trail(batch.context.options.journal, host);
+    const { journal } = batch.context.options;
+    this.pending = journal && new PendingHandlers(batch, host, journal);
+    this.#trail = new Trail(journal, host);
     const links = linksAllowed(batch);
     this.#chain = links > 0 ? new Chain(links) : undefined;
   }
@@ -68,7 +82,7 @@ export class HostRunner implements HostRun {
       await this.flush([index, 1]);
       throw error;
     }
-    await this.flush([index, 1]);
+    await this.flush([index, 1], index === this.batch.play.sections.length - 1);
   }
 
   /** Gives permits back at the end of what they were for. A host that is not healthy by then has failed, and no other may go on. */
@@ -148,25 +162,27 @@ export class HostRunner implements HostRun {
   }
 
   /** Handlers that this host was notified of, in the order they are defined; one pass. */
-  async flush(path: Position): Promise<void> {
+  async flush(path: Position, isLast = false): Promise<void> {
     const { batch, host } = this;
     answer(batch, host);
+    this.pending?.beginFlush(isLast);
     // A service that a handler restarts may write to disk what it has read from new files: those must not be lost in a crash when that is not.
     if (host.notified.size > 0) await syncDisks(batch.context, host.name);
     const handlers = batch.handlers.flat();
     for (const [index, handler] of handlers.entries()) {
       if (!host.notified.delete(handler)) continue;
       const remaining: Remaining = { nodes: handlers.slice(index + 1).filter(other => host.notified.has(other)), from: 0 };
-      await this.task(handler, { path: [...path, index], remaining, rescued: false, handler: true, guard: batch.play.keywords.guard });
+      const cursor = { path: [...path, index], remaining, rescued: false, handler: true, guard: batch.play.keywords.guard };
+      await (this.pending?.run(handler, () => this.task(handler, cursor)) ?? this.task(handler, cursor));
     }
+    this.pending?.endFlush(isLast);
   }
 
   async task(task: Task, cursor: Cursor): Promise<void> {
-    const { host } = this;
+    const { batch, host } = this;
     if (!cursor.handler && host.passesOver(task)) return;
     const { role } = task;
     if (role && !task.implicit && !cursor.handler && !role.allowDuplicates && host.hasDoneRole(role.key)) return;
-    const { batch } = this;
     const next = await this.together(cursor.path, round => {
       const take = (): Promise<Next | undefined> => this.#turn(task, round, cursor);
       return batch.context.options.overseer?.turn({ batch, host, task, round, cursor }, take) ?? take();
@@ -255,7 +271,9 @@ export class HostRunner implements HostRun {
       host.count(forgiven ? 'ignored' : status, isChanged(result));
       batch.context.options.emit({ type: 'outcome', outcome: outcomeOf(info, host.name, result, status, durationMs) });
     }
-    if (known && isChanged(result) && !isFailed(result)) notify(batch, host, task, info);
+    const notifies = known && isChanged(result) && !isFailed(result);
+    if (notifies) notify(batch, host, task, info);
+    this.pending?.conclude(task, result, status, notifies);
     if (status === 'failed' || (status === 'unreachable' && !forgiven)) batch.fail(host, info, result);
     if (status === 'unreachable' && !forgiven) {
       host.unreachable = true;
@@ -277,17 +295,4 @@ export class HostRunner implements HostRun {
     if (fatal) round.failAll(() => batch.failOthers(round.failed));
     return fatal;
   }
-}
-
-/**
- * How a task ended for a host. A task that runs once is reported and counted for the first host. All hosts get the result of a `run_once` task, but only the
- * first one that of a module which always runs once (add_host, pause).
- */
-interface TaskEnd {
-  readonly result: Result;
-  readonly once: boolean;
-  readonly own: boolean;
-  readonly absent: readonly HostState[];
-  readonly known: boolean;
-  readonly durationMs: number;
 }

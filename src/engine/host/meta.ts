@@ -19,6 +19,7 @@ export const runMeta = async (hostRun: HostRun, task: Task, round: Round, cursor
   if (skipped) return undefined;
   const act = verbs[verb];
   if (!act) throw new KplayError('E_SYNTAX', `invalid meta action requested: ${verb}`, { at: task.at });
+  if (['end_host', 'end_play', 'end_batch'].includes(verb)) hostRun.pending?.drop();
   return (await act(hostRun, task, cursor, round)) ?? undefined;
 };
 

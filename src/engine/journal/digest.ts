@@ -1,19 +1,39 @@
-import { hash } from 'node:crypto';
+import { createHmac, hash } from 'node:crypto';
 import type { Task } from '../../playbook/types.ts';
 import { VerbatimText } from '../../value/kinds.ts';
 import { VaultedText } from '../../value/vaulted.ts';
 import { namesSecret, type Secrets } from '../../model/secrets.ts';
 
+/** `filter` gets each key with its value, texts as strings. */
+const jsonOf = (value: unknown, filter: (key: string, item: unknown, isText: boolean) => unknown): string =>
+  JSON.stringify(value, (key, item: unknown) => {
+    if (item instanceof VaultedText) return filter(key, item.ciphertext, false);
+    if (item instanceof Map) return filter(key, Object.fromEntries(item), false);
+    const isText = typeof item === 'string' || typeof item === 'bigint' || item instanceof VerbatimText;
+    return filter(key, item instanceof VerbatimText ? item.text : isText ? String(item) : item, isText);
+  });
+
 /** Tells values apart. Secrets are left out, as a guess could be tried against a digest. */
 export const digest = (value: unknown, secrets: Secrets): string => {
-  const visible = (key: string, item: unknown): unknown => {
-    if (namesSecret(key)) return null;
-    if (item instanceof VaultedText) return item.ciphertext;
-    if (item instanceof Map) return Object.fromEntries(item);
-    const isText = typeof item === 'string' || typeof item === 'bigint' || item instanceof VerbatimText;
-    return isText ? secrets.mask(item instanceof VerbatimText ? item.text : String(item), 'given') : item;
-  };
-  return hash('sha256', JSON.stringify(value, visible), 'base64url').slice(0, 10);
+  const json = jsonOf(value, (key, item, isText) => (namesSecret(key) ? null : isText ? secrets.mask(String(item), 'given') : item));
+  return hash('sha256', json, 'base64url').slice(0, 10);
+};
+
+/** Tells values apart, secrets included. No guess can be tried against it without the key, which is not in the journal. */
+export const keyedDigest = (value: unknown, key: string): string =>
+  createHmac('sha256', key)
+    .update(Buffer.isBuffer(value) ? value : jsonOf(value, (_key, item) => item))
+    .digest('base64url')
+    .slice(0, 12);
+
+export const containsSecret = (value: unknown, secrets: Secrets): boolean => {
+  let isFound = false;
+  jsonOf(value, (key, item, isText) => {
+    const text = isText || typeof item === 'number' ? String(item) : '';
+    isFound ||= item !== undefined && (namesSecret(key) || secrets.mask(text) !== text);
+    return isFound ? undefined : item;
+  });
+  return isFound;
 };
 
 /** What stays of a task when its arguments are changed, or lines are added above it. */

@@ -13,6 +13,22 @@ export interface StepName {
   readonly once?: true;
   /** Where it must not run twice: a digest of what its task is called. */
   readonly command?: string;
+  /** Where it edits a file: a keyed digest of the arguments that decide the content. */
+  readonly edit?: string;
+}
+
+/** A handler that has to run on a host. It is known by its name, or if that is gone by what it does. */
+export interface Notification {
+  readonly id: number;
+  readonly on: string;
+  /** A digest of the play, and how many of its flushes were over. */
+  readonly play: string;
+  readonly flush: number;
+  /** Digests. */
+  readonly handler: string;
+  readonly action: string;
+  /** For messages. */
+  readonly title: string;
 }
 
 /** How a step ended. */
@@ -47,6 +63,12 @@ export type Entry =
   | ({ readonly type: 'step'; readonly ended?: Ending } & StepName)
   /** An act of a task is sent before that task's turn. */
   | { readonly type: 'ahead'; readonly host: string; readonly task: string }
+  /** An edit is about to be sent, in its turn or ahead of it. `after`: a keyed digest of the content that it writes; empty if none. */
+  | { readonly type: 'edit'; readonly on: string; readonly edit: string; readonly after: string }
+  /** Written before the act that may cause it is sent. */
+  | ({ readonly type: 'notify' } & Notification)
+  /** The handler has run, or the task has changed nothing after all. */
+  | { readonly type: 'handled'; readonly ids: readonly number[] }
   | { readonly type: 'healthy'; readonly guard: string; readonly on: string }
   | ({ readonly type: 'setback'; readonly host: string } & Setback);
 

@@ -1,7 +1,7 @@
 import type { OwedPermit, PermitLedger } from '../../guard/permit-types.ts';
 import type { Task } from '../../playbook/types.ts';
-import { digest, writtenOf } from './digest.ts';
-import type { Ending, EntrySink, Setback, StepName } from './entry.ts';
+import { digest, keyedDigest, writtenOf } from './digest.ts';
+import type { Ending, EntrySink, Notification, Setback, StepName } from './entry.ts';
 import type { Past } from './past.ts';
 import type { Questions } from './questions.ts';
 import type { Secrets } from '../../model/secrets.ts';
@@ -12,7 +12,17 @@ export interface Resumed {
   readonly questions: Questions;
 }
 
+/** Learns of a host's acts before the journal is flushed, so what it writes is there in time. */
+export interface ActWatcher {
+  acting(task: Task): void;
+  /** A step has ended with an answer. */
+  ended(task: Task, ending: Ending, hasActed: boolean): void;
+  /** While a handler runs that an earlier sitting left pending: the number of that entry. */
+  readonly notifiedAt: number | undefined;
+}
+
 interface HostProgress {
+  watcher?: ActWatcher;
   steps: number;
   current?: { readonly name: StepName; readonly task: Task; hasActed: boolean } | undefined;
   hasChanged: boolean;
@@ -24,11 +34,39 @@ export class Journal implements PermitLedger {
   readonly resumed: Resumed | undefined;
   readonly #sink: EntrySink;
   readonly #hosts = new Map<string, HostProgress>();
+  readonly #key: () => string;
+  #lastId: number;
 
-  constructor(sink: EntrySink, secrets: Secrets, resumed?: Resumed) {
+  /** `key`: gives the secret of keyed digests, the same in every sitting. */
+  constructor(sink: EntrySink, secrets: Secrets, resumed?: Resumed, key = (): string => '') {
+    this.#key = key;
+    this.#lastId = resumed?.past.lastId ?? 0;
     this.#sink = sink;
     this.secrets = secrets;
     this.resumed = resumed;
+  }
+
+  keyedDigest(value: unknown): string {
+    return keyedDigest(value, this.#key());
+  }
+  watch(host: string, watcher: ActWatcher): void {
+    this.#of(host).watcher = watcher;
+  }
+  notifiedAt(host: string): number | undefined {
+    return this.#of(host).watcher?.notifiedAt;
+  }
+  /** Returns its id. */
+  notify(notification: Omit<Notification, 'id'>): number {
+    const id = (this.#lastId += 1);
+    this.#sink.write({ type: 'notify', id, ...notification });
+    return id;
+  }
+  handled(ids: readonly number[]): void {
+    for (const id of ids) this.resumed?.past.notifications.delete(id);
+    if (ids.length > 0) this.#sink.write({ type: 'handled', ids });
+  }
+  editing(on: string, edit: string, after: Buffer | undefined): void {
+    this.#sink.write({ type: 'edit', on, edit, after: after ? this.keyedDigest(after) : '' });
   }
 
   /** A host is at one step at a time. */
@@ -45,7 +83,8 @@ export class Journal implements PermitLedger {
    * changed, though it finds nothing left to do.
    */
   acting(host: string, task: Task): void {
-    const { current } = this.#of(host);
+    const { current, watcher } = this.#of(host);
+    watcher?.acting(task);
     if (current?.task === task) current.hasActed = true;
     this.#sink.write(
       current?.task === task ? { type: 'act', ...current.name } : { type: 'ahead', host, task: digest(writtenOf(task), this.secrets) },
@@ -59,6 +98,7 @@ export class Journal implements PermitLedger {
   end(name: StepName, ended?: Ending): void {
     const progress = this.#of(name.host);
     const hasActed = this.hasActed(name.host);
+    if (ended && progress.current) progress.watcher?.ended(progress.current.task, ended, hasActed);
     progress.steps += 1;
     progress.hasChanged ||= hasActed && ended?.changed === true;
     progress.current = undefined;

@@ -1,5 +1,6 @@
 import type { OwedPermit } from '../../guard/permit-types.ts';
-import type { Ending, Entry, Setback, StepName } from './entry.ts';
+import type { Ending, Entry, Notification, Setback, StepName } from './entry.ts';
+import { PastEdits } from './past-edits.ts';
 
 /** One go at a run: its first, or one by `--resume`. */
 export interface Sitting {
@@ -25,14 +26,25 @@ export interface PastStep {
   /** In which sitting it last acted, and last ended; counted from 1, 0 is never. */
   actedIn: number;
   endedIn: number;
+  /** The number of the entry with which it last ended. */
+  endedAt?: number;
 }
+
+/** `at`: the number of its entry. */
+export type PastNotification = Notification & { readonly at: number };
 
 /** What a run had done when it is resumed. Steps are taken from it as hosts come to them. */
 export class Past {
+  readonly edits = new PastEdits();
+  /** Those whose handlers have yet to run, by id. */
+  readonly notifications = new Map<number, PastNotification>();
+  /** The highest id of a notification. */
+  lastId = 0;
+  #entries = 0;
   /** By host, or `ONCE`, then by key. */
   readonly #steps = new Map<string, Map<string, PastStep[]>>();
   readonly #changedIn = new Map<string, number>();
-  /** Each is a reason to ask once. */
+  /** Commands that the user has recognised in a task with other arguments. */
   readonly #namesakes = new Set<PastStep>();
   readonly #ahead = new Set<string>();
   readonly #owed = new Map<string, { readonly host: string; readonly step: PastStep; readonly permit: OwedPermit }>();
@@ -46,7 +58,11 @@ export class Past {
     const inOrder = new Map<string, PastStep[]>();
     const unsure = new Set<PastStep>();
     for (const entry of entries) {
+      const at = (this.#entries += 1);
       if (entry.type === 'ahead') this.#ahead.add(`${entry.task} ${entry.host}`);
+      else if (entry.type === 'edit') this.edits.sent(entry.on, entry.edit, entry.after);
+      else if (entry.type === 'notify') this.notifications.set((this.lastId = entry.id), { ...entry, at });
+      else if (entry.type === 'handled') for (const id of entry.ids) this.notifications.delete(id);
       else if (entry.type === 'healthy') this.settle(entry);
       else if (entry.type === 'setback') {
         if (isFinished) setBack(inOrder.get(entry.host) ?? [], entry);
@@ -61,11 +77,15 @@ export class Past {
         else {
           unsure.delete(step);
           met.set(equal, index + 1);
-          if (entry.ended) ended(step, entry.ended, number);
+          if (entry.ended) {
+            ended(step, entry.ended, number, at);
+            this.edits.ended(entry, entry.ended);
+          }
           if (!inOrder.get(entry.host)?.push(step)) inOrder.set(entry.host, [step]);
         }
       }
     }
+    this.edits.endSitting();
     if (mayLackEnd) for (const step of unsure) sent(step, number);
   }
   #equalTo(name: StepName): PastStep[] {
@@ -91,11 +111,17 @@ export class Past {
     return this.#changedIn.get(host) ?? 0;
   }
   /** Has the task of this command sent another one, to which the host has not come? Then this may be the same with other arguments. */
-  takeNamesake(name: StepName): boolean {
-    const isIt = (step: PastStep): boolean => step.command === name.command && step.actedIn > 0 && !step.redo && !this.#namesakes.has(step);
-    const namesake = this.#left(ownerOf(name)).find(isIt);
+  hasNamesake(name: StepName): boolean {
+    return this.#namesakeOf(name) !== undefined;
+  }
+  /** The command was taken as done, so its namesake is accounted for. If it runs, it may be a new one, and the namesake may yet come. */
+  takeNamesake(name: StepName): void {
+    const namesake = this.#namesakeOf(name);
     if (namesake) this.#namesakes.add(namesake);
-    return namesake !== undefined;
+  }
+  #namesakeOf(name: StepName): PastStep | undefined {
+    const isIt = (step: PastStep): boolean => step.command === name.command && step.actedIn > 0 && !step.redo && !this.#namesakes.has(step);
+    return this.#left(ownerOf(name)).find(isIt);
   }
   /** Is something left that the host has done? */
   hasMore(host: string): boolean {
@@ -124,10 +150,10 @@ const nameOf = ({ guard, on }: Pick<OwedPermit, 'guard' | 'on'>): string => `${g
 
 const sent = (step: PastStep, actedIn: number): void =>
   void Object.assign(step, { ended: undefined, redo: undefined, isOpen: true, hasChanged: true, actedIn });
-const ended = (step: PastStep, ending: Ending, endedIn: number): void => {
+const ended = (step: PastStep, ending: Ending, endedIn: number, endedAt: number): void => {
   // An act that failed may have done a part of its work.
   const hasChanged = ending.changed === true || (ending.failed === true && step.hasChanged);
-  Object.assign(step, { ended: ending, redo: undefined, isOpen: false, hasChanged, attempts: 0, endedIn });
+  Object.assign(step, { ended: ending, redo: undefined, isOpen: false, hasChanged, attempts: 0, endedIn, endedAt });
 };
 
 /** Marks what a host has to do again. What it did behind the failure, it did because of it. */

@@ -9,6 +9,7 @@ export const DOUBTS = {
   stale: 'has run, but what it did or saw may not hold since the failure',
   notified: 'has run, but was notified again',
   changed: 'has run with other arguments',
+  edited: 'was sent before, and would edit its file a second time',
 } as const;
 export type Doubt = keyof typeof DOUBTS;
 

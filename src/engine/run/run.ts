@@ -42,6 +42,7 @@ export const run = async (given: RunOptions): Promise<{ readonly exitCode: numbe
   let cut: Cut | undefined;
   try {
     await runPlays(context, states);
+    if (exitCode(states) === EXIT.ok) warnOfPendingHandlers(options);
     // A plan changes nothing, not even that.
     if (context.options.overseer?.foresees !== true)
       await removeClaims(context.guardsUsed.values(), host => tookPart(states.get(host)) && !states.get(host)?.unreachable);
@@ -59,6 +60,15 @@ export const run = async (given: RunOptions): Promise<{ readonly exitCode: numbe
     emit({ type: 'run-end', exitCode: cut?.exitCode ?? exitCode(states), durationMs: clock.tick() - started });
   }
   return { exitCode: cut?.exitCode ?? exitCode(states) };
+};
+
+/** Handlers that an earlier sitting notified, and that this one had no place for. */
+const warnOfPendingHandlers = ({ journal, emit }: RunOptions): void => {
+  for (const [title, pending] of Map.groupBy(journal?.resumed?.past.notifications.values() ?? [], one => one.title)) {
+    const hosts = [...new Set(pending.map(({ on }) => on))].join(', ');
+    const cause = 'it is no longer in the playbook, or these hosts did not come to it';
+    emit({ type: 'warning', message: `the handler "${title}" was notified on ${hosts} and has not run: ${cause}. Run it by hand` });
+  }
 };
 
 /** How a run ends before its playbooks do. */

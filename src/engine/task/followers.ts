@@ -14,6 +14,7 @@ import { plannedContext } from './execution-context.ts';
 import { Keywords } from './keywords.ts';
 import { itemsOf, itemVars, labelOf, withNames } from './loop.ts';
 import { guardClientFor, intentionOf } from './module-runtime.ts';
+import { journallingEdits } from './resume/edits.ts';
 import type { RunContext } from './run-context.ts';
 import type { TaskRun } from './task-run.ts';
 import type { TaskRunner } from './task-runner.ts';
@@ -122,7 +123,8 @@ class Evaluation {
     // What is made once is large, and takes long.
     const ready = await module.prepare(args, { ...controller, once: () => Promise.reject(IN_TURN) });
     this.#requireCertain();
-    yield { task, item, module, ready, diff, acting: context.acting(host.name, task, infoOf(context, this.#taskRun, task)) };
+    const journalled = journallingEdits(module, args, host.name, options.journal);
+    yield { task, item, module: journalled, ready, diff, acting: context.acting(host.name, task, infoOf(context, this.#taskRun, task)) };
   }
 
   /** Also of what this host skips: where others run it, it must stay on their own machines. */

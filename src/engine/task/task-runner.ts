@@ -35,6 +35,7 @@ import { type PlannedContext, plannedContext } from './execution-context.ts';
 import type { ExecutionContext, Machine } from '../remote/targets.ts';
 import { learnFromItem, learnFromResult } from './secrets/learn.ts';
 import { isNoLog } from './resume/execution.ts';
+import { journallingEdits } from './resume/edits.ts';
 import { journalled } from './resume/step.ts';
 import { AFRESH, type Start, withRetries } from './retries.ts';
 import type { TaskRun } from './task-run.ts';
@@ -192,8 +193,9 @@ export class TaskRunner {
     const definition = this.#definition(taskRun, scope);
     if (!definition) throw new KplayError('E_SYNTAX', `couldn't resolve module/action '${task.action}'`, { at: task.at });
     const { value: args, tainted } = withTaint(scope, () => givenArguments(task, definition, templar, scope, this.context.checks));
+    const module = args instanceof KplayError ? definition : journallingEdits(definition, args, host.name, journal);
     const once = (): Promise<Result> =>
-      (overseer?.execute ?? execute)(this, taskRun, scope, definition, args, tainted).catch((error: unknown) => {
+      (overseer?.execute ?? execute)(this, taskRun, scope, module, args, tainted).catch((error: unknown) => {
         // The expressions of assert are the task's own, too.
         if (definition.kind === 'action' && isUnevaluated(error)) throw error;
         return failure(error);

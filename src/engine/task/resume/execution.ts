@@ -1,13 +1,14 @@
 import { isForeign, type ModuleDefinition } from '../../../model/catalog.ts';
 import { KplayError } from '../../../model/errors.ts';
-import type { Task } from '../../../playbook/types.ts';
+import { SpeculationRejected } from '../../../template/io.ts';
 import type { LayeredScope } from '../../../vars/layered.ts';
-import { digest, titleOf, writtenOf } from '../../journal/digest.ts';
+import { containsSecret, digest, titleOf, writtenOf } from '../../journal/digest.ts';
 import type { StepName } from '../../journal/entry.ts';
 import type { Journal } from '../../journal/journal.ts';
 import type { Arguments } from '../arguments.ts';
 import type { TaskRun } from '../task-run.ts';
 import type { TaskRunner } from '../task-runner.ts';
+import { editDigest, isEdit } from './edits.ts';
 
 /** A task whose `when` holds and whose arguments are known. */
 export interface Execution {
@@ -59,18 +60,40 @@ export const isNoLog = ({ runner, taskRun: { host, task }, scope, definition, ar
   }
 };
 
-export const stepName = (execution: Execution, { secrets, resumed }: Journal, isHidden: boolean): StepName => {
+export const stepName = (execution: Execution, journal: Journal, isHidden: boolean): StepName => {
   const { runner, taskRun, scope, definition, args } = execution;
+  const { secrets, resumed } = journal;
   const { host, task } = taskRun;
   const delegate = task.delegateTo && runner.keywords(host, task, scope).delegate();
-  const does = isHidden ? hiddenOf(task) : isEvaluated(execution) ? writtenOf(task) : [definition.name, args];
-  const name = {
-    host: host.name,
-    key: digest([does, delegate], secrets),
+  const about = {
     ...(isCommand(execution) && { command: digest(titleOf(task), secrets) }),
+    ...(isEdit(definition) && { edit: editDigest(journal, definition, args) }),
   };
-  // A host that holds a permit runs such a task for itself.
-  const isShared = taskRun.once === true && !runner.permits.isAlone(host.name) && resumed?.past.has(name) !== true;
-  return isShared ? { ...name, once: true } : name;
+  const named = (key: string): StepName => {
+    const name = { host: host.name, key, ...about };
+    // A host that holds a permit runs such a task for itself.
+    const isShared = taskRun.once === true && !runner.permits.isAlone(host.name) && resumed?.past.has(name) !== true;
+    return isShared ? { ...name, once: true } : name;
+  };
+  const does = [isEvaluated(execution) ? writtenOf(task) : [definition.name, args], delegate];
+  const context = isCommand(execution) ? contextOf(execution) : [];
+  const keyed = (): StepName => named(journal.keyedDigest([does, context]));
+  const plain = (): StepName => named(digest(does, secrets));
+  // It may be in the journal under another kind of key: `no_log` was added or removed, or an earlier kplay knew hidden steps by their titles.
+  const titled = (): StepName => named(digest([[...titleOf(task), ...task.args.keys()], delegate], secrets));
+  const earlier = resumed && [keyed(), plain(), ...(isHidden ? [titled()] : [])].find(name => resumed.past.has(name));
+  return earlier ?? (isHidden || context.length > 0 || containsSecret(does, secrets) ? keyed() : plain());
 };
-const hiddenOf = (task: Task): readonly unknown[] => [...titleOf(task), ...task.args.keys()];
+
+/** The items of a loop may differ in nothing but these. */
+const contextOf = ({ runner, taskRun: { task }, scope }: Execution): readonly unknown[] =>
+  [...task.environment, task.becomeUser, task.remoteUser].flatMap(keyword => {
+    if (keyword === undefined) return [];
+    try {
+      return [runner.context.pureTemplating.resolve(keyword.value, scope)];
+    } catch (error) {
+      // It differs each time, or the task fails of it in its turn.
+      if (error instanceof SpeculationRejected || error instanceof KplayError) return [keyword.value];
+      throw error;
+    }
+  });

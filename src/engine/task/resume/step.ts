@@ -1,3 +1,4 @@
+import type { AnyModule, ModuleDefinition } from '../../../model/catalog.ts';
 import { digest, writtenOf } from '../../journal/digest.ts';
 import type { Ending, StepName } from '../../journal/entry.ts';
 import type { Journal, Resumed } from '../../journal/journal.ts';
@@ -7,6 +8,7 @@ import { execute } from '../execute.ts';
 import { guardClientFor } from '../module-runtime.ts';
 import { failure, isChanged, isFailed, isHidden, isSkipped, isUnreachable, type Result } from '../result/result.ts';
 import { AFRESH, type Start } from '../retries.ts';
+import { contentAfter, isEdit } from './edits.ts';
 import { assumedResult, endingOf, resultOf } from './ending.ts';
 import { changesByActing, type Execution, isEvaluated, isNoLog, setsByChance, stepName } from './execution.ts';
 import { adoptJob, canAdopt, leftJobOf } from './left-job.ts';
@@ -28,19 +30,21 @@ class Step {
   readonly #noLog: boolean;
   readonly #name: StepName;
   readonly #past: PastStep | undefined;
+  /** A digest of the content that this edit was to leave in an earlier sitting. */
+  readonly #pastContent: string | undefined;
 
   constructor(execution: Execution, journal: Journal, noLog: boolean) {
     this.#execution = execution;
     this.#journal = journal;
     this.#noLog = noLog;
     this.#name = stepName(execution, journal, noLog);
+    this.#pastContent = journal.resumed?.past.edits.take(this.#name);
     this.#past = journal.resumed?.past.take(this.#name);
   }
 
   async take(attempts: Attempts): Promise<Result> {
     const { resumed } = this.#journal;
-    const { taskRun } = this.#execution;
-    this.#journal.begin(this.#name, taskRun.task);
+    this.#journal.begin(this.#name, this.#execution.taskRun.task);
     try {
       return (resumed && (await this.#fromPast(resumed))) ?? (await this.#run(attempts));
     } catch (error) {
@@ -58,10 +62,11 @@ class Step {
     }
     const replayed = this.#holds() ? this.#recorded() : undefined;
     if (replayed) return this.#replay(replayed);
-    const doubt = this.#name.command === undefined ? undefined : this.#doubt(past);
+    const doubt = this.#name.command === undefined ? await this.#doubtOfEdit() : this.#doubt(past);
     if (doubt === undefined) return undefined;
     const isProven = doubt === 'open' && (await this.#isProven());
     if (!isProven && (await questions.answer({ host: host.name, task: info, doubt })) === 'again') return undefined;
+    if (doubt === 'changed') past.takeNamesake(this.#name);
     const result = this.#recorded() ?? assumedResult(task, this.#past?.ended);
     this.#journal.end(this.#name, endingOf(this.#journal.secrets, task, result, false));
     return { ...result, isReplayed: true };
@@ -71,7 +76,9 @@ class Step {
   #holds(): boolean {
     const [journal, past, { host }] = [this.#journal, this.#past, this.#name];
     if (!past?.ended || past.redo) return false;
-    return !this.#execution.taskRun.info.handler || (!journal.hasChanged(host) && journal.resumed!.past.changedIn(host) <= past.endedIn);
+    if (!this.#execution.taskRun.info.handler) return true;
+    const isNotifiedSince = (journal.notifiedAt(host) ?? 0) > (past.endedAt ?? 0);
+    return !isNotifiedSince && !journal.hasChanged(host) && journal.resumed!.past.changedIn(host) <= past.endedIn;
   }
   #recorded(): Result | undefined {
     const ended = this.#past?.ended;
@@ -85,7 +92,7 @@ class Step {
   }
 
   #doubt(past: Resumed['past']): Doubt | undefined {
-    if (!this.#past) return past.takeNamesake(this.#name) ? 'changed' : undefined;
+    if (!this.#past) return past.hasNamesake(this.#name) ? 'changed' : undefined;
     const { isOpen, actedIn, ended, redo } = this.#past;
     if (isOpen) return 'open';
     if (actedIn === 0 || !ended || redo === 'failed') return undefined;
@@ -93,13 +100,30 @@ class Step {
   }
   /** By `creates` or `removes` the host itself tells that a command has done its work, though not what it printed. */
   async #isProven(): Promise<boolean> {
-    const { runner, taskRun, scope, definition, args } = this.#execution;
-    const { async: _async, ...task } = taskRun.task;
+    const { taskRun, definition, args } = this.#execution;
     const canTell = ['command', 'shell'].includes(definition.name) && (args['creates'] ?? args['removes']) !== undefined;
-    if (!canTell || task.register !== undefined) return false;
-    const checking = { ...taskRun, task: { ...task, checkMode: { value: true, at: task.at } } };
-    const seen = await execute(runner, checking, scope, definition, args, true);
+    if (!canTell || taskRun.task.register !== undefined) return false;
+    const seen = await this.#check(definition);
     return !isChanged(seen) && !isSkipped(seen) && !isFailed(seen);
+  }
+  /** There is none where the edit finds nothing to do, or would leave what it was to leave before. */
+  async #doubtOfEdit(): Promise<Doubt | undefined> {
+    const { definition } = this.#execution;
+    if (this.#pastContent === undefined || !isEdit(definition)) return undefined;
+    let after: Buffer | undefined;
+    const analyze: AnyModule['analyze'] = (...given) => {
+      const plan = definition.analyze(...given);
+      after = contentAfter(plan);
+      return plan;
+    };
+    // What fails here fails again when the step runs, and is reported there.
+    await this.#check({ ...definition, analyze }).catch(failure);
+    return after === undefined || this.#journal.keyedDigest(after) === this.#pastContent ? undefined : 'edited';
+  }
+  #check(module: ModuleDefinition): Promise<Result> {
+    const { runner, taskRun, scope, args } = this.#execution;
+    const { async: _async, ...task } = taskRun.task;
+    return execute(runner, { ...taskRun, task: { ...task, checkMode: { value: true, at: task.at } } }, scope, module, args, true);
   }
 
   async #run(attempts: Attempts): Promise<Result> {
@@ -117,10 +141,13 @@ class Step {
       await delay();
       await announce();
     };
-    const result = await attempts({ attempts: this.#past?.attempts ?? 0, hasChanged: this.#hasChanged(), between });
+    const hasChanged = this.#hasChanged();
+    const result = await attempts({ attempts: this.#past?.attempts ?? 0, hasChanged, between });
     // It may have run only for the secrets that its record lacks.
     const replayed = this.#holds() && !journal.hasActed(name.host) && !isUnreachable(result) ? this.#recorded() : undefined;
-    return replayed ? this.#replay(replayed) : this.#end(result);
+    if (replayed) return this.#replay(replayed);
+    const isEarlier = hasChanged && isChanged(result) && !journal.hasActed(name.host);
+    return { ...this.#end(result), ...(isEarlier && { isReplayed: true }) };
   }
   #hasChanged(): boolean {
     const { resumed, secrets } = this.#journal;

@@ -1,0 +1,165 @@
+import { KplayError } from '../../model/errors.ts';
+import type { Status } from '../../model/event.ts';
+import type { Source } from '../../model/source.ts';
+import type { Play, Task } from '../../playbook/types.ts';
+import { SpeculationRejected } from '../../template/io.ts';
+import { digest, writtenOf } from '../journal/digest.ts';
+import type { Ending, Notification } from '../journal/entry.ts';
+import type { ActWatcher, Journal } from '../journal/journal.ts';
+import type { PastNotification } from '../journal/past.ts';
+import type { HostState } from '../task/host-state.ts';
+import type { Result } from '../task/result/result.ts';
+import type { Batch } from './batch.ts';
+import { handlersFor, nameOf } from './handlers.ts';
+
+type Written = Pick<Notification, 'id' | 'handler'>;
+
+/**
+ * Keeps one host's notifications in the journal, from before the act that causes them until their handlers have run. A resumed run takes over those that are
+ * left, so they do not depend on the notifying task being met again.
+ */
+export class PendingHandlers implements ActWatcher {
+  notifiedAt: number | undefined;
+  readonly #batch: Batch;
+  readonly #host: HostState;
+  readonly #journal: Journal;
+  /** Of tasks that have sent an act and not ended, by their place: a task may be copied on its way. */
+  readonly #tentative = new Map<Source, { readonly written: readonly Written[]; hasChanged: boolean }>();
+  #confirmed: readonly Written[] = [];
+  #flushes = 0;
+  #acts = 0;
+  /** What the current flush takes over. */
+  #due: ReadonlyMap<Task, readonly PastNotification[]> = new Map();
+  /** Handlers that ran for an earlier sitting before the replay came to their notification. */
+  readonly #ranEarly = new Set<string>();
+
+  constructor(batch: Batch, host: HostState, journal: Journal) {
+    this.#batch = batch;
+    this.#host = host;
+    this.#journal = journal;
+    journal.watch(host.name, this);
+  }
+
+  acting(task: Task): void {
+    this.#acts += 1;
+    if (task.notify.length === 0 || this.#tentative.has(task.at) || task.changedWhen?.some(({ value }) => value === false)) return;
+    this.#tentative.set(task.at, { written: this.#write(task), hasChanged: false });
+  }
+  ended({ at }: Task, { changed, failed }: Ending, hasActed: boolean): void {
+    const tentative = this.#tentative.get(at);
+    if (tentative && changed && !failed) tentative.hasChanged = true;
+    else if (tentative?.hasChanged === false && hasActed) this.#withdraw(at);
+  }
+
+  /** A task has ended. `notifies`: it has notified its handlers. */
+  conclude(task: Task, { isReplayed }: Result, status: Status, notifies: boolean): void {
+    const tentative = this.#tentative.get(task.at);
+    // What a loop has changed before its failure stays changed.
+    const stays = notifies || status === 'unreachable' || (status === 'failed' && tentative?.hasChanged === true);
+    if (stays) {
+      this.#tentative.delete(task.at);
+      const written = tentative?.written.length ? tentative.written : notifies && !isReplayed ? this.#write(task) : [];
+      const known = new Set(this.#confirmed.map(({ handler }) => handler));
+      // One for each handler is enough: they all wait for the same flush.
+      this.#journal.handled(written.filter(({ handler }) => known.has(handler)).map(({ id }) => id));
+      this.#confirmed = [...this.#confirmed, ...written.filter(({ handler }) => !known.has(handler))];
+    } else this.#withdraw(task.at);
+    // Acts that were sent ahead of a failure were not made.
+    if (status === 'failed' || status === 'rescued') for (const at of this.#tentative.keys()) this.#withdraw(at);
+  }
+
+  /** Adds the handlers that earlier sittings left for this flush. The last one of a play also takes those whose own flush is gone. */
+  beginFlush(isLast: boolean): void {
+    const { notified } = this.#host;
+    const isDue = ({ play, flush }: Notification): boolean => isLast || (play === this.#playDigest() && flush <= this.#flushes);
+    this.#due = this.#inherited(isDue);
+    const isAnswered = (handler: Task): boolean => {
+      const name = this.#digestOf(handler);
+      return this.#ranEarly.has(name) && !this.#confirmed.some(one => one.handler === name);
+    };
+    if (this.#ranEarly.size > 0) for (const handler of this.#batch.handlers.flat().filter(isAnswered)) notified.delete(handler);
+    for (const handler of this.#due.keys()) {
+      if (!notified.has(handler)) this.#ranEarly.add(this.#digestOf(handler));
+      notified.add(handler);
+    }
+  }
+  async run(handler: Task, work: () => Promise<void>): Promise<void> {
+    const due = this.#due.get(handler) ?? [];
+    const [name, acts] = [this.#digestOf(handler), this.#acts];
+    this.notifiedAt = due.at(-1)?.at;
+    try {
+      await work();
+    } finally {
+      this.notifiedAt = undefined;
+    }
+    // A handler that acts now comes after everything that earlier sittings have changed.
+    const inherited = this.#acts > acts ? (this.#inherited(() => true).get(handler) ?? []) : due;
+    this.#journal.handled([...inherited, ...this.#confirmed.filter(one => one.handler === name)].map(({ id }) => id));
+    this.#confirmed = this.#confirmed.filter(one => one.handler !== name);
+  }
+  endFlush(isLast: boolean): void {
+    this.#flushes += 1;
+    if (isLast) this.drop();
+  }
+  /** The play is over for the host, and as in Ansible its notifications end with it. */
+  drop(): void {
+    this.#journal.handled(this.#confirmed.map(({ id }) => id));
+    this.#confirmed = [];
+  }
+
+  #withdraw(at: Source): void {
+    this.#journal.handled(this.#tentative.get(at)?.written.map(({ id }) => id) ?? []);
+    this.#tentative.delete(at);
+  }
+  #write(task: Task): readonly Written[] {
+    const handlers = new Set(this.#namesOf(task).flatMap(name => handlersFor(this.#batch, this.#host, name)));
+    return [...handlers].map(one => {
+      const title = this.#journal.secrets.mask(one.name?.value ?? one.action);
+      const about = { on: this.#host.name, play: this.#playDigest(), flush: this.#flushes, title };
+      const handler = this.#digestOf(one);
+      return { handler, id: this.#journal.notify({ ...about, handler, action: this.#actionOf(one) }) };
+    });
+  }
+  /** None where they need the task's own result, or a lookup that must run only once. */
+  #namesOf(task: Task): readonly string[] {
+    const { runner, context } = this.#batch;
+    try {
+      const scope = runner.variables.scope(this.#host, task, context.pureTemplating);
+      return task.notify.flatMap(({ value }) => [context.pureTemplating.resolve(value, scope)].flat().map(String));
+    } catch (error) {
+      if (error instanceof KplayError || error instanceof SpeculationRejected) return [];
+      throw error;
+    }
+  }
+
+  /** By handler, the notifications of earlier sittings that are for this play, or for one that is not to come. */
+  #inherited(isWanted: (notification: Notification) => boolean): ReadonlyMap<Task, readonly PastNotification[]> {
+    const all = [...(this.#journal.resumed?.past.notifications.values() ?? [])].filter(one => one.on === this.#host.name && isWanted(one));
+    // Gates and rollbacks have a label.
+    if (all.length === 0 || this.#batch.label !== '') return new Map();
+    const later = this.#plays().flatMap((_play, index) => (index < this.#batch.number ? [] : this.#playDigest(index)));
+    const handlers = this.#batch.handlers.toReversed().flat();
+    const found = all.flatMap(one => {
+      const handler = handlers.find(it => this.#digestOf(it) === one.handler) ?? handlers.find(it => this.#actionOf(it) === one.action);
+      return handler && !later.includes(one.play) ? [{ ...one, task: handler }] : [];
+    });
+    return Map.groupBy(found, ({ task }) => task);
+  }
+
+  #plays(): readonly Play[] {
+    return this.#batch.context.options.playbooks.flatMap(({ plays }) => plays);
+  }
+  /** It stays the same when other plays are added or removed. */
+  #playDigest(index = this.#batch.number - 1): string {
+    const plays = this.#plays();
+    const namesakes = plays.slice(0, index).filter(({ name }) => name === plays[index]?.name);
+    return digest([plays[index]?.name, namesakes.length], this.#journal.secrets);
+  }
+  #digestOf(handler: Task): string {
+    const name = nameOf(this.#batch, this.#host, handler);
+    return name === undefined ? this.#actionOf(handler) : digest([handler.role?.name, name], this.#journal.secrets);
+  }
+  #actionOf({ name: _name, ...handler }: Task): string {
+    return digest(writtenOf(handler), this.#journal.secrets);
+  }
+}

@@ -1,0 +1,31 @@
+import type { Ending, StepName } from './entry.ts';
+
+/** The edits of files that earlier sittings may have made, each with a digest of the content that it was to leave. */
+export class PastEdits {
+  /** By edit and host, oldest first. */
+  readonly #made = new Map<string, string[]>();
+  /** While a sitting is read: by host, those whose step has not ended. */
+  readonly #unanswered = new Map<string, Map<string, string[]>>();
+
+  sent(host: string, edit: string, after: string): void {
+    const ofHost = this.#unanswered.get(host) ?? new Map<string, string[]>();
+    this.#unanswered.set(host, ofHost.set(edit, [...(ofHost.get(edit) ?? []), after]));
+  }
+  ended({ host, edit }: StepName, { failed }: Ending): void {
+    // A failed edit writes nothing, and ends its chain.
+    if (failed) this.#unanswered.delete(host);
+    else if (edit !== undefined) this.#keep(host, edit);
+  }
+  endSitting(): void {
+    for (const [host, edits] of this.#unanswered) for (const edit of edits.keys()) this.#keep(host, edit);
+  }
+  #keep(host: string, edit: string): void {
+    const ofHost = this.#unanswered.get(host);
+    this.#made.set(`${edit} ${host}`, [...(this.#made.get(`${edit} ${host}`) ?? []), ...(ofHost?.get(edit) ?? [])]);
+    ofHost?.delete(edit);
+  }
+
+  take({ host, edit }: StepName): string | undefined {
+    return this.#made.get(`${edit} ${host}`)?.shift();
+  }
+}
