@@ -14,6 +14,8 @@ const ran = async (mode: { readonly check: boolean }, isGuarded: boolean, [fores
   const runtime = {
     guarded: () => isGuarded,
     permit: async () => void log.push('permit'),
+    isPaced: async () => isGuarded,
+    pace: (_module: unknown, work: () => unknown) => (log.push('turn'), work()),
     observations: { begin: () => ({}), end: () => undefined },
     acting: { begin: () => undefined, end: () => undefined },
   } as unknown as ModuleRuntime;
@@ -42,13 +44,20 @@ test('elsewhere it simply runs', async () => {
 });
 describe('on a guarded host', () => {
   test('one that would change nothing needs no permit, and is not run again', async () => {
-    expect(await ran({ check: false }, true, [SAME, CHANGED])).toEqual(['asked {"a": 1}', SAME]);
+    expect(await ran({ check: false }, true, [SAME, CHANGED])).toEqual(['turn', 'asked {"a": 1}', SAME]);
   });
   test.each([
     ['would change something', CHANGED],
     ['does not support check mode', SKIPPED],
     ['cannot tell', { failed: true }],
   ])('one that %s waits for its permit', async (_what, foreseen) => {
-    expect(await ran({ check: false }, true, [foreseen, CHANGED])).toEqual(['asked {"a": 1}', 'permit', 'run {"a": 1}', CHANGED]);
+    expect(await ran({ check: false }, true, [foreseen, CHANGED])).toEqual([
+      'turn',
+      'asked {"a": 1}',
+      'permit',
+      'turn',
+      'run {"a": 1}',
+      CHANGED,
+    ]);
   });
 });
