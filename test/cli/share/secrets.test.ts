@@ -7,6 +7,7 @@ import { text as readAll } from 'node:stream/consumers';
 import fc from 'fast-check';
 import { expect, onTestFinished, test } from 'vitest';
 import { encrypt } from '../../../src/vault/vault.ts';
+import { folderWith, galaxy, ONLY_HERE, packed } from '../../galaxy/_sources.ts';
 import { folder, kplay } from '../_kplay.ts';
 
 const RUNS = Number(process.env['KPLAY_SECRET_RUNS'] ?? 20);
@@ -126,10 +127,14 @@ test('no source, in no encoding, reaches a sink, and every file is private', { t
   await once(server, 'listening');
   onTestFinished(() => void server.close());
   const hook = `http://127.0.0.1:${(server.address() as AddressInfo).port}/`;
+  const roles = { 'acme.web': { '1.0.0': packed(folderWith({ 'meta/main.yml': 'dependencies: []\n' })) } };
+  const { url: galaxyUrl } = await galaxy({ roles });
   const middles = fc.array(MIDDLE, { minLength: NAMES.length, maxLength: NAMES.length });
   const property = fc.asyncProperty(middles, fc.constantFrom(...ENCODINGS), async (middle, encoding) => {
     const secret = Object.fromEntries(NAMES.map((source, at) => [source, ends(source).join(middle[at])])) as Record<Source, string>;
-    const dir = folder(projectOf(secret, encoding, hook));
+    const src = `${galaxyUrl.replace('//', `//ci:${encodeURIComponent(secret.url)}@`)}/roles/acme.web/1.0.0.tar.gz`;
+    const dir = folder({ ...projectOf(secret, encoding, hook), 'requirements.yml': JSON.stringify([{ name: 'VISIBLE', src }]) });
+    await kplay(dir, ['galaxy', 'install', '-r', 'requirements.yml'], ONLY_HERE);
     for (const name of ['hook', 'vault-pass', 'become-pass']) chmodSync(join(dir, name), 0o600);
     const given = ['site.yml', '-i', 'hosts.json', '-e', '@extra.json', '-e', JSON.stringify({ api_token: secret.typed })];
     const passwords = ['--vault-password-file', 'vault-pass', '--become-password-file', 'become-pass'];
@@ -147,7 +152,11 @@ test('no source, in no encoding, reaches a sink, and every file is private', { t
     );
     expect([...new Set(files.map(name => name.split('/')[0]))].toSorted()).toEqual(SINKS);
     expect(files.filter(name => (statSync(join(dir, 'out', name)).mode & 0o777) !== 0o600)).toEqual([]);
-    const sinks = [...files.map(name => [name, readFileSync(join(dir, 'out', name), 'utf8')]), ['webhook', posted.pop()]];
+    const sinks = [
+      ...files.map(name => [name, readFileSync(join(dir, 'out', name), 'utf8')]),
+      ['webhook', posted.pop()],
+      ['lock', readFileSync(join(dir, 'requirements.lock.json'), 'utf8')],
+    ];
     const found = sinks.map(([name, text = '']) => ({ name, isWritten: text.includes('VISIBLE'), leaks: tracesIn(text) }));
     expect(found.filter(({ isWritten, leaks }) => !isWritten || leaks.length > 0)).toEqual([]);
   });
