@@ -3,11 +3,12 @@ import { expect, test } from 'vitest';
 import { Secrets } from '../../src/model/secrets.ts';
 import { TextIndex } from '../../src/model/secrets/text-index.ts';
 
-const textOf = (minLength: number, maxLength: number) => fc.string({ unit: fc.constantFrom('a', 'b', '\u0161'), minLength, maxLength });
+/** Few pieces, so that entries share their beginnings and texts hold them. */
+const textOf = (maxLength: number) => fc.string({ unit: fc.constantFrom('aaaa', 'aaab', 'aaaa\u0161'), minLength: 1, maxLength });
 
 test('the index finds what a plain search finds', () => {
   fc.assert(
-    fc.property(fc.array(fc.tuple(textOf(4, 8), fc.constantFrom(1, 2))), textOf(0, 40), (entries, text) => {
+    fc.property(fc.array(fc.tuple(textOf(3), fc.constantFrom(1, 2))), textOf(8), (entries, text) => {
       const index = new TextIndex();
       for (const [one, flags] of entries) index.add(one, flags).flags |= flags;
       const found = entries.flatMap(([one, flags]) => (flags === 1 && text.includes(one) ? [[text.indexOf(one), one] as const] : []));
