@@ -35,7 +35,8 @@ const inProcesses = async (tasks: readonly object[], meanwhile: (dir: string) =>
     meanwhile(dir);
     return conductOver([shard(), shard()], partsOf(options, 2), settings, options, system);
   };
-  const emit: Io['emit'] = event => void (event.type === 'outcome' && told.push(`${event.outcome.host} ${event.outcome.result['msg']}`));
+  const emit: Io['emit'] = event =>
+    void (event.type === 'outcome' && told.push(settings.secrets.redact(`${event.outcome.host} ${event.outcome.result['msg']}`)));
   const io = { emit, signal: new AbortController().signal, terminal: {}, diagnose: () => undefined } as unknown as Io;
   return { exitCode: await runPlaybooks({ ...settings, runElsewhere }, io), told: told.toSorted() };
 };
@@ -49,6 +50,11 @@ test('shards have the variables, the environment and the vault passwords of the 
     exitCode: 2,
     told: ['a hello 1.0 -', 'a undefined', 'b a task on the controller cannot be done in shards', 'b hello 1.0 hush'],
   });
+});
+
+test("the controller's reports know the secrets that only a shard has met", async () => {
+  const tasks = [{ set_fact: { made: 'made-on-{{ inventory_hostname }}' }, no_log: true }, { debug: { msg: '{{ made }}' } }];
+  expect((await inProcesses(tasks)).told).toEqual(['a ********', 'a undefined', 'b ********', 'b undefined']);
 });
 
 test.for([
