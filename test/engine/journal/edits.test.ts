@@ -10,7 +10,7 @@ const numRuns = Number(process.env['KPLAY_KILLED_CHAINS'] ?? 60);
 
 const replace = (regexp: string, by: string): object => ({ replace: { path: 'f', regexp, replace: by }, notify: 'handler' });
 const line = (text: string, state = 'present'): object => ({ lineinfile: { path: 'f', line: text, state }, notify: 'handler' });
-const letter = fc.constantFrom('x', 'y', 'z');
+const letter = fc.constantFrom('x', 'x', 'y');
 const edit = fc.oneof(
   fc.tuple(letter, fc.constantFrom('x', 'y', 'xx', 'xy', 'yy')).map(([from, to]) => replace(from, to)),
   fc.tuple(letter, fc.constantFrom('present', 'absent')).map(([text, state]) => line(text, state)),
@@ -47,7 +47,9 @@ const killEverywhere = async (tasks: readonly object[]): Promise<number> => {
 };
 
 test('after a kill inside a chain, a resumed run leaves what an undisturbed one does, or asks', async () => {
-  const property = fc.asyncProperty(fc.array(edit, { minLength: 2, maxLength: 5 }), async tasks => void (await killEverywhere(tasks)));
+  // The first edit always acts, so the others travel as links.
+  const chains = fc.array(edit, { minLength: 1, maxLength: 4 }).map(edits => [line('first'), ...edits]);
+  const property = fc.asyncProperty(chains, async tasks => void (await killEverywhere(tasks)));
   await fc.assert(property, { numRuns });
 }, 3_600_000);
 
