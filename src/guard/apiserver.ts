@@ -88,7 +88,8 @@ const inspect = async (host: string, group: string, ask: GuardClient): Promise<I
   const servers = await serversOf(group, ask);
   const { own, down } = await look(host, servers, ask);
   const around = { down, peers: { own: host, hosts: new Map(servers.map(server => [server.name, server.host])) } };
-  if (own !== 'ready') return { ...around, condition: own === 'not ready' ? 'failing' : 'unknown' };
+  // Silence is a failure only where another server answers the same question.
+  if (own !== 'ready') return { ...around, condition: own === 'not ready' || down.length < servers.length - 1 ? 'failing' : 'unknown' };
   const isReady = (from: string, place: string) => async (): Promise<boolean> => (await servingAt(from, place, ask)) === 'ready';
   for (const { name, host: witness } of servers) {
     if (witness === undefined || witness === host || down.includes(name)) continue;

@@ -1,5 +1,5 @@
-import { type Cluster, look } from './etcd-cluster.ts';
-import { isStopped, type MemberHost, memberHostOf, registeredBy, stateAt, titles } from './etcd-members.ts';
+import { type Cluster, look, registeredFor } from './etcd-cluster.ts';
+import { isStopped, type MemberHost, memberHostOf, stateAt, titles } from './etcd-members.ts';
 import type { Component, GuardClient, Inspection } from './guard.ts';
 
 /** Each check opens a new connection: one that is open outlives a firewall rule and a deleted certificate. */
@@ -9,13 +9,15 @@ export const etcdComponent: Component = {
   async inspect(host, group, ask): Promise<Inspection | undefined> {
     const memberHost = await memberHostOf(host, ask, 'running');
     if (isStopped(memberHost)) return undefined;
-    const registered = await registeredBy(memberHost, ask);
+    const registered = await registeredFor(memberHost, group, ask);
     if (registered?.own === undefined) return { condition: 'unknown', down: [] };
     const cluster = await look(memberHost, registered, group, ask, new Set());
     const { ownState, peers } = cluster;
     const around = { down: titles(cluster.down), peers };
     const processes = memberHost.view?.processes ?? [];
-    if (ownState === 'leaderless' || ownState === 'unhealthy') return { ...around, condition: 'failing' };
+    // Silence is a failure only where another member answers the same question.
+    const isHung = ownState === 'silent' && cluster.down.length < cluster.voters.length - 1;
+    if (ownState === 'leaderless' || ownState === 'unhealthy' || isHung) return { ...around, condition: 'failing' };
     if (ownState === 'silent' || processes.some(({ hasLostData }) => hasLostData)) return { ...around, condition: 'unknown' };
 
     const question = { isLearner: registered.own.isLearner, path: cluster.healthPath };

@@ -131,6 +131,11 @@ describe.for([
     expect(seen.fewest).toBe(2);
   });
 
+  test('a member that hangs may be stopped for good', async () => {
+    const { time, play, stop } = setUp({ ...THREE, h3: 'frozen' });
+    expect(await time.until(play('h3', stop))).toBe('');
+  });
+
   test('nothing is paced in a bootstrap, and everything after it', async () => {
     const { time, all, start, restart, seen } = setUp({ h1: 'down', h2: 'down', h3: 'down' });
     await time.until(all(host => start(host).then(() => time.wait(5_000))));
