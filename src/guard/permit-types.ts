@@ -13,7 +13,7 @@ export const PAUSE_MS = 500;
 /** An act that may take something down. */
 export interface Act extends IntendedAct {
   readonly ask: GuardClient;
-  /** Tells whoever watches what it waits for. */
+  /** Reports what it waits for. */
   readonly waiting: (reason: string) => void;
 }
 /** A permit, as a task's host has it for the host that is acted on. */
