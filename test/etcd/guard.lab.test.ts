@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { setTimeout as after } from 'node:timers/promises';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
-import { tierOf } from '../setup/tiers.ts';
+import { isE2e } from '../setup/e2e.ts';
 import { everywhere, found, gateway, INVENTORY, MEMBERS, wipe } from './_cluster.ts';
 import { Sampler } from './_sampler.ts';
 
@@ -57,7 +57,7 @@ const STATES: readonly [state: string, bring: () => unknown][] = [
     },
   ],
 ];
-test.each(tierOf(process.env) === 'e2e' ? STATES : STATES.slice(0, 2))(
+test.each(isE2e ? STATES : STATES.slice(0, 2))(
   'two runs that restart all members at once leave a quorum of them, %s',
   async (state, bring) => {
     await bring();

@@ -2,12 +2,11 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
-import { tierOf } from '../setup/tiers.ts';
+import { isE2e } from '../setup/e2e.ts';
 import { everywhere, found, healthy, INVENTORY, kplay, MEMBERS, on, type Run, told, wipe } from './_cluster.ts';
 import { Sampler } from './_sampler.ts';
 
 vi.setConfig({ testTimeout: 600_000 });
-const isE2e = tierOf(process.env) === 'e2e';
 
 const directory = mkdtempSync(join(tmpdir(), 'kplay-pacing-'));
 const FILES = {

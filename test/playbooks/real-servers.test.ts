@@ -127,3 +127,17 @@ test("a process of the same name in a user's pod is not taken for the component"
   const own = (await render('component', 'own.j2')).replace(/\/(proc|var\/log)\//g, `${root}/$1/`);
   expect(execFileSync('sh', ['-c', `pidof() { echo 1 2 3; }\n${own}\nown kube-proxy`], { encoding: 'utf8' })).toBe('1\n2\n');
 });
+
+test("the smoke test does not wait for CoreDNS where DNS is not one of kplay's layers", async () => {
+  const cwd = folder({ hosts: INVENTORY, 'p.yml': JSON.stringify([{ hosts: 'a', gather_facts: false, roles: [join(ROLES, 'smoke')] }]) });
+  const options = ['-c', 'local', '-e', '{"kube_layers": ["network"]}', '--start-at-task', "Test the cluster's DNS"];
+  const { stdout } = await kplay(cwd, ['run', '-i', 'hosts', 'p.yml', ...options]);
+  expect(stdout).toMatch(/ok=0 +changed=0 +unreachable=0 +failed=0 +skipped=1 /);
+  expect(readFileSync(join(ROLES, 'smoke/tasks/main.yml'), 'utf8')).not.toMatch(/coredns/i);
+});
+
+test('a migration keeps multicast VRRP until all hosts switch together', async () => {
+  const conf = (vars: object): Promise<string> => render('loadbalancer', 'keepalived.conf.j2', vars);
+  expect(await conf({ preflight_migrates: true })).not.toContain('unicast');
+  expect(await conf({})).toMatch(/garp_master_refresh 5\s+unicast_src_ip/);
+});
