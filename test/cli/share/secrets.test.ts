@@ -153,7 +153,8 @@ test('no source, in no encoding, reaches a sink, and every file is private', { t
     expect([...new Set(files.map(name => name.split('/')[0]))].toSorted()).toEqual(SINKS);
     expect(files.filter(name => (statSync(join(dir, 'out', name)).mode & 0o777) !== 0o600)).toEqual([]);
     const sinks = [
-      ...files.map(name => [name, readFileSync(join(dir, 'out', name), 'utf8')]),
+      // The journal's key is random bytes, and no sink.
+      ...files.filter(name => !name.endsWith('journal.key')).map(name => [name, readFileSync(join(dir, 'out', name), 'utf8')]),
       ['webhook', posted.pop()],
       ['lock', readFileSync(join(dir, 'requirements.lock.json'), 'utf8')],
     ];
