@@ -1,6 +1,7 @@
+import { endpointOf } from '../model/endpoint.ts';
 import { type Cluster, look, registeredFor } from './etcd-cluster.ts';
-import { isStopped, type MemberHost, memberHostOf, stateAt, titles } from './etcd-members.ts';
-import type { Component, GuardClient, Inspection } from './guard.ts';
+import { type MemberHost, memberHostOf, stateAt, titles } from './etcd-members.ts';
+import type { Component, GuardClient, Inspection, Process } from './guard.ts';
 
 /** Each check opens a new connection: one that is open outlives a firewall rule and a deleted certificate. */
 export const etcdComponent: Component = {
@@ -8,7 +9,7 @@ export const etcdComponent: Component = {
   title: 'etcd',
   async inspect(host, group, ask): Promise<Inspection | undefined> {
     const memberHost = await memberHostOf(host, ask, 'running');
-    if (isStopped(memberHost)) return undefined;
+    if (!mayServe(memberHost)) return undefined;
     const registered = await registeredFor(memberHost, group, ask);
     if (registered?.own === undefined) return { condition: 'unknown', down: [] };
     const cluster = await look(memberHost, registered, group, ask, new Set());
@@ -35,6 +36,14 @@ export const etcdComponent: Component = {
       confirm: async () => (await Promise.all([isHealthyFrom(witness ?? memberHost), ask.hasFiles(host, files)])).every(Boolean),
     };
   },
+};
+
+/** A process that is called etcd and has neither of its ports open is no member, or not yet. */
+const mayServe = ({ view, access }: MemberHost): boolean => {
+  if (view === undefined) return true;
+  const [client, peer] = [access.client, access.peer].map(urls => urls.map(url => endpointOf(new URL(url)).port)) as [number[], number[]];
+  const isOpenFor = ({ ports }: Process): boolean => [...client, ...peer].some(port => ports?.has(port));
+  return client.some(port => view.ports.has(port)) || view.processes.some(isOpenFor);
 };
 
 /** From another host these lead to that host's own member. */

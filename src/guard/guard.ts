@@ -153,6 +153,8 @@ export interface Process {
   readonly config: string;
   /** The database that it has open is in no folder any more: it works until it ends, and then has nothing. */
   readonly hasLostData?: boolean;
+  /** TCP ports on which something listens in its network namespace. */
+  readonly ports?: ReadonlySet<number>;
   /** That database, as the process names it. */
   readonly database?: string;
   /** What its flags, variables and configuration file name, and its data directory, as paths of the host. */

@@ -41,6 +41,7 @@ describe.each(shells)('what a host shows on $name', ({ argv }) => {
       words: [expect.stringMatching('/etcd$'), '-c', WAITS, '--name', 'a b c', `--config-file=${config}`],
       environment: new Map([['ETCD_NAME', 'h=1']]),
       config: 'name: h1\nlisten-client-urls: http://127.0.0.1:2379',
+      ports: expect.any(Set),
       hostPaths: expect.arrayContaining([config]),
     });
   });

@@ -25,6 +25,7 @@ prefix=$(printf %s "$program" | tr a-z- A-Z_)_ kubelet=
 words() { { tr '\\n\\0' ' \\n' <"$1"; } 2>/dev/null; }
 # The UID of a pod from the API server has dashes, or underscores with the systemd cgroup driver. That of a static pod is a hash without either.
 api_pod() { sed -n '/kubepods/s/.*pod\\([0-9a-f]\\{8\\}[-_][-_0-9a-f]\\{27\\}\\).*/\\1/p' "$1/cgroup" 2>/dev/null | sed -n 1p; }
+listening() { cat "$1/net/tcp" "$1/net/tcp6" 2>/dev/null | sed -n 's/^ *[0-9]*: [0-9A-F]*:\\([0-9A-F]*\\) [0-9A-F]*:[0-9A-F]* 0A .*/'"$2"' \\1/p'; }
 for process in /proc/[0-9]*; do
   { IFS= read -r name <"$process/comm"; } 2>/dev/null || continue
   [ "$name" != kubelet ] || kubelet=yes
@@ -47,10 +48,11 @@ for process in /proc/[0-9]*; do
   [ -n "$file" ] || file=$(words "$process/environ" | sed -n "s/^\${prefix}CONFIG_FILE=//p")
   [ -z "$file" ] || sed 's/^/config /' "$process/root$file" 2>/dev/null
   ls -l "$process/fd" 2>/dev/null | sed -n -e '/\\/member\\/snap\\/db (deleted)$/s/.*/lost data/p' -e '/\\/member\\/snap\\/db$/s/.* -> /database /p'
+  listening "$process" own-port
   sed 's/^/mount /' "$process/mountinfo" 2>/dev/null
   sed 's/^/host-mount /' /proc/self/mountinfo 2>/dev/null
 done
-cat /proc/net/tcp /proc/net/tcp6 2>/dev/null | sed -n 's/^ *[0-9]*: [0-9A-F]*:\\([0-9A-F]*\\) [0-9A-F]*:[0-9A-F]* 0A .*/port \\1/p'
+listening /proc port
 sed -n '/|--/{s/.*|-- //;h;};/host LOCAL/{x;s/^/address /p;x;}' /proc/net/fib_trie 2>/dev/null
 sed -n 's/^\\([0-9a-f]\\{32\\}\\) .*/address \\1/p' /proc/net/if_inet6 2>/dev/null
 :`;
@@ -105,7 +107,7 @@ export const readHostView = (printed: string): HostView => {
   const starts = facts.flatMap(([kind], index) => (kind === 'process' ? [index] : []));
   return {
     processes: starts.map((from, index) => processOf(facts.slice(from, starts[index + 1]))),
-    ports: new Set(of('port').map(port => Number.parseInt(port, 16))),
+    ports: portsOf(of('port')),
     addresses: new Set(of('address').map(addressOf)),
     returning: of('returning'),
     stopped: of('stopped'),
@@ -122,6 +124,7 @@ const processOf = (facts: readonly (readonly [string, string])[]): Process => {
   const [database] = of('database');
   const texts = [...of('word'), ...of('env'), ...of('config'), database?.replace(/\/member\/snap\/db$/, '') ?? ''];
   return {
+    ports: portsOf(of('own-port')),
     hostPaths: hostPathsIn(texts, of('mount'), of('host-mount')),
     ...(database !== undefined && { database }),
     pid: Number(of('process')[0]),
@@ -131,6 +134,8 @@ const processOf = (facts: readonly (readonly [string, string])[]): Process => {
     ...(of('lost').length > 0 && { hasLostData: true }),
   };
 };
+
+const portsOf = (hex: readonly string[]): ReadonlySet<number> => new Set(hex.map(port => Number.parseInt(port, 16)));
 
 /** IPv6 addresses are 32 digits there; a URL has them as `new URL` writes them. */
 const addressOf = (text: string): string =>
