@@ -3,7 +3,9 @@ import {
   type Guard,
   type Health,
   type HandOverDelay,
+  type HostView,
   type Inspection,
+  type Peers,
   type Refused,
   type FinalVerdict,
   type Verdict,
@@ -81,13 +83,20 @@ const isServed = async (host: string, ask: GuardClient): Promise<boolean> => {
   return said === 'ready' || said === 'no rights';
 };
 
+/** Proof that no API server runs on a host now; under another name, it would still listen. */
+const isStoppedIn = (view: HostView | undefined, port: string): boolean => view?.processes.length === 0 && !view.ports.has(Number(port));
+const peersOf = (own: string, servers: readonly Server[]): Peers => ({
+  own,
+  hosts: new Map(servers.map(({ name, host }) => [name, host])),
+});
+
 const inspect = async (host: string, group: string, ask: GuardClient): Promise<Inspection | undefined> => {
   const view = viewIn(await ask.view(host, PROGRAM, 'running'));
   const port = portOf(host, ask);
-  if (view?.processes.length === 0 && !view.ports.has(Number(port))) return undefined;
+  if (isStoppedIn(view, port)) return undefined;
   const servers = await serversOf(group, ask);
   const { own, down } = await look(host, servers, ask);
-  const around = { down, peers: { own: host, hosts: new Map(servers.map(server => [server.name, server.host])) } };
+  const around = { down, peers: peersOf(host, servers) };
   // Silence is a failure only where another server answers the same question.
   if (own !== 'ready') return { ...around, condition: own === 'not ready' || down.length < servers.length - 1 ? 'failing' : 'unknown' };
   const isReady = (from: string, place: string) => async (): Promise<boolean> => (await servingAt(from, place, ask)) === 'ready';
@@ -108,13 +117,12 @@ export const apiserver: Guard = {
 
   async assess(host, group, ask, doubted = new Set()): Promise<Verdict> {
     const view = viewIn(await ask.view(host, PROGRAM));
-    const port = Number(portOf(host, ask));
-    const isStopped = view !== undefined && view.processes.length === 0 && !view.ports.has(port);
+    const isStopped = view !== undefined && isStoppedIn(view, portOf(host, ask));
     const isGone = isStopped && view.returning.length === 0;
     const servers = await serversOf(group, ask);
     const { own, down: fallen, areStarting, isVague } = await look(host, servers, ask);
     const down = [...new Set([...fallen, ...doubted])].filter(name => name !== host);
-    const peers = { own: host, hosts: new Map(servers.map(server => [server.name, server.host])) };
+    const peers = peersOf(host, servers);
     const granted = { permit: 'granted', down, peers } as const;
     // One that is down may be another run's to bring back.
     if (isGone) return view.stopped.length === 0 ? { permit: 'not needed' } : { ...granted, idle: true };

@@ -41,10 +41,10 @@ export const etcdComponent: Component = {
 /** A process that is called etcd and has neither of its ports open is no member, or not yet. */
 const mayServe = ({ view, access }: MemberHost): boolean => {
   if (view === undefined) return true;
-  const [client, peer] = [access.client, access.peer].map(urls => urls.map(url => endpointOf(new URL(url)).port)) as [number[], number[]];
-  const isOpenFor = ({ ports }: Process): boolean => [...client, ...peer].some(port => ports?.has(port));
-  return client.some(port => view.ports.has(port)) || view.processes.some(isOpenFor);
+  const isOpenFor = ({ ports }: Process): boolean => [...access.client, ...access.peer].some(url => ports?.has(portIn(url)));
+  return access.client.some(url => view.ports.has(portIn(url))) || view.processes.some(isOpenFor);
 };
+const portIn = (url: string): number => endpointOf(new URL(url)).port;
 
 /** From another host these lead to that host's own member. */
 const LOOPBACK = /\/\/(127\.|localhost\b|0\.0\.0\.0|\[::1?\])/;

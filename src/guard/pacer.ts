@@ -3,7 +3,7 @@ import { place, type Source } from '../model/source.ts';
 import { type Component, CONDITIONS, type Inspection, type Process, viewIn } from './guard.ts';
 import { type Act, GATE_MS, PAUSE_MS, type PermitOptions, SETTLE_MS } from './permit-types.ts';
 import type { Permits } from './permits.ts';
-import type { RequiredPermit } from './required-permits.ts';
+import { keyOf, type RequiredPermit } from './required-permits.ts';
 import { PATIENCE_MS, type Turn, Turns } from './turns.ts';
 
 /** How long the hosts stay in step for a member that restarts. After that its host goes on alone: a later task may start the member. */
@@ -208,7 +208,9 @@ export class Pacer {
       recovery: async waiting => {
         if (!(await this.#comesBack({ ...action, waiting }, before, (until ??= clock.tick() + GATE_MS))))
           throw new KplayError('E_GUARD', `${guard.name}: ${what}, and it did not come back within ${GATE_MS / 1000} s`, {
-            hint: `no other member was touched. Bring it back on ${on} (docker logs, journalctl) before you run this again; if it is meant to stay down, give the task \`guard: none\``,
+            hint:
+              `nothing else was taken down. Bring it back on ${on} (docker logs, journalctl) before you run this again; ` +
+              'if it is meant to stay down, give the task `guard: none`',
           });
         if (outages.get(keyOf(action)) === outage) outages.delete(keyOf(action));
       },
@@ -223,5 +225,3 @@ export class Pacer {
     this.#options.warn(`${guard.name}: ${message}`, task.at);
   }
 }
-
-export const keyOf = ({ guard, group }: RequiredPermit): string => `${guard.name} ${group}`;

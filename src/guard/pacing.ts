@@ -1,7 +1,7 @@
 import type { GuardClient } from './guard.ts';
-import { keyOf, type PacedAct, Pacer, type PacerOptions } from './pacer.ts';
+import { type PacedAct, Pacer, type PacerOptions } from './pacer.ts';
 import type { Permits } from './permits.ts';
-import { type Groups, type IntendedAct, isDeclaredHarmless, pacingGuards, type RequiredPermit } from './required-permits.ts';
+import { type Groups, type IntendedAct, isDeclaredHarmless, keyOf, pacingGuards, type RequiredPermit } from './required-permits.ts';
 import { mayAffect } from './used-paths.ts';
 
 /** On the hosts of a guarded group, every action is paced unless it is proven or declared to be harmless. One for each batch of a play. */

@@ -3,7 +3,7 @@ import { claim, withdraw } from './claiming.ts';
 import type { GuardClient, Granted, Peers, Refused, FinalVerdict } from './guard.ts';
 import { PermitQueue } from './permit-queue.ts';
 import { type Act, GATE_MS, type HeldPermit, type OwedPermit, PAUSE_MS, type PermitOptions, SETTLE_MS } from './permit-types.ts';
-import { guardNamed, type IntendedAct, type Scope, type RequiredPermit, requiredPermits } from './required-permits.ts';
+import { guardNamed, type IntendedAct, keyOf, type Scope, type RequiredPermit, requiredPermits } from './required-permits.ts';
 
 /** Disruption permits of one batch of a play, granted on what the hosts say when an act is due; of an exclusive guard, one at a time. */
 export class Permits {
@@ -24,7 +24,7 @@ export class Permits {
   needed(act: IntendedAct, ask: () => GuardClient): boolean {
     const all = requiredPermits(act, this.#options);
     for (const { guard, group, on } of all)
-      if (guard.exclusive) this.#options.guardsUsed.set(`${guard.name} ${group}`, { guard, group, on, ask });
+      if (guard.exclusive) this.#options.guardsUsed.set(keyOf({ guard, group }), { guard, group, on, ask });
     return all.length > 0;
   }
 
@@ -65,8 +65,8 @@ export class Permits {
   }
 
   /** The place of a permit in the queue, without one. Resolves to the function that gives it up. */
-  reserve({ guard, group }: RequiredPermit, waiting: () => void): Promise<() => void> {
-    return this.#turns.take(`${guard.name} ${group}`, waiting);
+  reserve(required: RequiredPermit, waiting: () => void): Promise<() => void> {
+    return this.#turns.take(keyOf(required), waiting);
   }
   /** A paced action has taken a member down: its host goes on alone, as if it had asked for a permit. */
   adopt(host: string, permit: Pick<HeldPermit, keyof RequiredPermit | 'ask' | 'granted' | 'free' | 'recovery'>): void {

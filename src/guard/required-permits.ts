@@ -32,6 +32,7 @@ export interface RequiredPermit {
   readonly on: string;
   readonly scope: Scope;
 }
+export const keyOf = ({ guard, group }: Pick<RequiredPermit, 'guard' | 'group'>): string => `${guard.name} ${group}`;
 
 /** An act as far as guards care before they are asked. */
 export interface IntendedAct {
