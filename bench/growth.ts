@@ -1,5 +1,5 @@
 // How CPU time and peak memory grow with the input: each case at 1 × and at 10 ×, on this machine alone.
-// Prints the table of docs/limits.md.
+// Prints the table of docs/reference/limits.md.
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -24,7 +24,7 @@ const { values: flags } = parseArgs({
     'kplay-runs': { type: 'string', short: 'k', default: '7' },
     /** Some parts of it, not all. */
     only: { type: 'string', multiple: true },
-    /** Into docs/performance.md. */
+    /** Into docs/reference/performance.md. */
     write: { type: 'boolean', default: false },
   },
 });
@@ -59,7 +59,7 @@ let different = false;
 const told = (cases: readonly Case[]): string => {
   different ||= cases.some(({ rows }) => rows.some(({ files = 'same' }) => files !== 'same'));
   if (flags.write) {
-    mkdirSync(join(home, 'docs/performance'), { recursive: true });
+    mkdirSync(join(home, 'docs/reference/performance'), { recursive: true });
     for (const each of cases) writeFileSync(join(home, 'docs', plotFile(each)), plot(each));
   }
   return cases.map(section).join('\n\n');
@@ -110,7 +110,7 @@ const conditions = (part: string): string => {
 const wanted = flags.only ?? Object.keys(PARTS);
 const unknown = wanted.filter(part => !(part in PARTS));
 if (unknown.length > 0) throw new Error(`--only takes ${Object.keys(PARTS).join(', ')}, not ${unknown.join(', ')}`);
-const page = join(home, 'docs/performance.md');
+const page = join(home, 'docs/reference/performance.md');
 try {
   for (const part of wanted) {
     const started = performance.now();

@@ -3,7 +3,7 @@ import { chmodSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, wr
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { cgroupsFor, makeCgroups, removeCgroups } from '../src/lab/cgroup.ts';
-import { freePort, keygen } from '../test/transport/_keys.ts';
+import { freePort, keygen } from '../test/hosts/transport/_keys.ts';
 
 export interface Place {
   readonly name: string;

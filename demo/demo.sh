@@ -69,7 +69,7 @@ cat <<'END'
   bin/kplay lab ssh h2 docker stop etcd                                            # then upgrade: refused, and why
   bin/kplay run etcd-backup.yaml                                                   # a verified snapshot, in backups/ beside the inventory
   npm run demo:cluster                                                             # all of Kubernetes, on six hosts
-  docs/runbooks.md                                                                 # when to use which
+  docs/reference/runbooks.md                                                                 # when to use which
 
   bin/kplay lab down                                                               # all of it is gone again
 END

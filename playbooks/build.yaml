@@ -1,4 +1,4 @@
-# A commit becomes an image in the registry, if its tests pass: docs/platform/delivery.md.
+# A commit becomes an image in the registry, if its tests pass: docs/guides/platform/delivery.md.
 #   kplay run build.yaml -e app=shop -e source=/srv/git/shop.git [-e revision=main] [-e version=1.4]
 - name: have a host to build on
   hosts: all

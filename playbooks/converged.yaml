@@ -1,4 +1,4 @@
-# Tells Prometheus that the nightly run has ended, and how. Without metrics in the inventory it asks no host. docs/platform/metrics.md
+# Tells Prometheus that the nightly run has ended, and how. Without metrics in the inventory it asks no host. docs/guides/platform/metrics.md
 #   kplay converge upkeep.yaml --afterwards converged.yaml
 - name: tell how the nightly run ended
   hosts: "{{ groups['masters'] | default([]) | first | default('!all') }}"

@@ -1,4 +1,4 @@
-# From now on etcd, and every snapshot of it, has Secrets only encrypted: docs/pki.md. Each API server is restarted twice, one at a time.
+# From now on etcd, and every snapshot of it, has Secrets only encrypted: docs/guides/certificates.md. Each API server is restarted twice, one at a time.
 #   kplay run encrypt.yaml
 - name: make a key
   hosts: masters

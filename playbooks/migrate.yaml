@@ -1,4 +1,4 @@
-# Moves a cluster from kube_defaults 1 to 2: upstream's images and release files, containerd 2, the systemd cgroup driver. See docs/migrate.md.
+# Moves a cluster from kube_defaults 1 to 2: upstream's images and release files, containerd 2, the systemd cgroup driver. See docs/guides/migrate-to-upstream-images.md.
 #   kplay run migrate.yaml        after kube_defaults=2 was set in the inventory
 - name: Check that the cluster can be migrated
   hosts: etcds:masters:nodes

@@ -1,4 +1,4 @@
-# metrics-server, node-problem-detector and a dashboard: docs/platform/addons.md.
+# metrics-server, node-problem-detector and a dashboard: docs/guides/platform/addons.md.
 - name: add-ons
   hosts: masters
   gather_facts: false

@@ -1,4 +1,4 @@
-# A git repository for each application, a push to which builds and deploys it: docs/platform/delivery.md.
+# A git repository for each application, a push to which builds and deploys it: docs/guides/platform/delivery.md.
 - name: delivery
   hosts: masters
   gather_facts: false

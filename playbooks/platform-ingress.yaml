@@ -1,4 +1,4 @@
-# One address at which applications are reached: docs/platform/ingress.md.
+# One address at which applications are reached: docs/guides/platform/ingress.md.
 - name: ingress
   hosts: masters
   gather_facts: false

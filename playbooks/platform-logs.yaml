@@ -1,4 +1,4 @@
-# A collector on each node → Kafka → an indexer → OpenSearch. docs/platform/logs.md
+# A collector on each node → Kafka → an indexer → OpenSearch. docs/guides/platform/logs.md
 - name: logs
   hosts: all
   gather_facts: false

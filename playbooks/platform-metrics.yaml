@@ -1,4 +1,4 @@
-# Metrics and alerts: node-exporter and checks on every host, Prometheus and Alertmanager on two, kube-state-metrics. docs/platform/metrics.md
+# Metrics and alerts: node-exporter and checks on every host, Prometheus and Alertmanager on two, kube-state-metrics. docs/guides/platform/metrics.md
 - name: see which hosts have metrics
   hosts: all
   gather_facts: false

@@ -1,4 +1,4 @@
-# Registries on the hosts of [registries], behind one address; they need no cluster. docs/platform/registry.md
+# Registries on the hosts of [registries], behind one address; they need no cluster. docs/guides/platform/registry.md
 - name: make sure that there can be a registry
   hosts: all
   gather_facts: false

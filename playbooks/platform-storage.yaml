@@ -1,4 +1,4 @@
-# Ceph on the hosts of [cephs], or one that is there; CephFS on masters and nodes; claims. docs/platform/storage.md
+# Ceph on the hosts of [cephs], or one that is there; CephFS on masters and nodes; claims. docs/guides/platform/storage.md
 # A host that does not answer drops out here, and the others are kept without it.
 - name: see who takes part in storage
   hosts: all

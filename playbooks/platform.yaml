@@ -1,4 +1,4 @@
-# What surrounds a cluster: the parts that platform_parts names in the inventory, each with a tag. docs/platform.md
+# What surrounds a cluster: the parts that platform_parts names in the inventory, each with a tag. docs/guides/platform/README.md
 #   kplay run platform.yaml
 #   kplay run platform.yaml --tags logs
 #   kplay run platform.yaml -e remove=logs        with its data, when the inventory no longer names it

@@ -1,4 +1,4 @@
-# Deletes the images that registry_keep lets go, and frees what no image needs. Pulls go on; pushes are refused meanwhile. docs/platform/registry.md
+# Deletes the images that registry_keep lets go, and frees what no image needs. Pulls go on; pushes are refused meanwhile. docs/guides/platform/registry.md
 #   kplay run registry-gc.yaml --check        tells which images would go
 #   kplay run registry-gc.yaml
 - name: collect the registry's garbage

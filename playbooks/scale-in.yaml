@@ -1,4 +1,4 @@
-# Hosts leave the cluster, with all they are in it. They are wiped last, when nothing needs them any more: see docs/scale.md.
+# Hosts leave the cluster, with all they are in it. They are wiped last, when nothing needs them any more: see docs/guides/add-and-remove-nodes.md.
 #   kplay run scale-in.yaml -e leaving=h6        or -e leaving=h6,h7
 - name: make sure that the hosts can leave
   hosts: "{{ leaving | default('all') }}"

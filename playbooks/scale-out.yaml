@@ -1,4 +1,4 @@
-# Hosts that the inventory has and the cluster does not, join it. Nobody else is touched but who must know them: see docs/scale.md.
+# Hosts that the inventory has and the cluster does not, join it. Nobody else is touched but who must know them: see docs/guides/add-and-remove-nodes.md.
 #   kplay run scale-out.yaml -e new=h7        or -e new=h7,h8
 - name: make sure that the new hosts can join
   hosts: "{{ new | default('all') }}"

@@ -1,4 +1,4 @@
-# Sends what arrives at the hosts of [balancers] to the nodes of several clusters, to each by its weight: docs/blue-green.md.
+# Sends what arrives at the hosts of [balancers] to the nodes of several clusters, to each by its weight: docs/guides/blue-green.md.
 #   kplay run traffic.yaml                                    as the inventory says
 #   kplay run traffic.yaml -e weights=blue:80,green:20        a fifth to green, and back if it answers badly
 #   kplay run traffic.yaml -e state=absent                    no balancers any more

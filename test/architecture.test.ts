@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { expect, test } from 'vitest';
-import { ROOMS } from '../src/cli/docs/rooms.ts';
+import { ROOMS } from '../scripts/layers.ts';
 
 const files = readdirSync('src', { recursive: true, encoding: 'utf8' }).filter(file => file.endsWith('.ts'));
 /** Code, not the data that ships with the playbooks. */

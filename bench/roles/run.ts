@@ -16,7 +16,7 @@ const { values: flags, positionals } = parseArgs({
     from: { type: 'string', default: 'https://github.com' },
     /** One tool, beside what the other one has left the last time. */
     only: { type: 'string' },
-    /** Into docs/ansible-differences.md. */
+    /** Into docs/reference/ansible-differences.md. */
     write: { type: 'boolean', default: false },
   },
 });
@@ -154,5 +154,5 @@ try {
 }
 const text = lines.join('\n');
 process.stdout.write(`${text}\n`);
-const page = join(home, 'docs/ansible-differences.md');
+const page = join(home, 'docs/reference/ansible-differences.md');
 if (flags.write) writeFileSync(page, withPart(readFileSync(page, 'utf8'), 'roles', text));

@@ -1,5 +1,5 @@
 import { loadWithCodeCache } from './startup/code-cache.ts';
-import type { Env } from './system.ts';
+import type { Env } from '../app/system.ts';
 import type * as Bundle from './bundle.ts';
 
 /** The bundle's file name, which has a hash of its content. The build defines it; it is undefined when the sources are run. */

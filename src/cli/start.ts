@@ -1,8 +1,8 @@
-import { EXIT } from './exit-codes.ts';
-import { keeperFolder } from './keeper/folder.ts';
+import { EXIT } from '../app/exit-codes.ts';
+import { keeperFolder } from '../app/daemon/folder.ts';
 import { bundleLoader } from './load-bundle.ts';
-import { packageInfo } from './package-info.ts';
-import type { System } from './system.ts';
+import { packageInfo } from '../app/package-info.ts';
+import type { System } from '../app/system.ts';
 import { processUsageSince } from './startup/process-usage.ts';
 
 // Not imported, for the reason given in main.ts.
@@ -22,7 +22,7 @@ export const start = async (argv: readonly string[]): Promise<number> => {
   const load = bundleLoader(process.env);
   const system = currentSystem(load);
   if (KEEPER_COMMANDS.includes(argv[0] ?? '') && existsSync(keeperFolder(system.env))) {
-    const { runInKeeper } = await import('./keeper/client.ts');
+    const { runInKeeper } = await import('../app/daemon/client.ts');
     const code = await runInKeeper(argv, system);
     if (code !== undefined) return code;
   }

@@ -1,5 +1,5 @@
 /**
- * The rules of looking ahead that are kept here and not by what is around it (docs/look-ahead.md, by its numbers). A run keeps all of them; a test takes one
+ * The rules of looking ahead that are kept here and not by what is around it (docs/concepts/look-ahead.md, by its numbers). A run keeps all of them; a test takes one
  * away to see the proof fail.
  */
 export interface LookAheadPolicy {

@@ -1,9 +1,9 @@
 import { KplayError } from '../model/errors.ts';
 import type { Catalog } from '../model/catalog.ts';
-import type { Task } from '../playbook/types.ts';
-import type { Scope } from '../value/scope.ts';
-import { toPlain } from '../value/plain.ts';
-import type { Value } from '../value/value.ts';
+import type { Task } from '../ansible/playbook/types.ts';
+import type { Scope } from '../ansible/value/scope.ts';
+import { toPlain } from '../ansible/value/plain.ts';
+import type { Value } from '../ansible/value/value.ts';
 
 const NAMES: readonly string[] = ['package', 'ansible.builtin.package', 'ansible.legacy.package'];
 

@@ -1,12 +1,12 @@
 import type { Catalog } from '../model/catalog.ts';
 import { KplayError } from '../model/errors.ts';
 import type { Source } from '../model/source.ts';
-import { isSet } from '../playbook/fields.ts';
-import type { Play, Task } from '../playbook/types.ts';
-import { moduleOf } from '../playbook/whose-module.ts';
-import type { Value } from '../value/value.ts';
+import { isSet } from '../ansible/playbook/fields.ts';
+import type { Play, Task } from '../ansible/playbook/types.ts';
+import { moduleOf } from '../ansible/playbook/whose-module.ts';
+import type { Value } from '../ansible/value/value.ts';
 
-/** One of several processes that run the same playbooks, each on its own hosts (docs/shards.md). */
+/** One of several processes that run the same playbooks, each on its own hosts (docs/guides/shards.md). */
 export interface Shard {
   /** Its place among those that have met. */
   readonly index: number;

@@ -1,8 +1,8 @@
 import { KplayError } from '../model/errors.ts';
-import { isTruthy } from '../value/kinds.ts';
-import { str } from '../value/repr.ts';
-import type { Dict, Value } from '../value/value.ts';
-import type { YamlNode } from '../yaml/node.ts';
+import { isTruthy } from '../ansible/value/kinds.ts';
+import { str } from '../ansible/value/repr.ts';
+import type { Dict, Value } from '../ansible/value/value.ts';
+import type { YamlNode } from '../ansible/yaml/node.ts';
 import type { Host } from './group.ts';
 import { type Inventory, safeGroupName, shortName } from './inventory.ts';
 

@@ -1,6 +1,6 @@
 import type { AddedHost } from '../model/module.ts';
-import { equals } from '../value/compare.ts';
-import type { Value } from '../value/value.ts';
+import { equals } from '../ansible/value/compare.ts';
+import type { Value } from '../ansible/value/value.ts';
 import { parseAddress } from './hostname.ts';
 import type { Inventory } from './inventory.ts';
 

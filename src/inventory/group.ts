@@ -1,4 +1,4 @@
-import type { Value } from '../value/value.ts';
+import type { Value } from '../ansible/value/value.ts';
 
 /** A host as the inventory knows it; `vars` are those of inventory files alone. */
 export class Host {

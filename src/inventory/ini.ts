@@ -1,9 +1,9 @@
 import { checkLimit } from '../model/limits/limits.ts';
 import { KplayError } from '../model/errors.ts';
 import type { Source } from '../model/source.ts';
-import { parseLiteral } from '../value/literal.ts';
-import { shlexSplit } from '../value/text/shlex.ts';
-import type { Value } from '../value/value.ts';
+import { parseLiteral } from '../ansible/value/literal.ts';
+import { shlexSplit } from '../ansible/value/text/shlex.ts';
+import type { Value } from '../ansible/value/value.ts';
 import { expandHosts } from './hostname.ts';
 import type { Inventory, Origin } from './inventory.ts';
 import { withLocation } from './with-location.ts';

@@ -5,10 +5,10 @@ import { isIpAddress } from './hostname.ts';
 import { Group, Host } from './group.ts';
 import { selectHosts } from './pattern.ts';
 import type { HostSelection } from './pattern.ts';
-import { merged } from '../value/merge.ts';
-import { unwrapText } from '../value/kinds.ts';
-import { repr } from '../value/repr.ts';
-import { type Dict, Float, type Value } from '../value/value.ts';
+import { merged } from '../ansible/value/merge.ts';
+import { unwrapText } from '../ansible/value/kinds.ts';
+import { repr } from '../ansible/value/repr.ts';
+import { type Dict, Float, type Value } from '../ansible/value/value.ts';
 
 /** The source that first names a host: its `inventory_file` and `inventory_dir`. */
 export interface Origin {

@@ -1,9 +1,9 @@
 import { KplayError } from '../model/errors.ts';
-import { jsonKey } from '../value/plain.ts';
-import { repr, str } from '../value/repr.ts';
-import { UnsafeText } from '../value/unsafe.ts';
-import { VaultedText, withCiphertext } from '../value/vaulted.ts';
-import type { Dict, Value } from '../value/value.ts';
+import { jsonKey } from '../ansible/value/plain.ts';
+import { repr, str } from '../ansible/value/repr.ts';
+import { UnsafeText } from '../ansible/value/unsafe.ts';
+import { VaultedText, withCiphertext } from '../ansible/value/vaulted.ts';
+import type { Dict, Value } from '../ansible/value/value.ts';
 import type { Group, Host } from './group.ts';
 import type { Inventory } from './inventory.ts';
 

@@ -3,7 +3,7 @@ import { KplayError } from '../model/errors.ts';
 import { fileAt } from '../model/file-at.ts';
 import { nearest } from '../model/text/nearest.ts';
 import { decodeText } from '../model/text/decode-text.ts';
-import { fnmatch } from '../value/text/fnmatch.ts';
+import { fnmatch } from '../ansible/value/text/fnmatch.ts';
 import type { Host } from './group.ts';
 import { parseAddress } from './hostname.ts';
 import type { Inventory } from './inventory.ts';

@@ -1,5 +1,5 @@
-import { str } from '../value/repr.ts';
-import type { Dict, Value } from '../value/value.ts';
+import { str } from '../ansible/value/repr.ts';
+import type { Dict, Value } from '../ansible/value/value.ts';
 import type { Inventory, Origin } from './inventory.ts';
 
 /**

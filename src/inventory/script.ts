@@ -1,11 +1,11 @@
 import { spawnSync } from 'node:child_process';
 import { KplayError } from '../model/errors.ts';
 import { startFailure } from '../model/program.ts';
-import { fromJson } from '../value/json.ts';
-import { markUnsafe } from '../value/unsafe.ts';
-import type { Dict, Value } from '../value/value.ts';
-import { withVaulted } from '../value/vaulted.ts';
-import type { Vault } from '../vault/vault.ts';
+import { fromJson } from '../ansible/value/json.ts';
+import { markUnsafe } from '../ansible/value/unsafe.ts';
+import type { Dict, Value } from '../ansible/value/value.ts';
+import { withVaulted } from '../ansible/value/vaulted.ts';
+import type { Vault } from '../ansible/vault/vault.ts';
 import type { Inventory, Origin } from './inventory.ts';
 
 /** 256 MB of JSON are some million hosts. */

@@ -3,9 +3,9 @@ import { dirname } from 'node:path';
 import { readFileSync } from '../model/files/reads.ts';
 import { decodeIni, decodeText } from '../model/text/decode-text.ts';
 import { KplayError } from '../model/errors.ts';
-import type { Vault } from '../vault/vault.ts';
-import type { YamlNode } from '../yaml/node.ts';
-import { parseYaml } from '../yaml/parse.ts';
+import type { Vault } from '../ansible/vault/vault.ts';
+import type { YamlNode } from '../ansible/yaml/node.ts';
+import { parseYaml } from '../ansible/yaml/parse.ts';
 import type { Inventory, Origin } from './inventory.ts';
 
 /** A file that several readers try: it is read, decrypted and parsed once. */

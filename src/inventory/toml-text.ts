@@ -1,7 +1,7 @@
 import { KplayError } from '../model/errors.ts';
-import { isText, textOf, typeName } from '../value/kinds.ts';
-import { str } from '../value/repr.ts';
-import type { Dict, Value } from '../value/value.ts';
+import { isText, textOf, typeName } from '../ansible/value/kinds.ts';
+import { str } from '../ansible/value/repr.ts';
+import type { Dict, Value } from '../ansible/value/value.ts';
 
 const LONGEST_INLINE = 100;
 const INDENT = '    ';

@@ -1,8 +1,8 @@
 import { KplayError } from '../model/errors.ts';
-import { isTruthy } from '../value/kinds.ts';
-import { str } from '../value/repr.ts';
-import type { YamlEntry, YamlNode } from '../yaml/node.ts';
-import { pythonClass } from '../yaml/python-class.ts';
+import { isTruthy } from '../ansible/value/kinds.ts';
+import { str } from '../ansible/value/repr.ts';
+import type { YamlEntry, YamlNode } from '../ansible/yaml/node.ts';
+import { pythonClass } from '../ansible/yaml/python-class.ts';
 import { expandHosts } from './hostname.ts';
 import type { Inventory, Origin } from './inventory.ts';
 import { withLocation } from './with-location.ts';

@@ -1,7 +1,7 @@
 import { chmod, mkdtemp, readdir, rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { makeDirectory } from '../model/files/make-directory.ts';
-import { raw, sh } from '../shell/sh.ts';
+import { raw, sh } from '../hosts/shell/sh.ts';
 import { writeFiles } from './files.ts';
 import { mirror } from './images/archive.ts';
 import { keyOf } from './images/cache.ts';

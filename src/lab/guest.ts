@@ -1,7 +1,7 @@
 import { readFile, readdir, rename, rm, truncate, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { addressNumber } from '../cluster/ipv4.ts';
-import { sh } from '../shell/sh.ts';
+import { sh } from '../hosts/shell/sh.ts';
 import { kindOf } from './kinds/index.ts';
 import type { Host, Lab } from './lab.ts';
 import { exists, requireMachine } from './machine.ts';

@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { appendFile, chmod, chown, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { makeDirectory } from '../model/files/make-directory.ts';
-import { sh } from '../shell/sh.ts';
+import { sh } from '../hosts/shell/sh.ts';
 import { BOOT, HOST_KEYS, USERS } from './base.ts';
 import { writeFiles } from './files.ts';
 import { makeKey } from './keys.ts';

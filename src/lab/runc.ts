@@ -1,4 +1,4 @@
-import { raw, sh } from '../shell/sh.ts';
+import { raw, sh } from '../hosts/shell/sh.ts';
 import { STRIP_SYS_RESOURCE } from './base.ts';
 import type { Files } from './files.ts';
 import { SYSTEM_PATH } from './run.ts';

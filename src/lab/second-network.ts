@@ -1,6 +1,6 @@
 import { addressNumber, addressText } from '../cluster/ipv4.ts';
 import { KplayError } from '../model/errors.ts';
-import { sh } from '../shell/sh.ts';
+import { sh } from '../hosts/shell/sh.ts';
 import type { Host, Lab } from './lab.ts';
 import { parseNetwork } from './lab.ts';
 

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { KplayError } from '../model/errors.ts';
-import { sh } from '../shell/sh.ts';
+import { sh } from '../hosts/shell/sh.ts';
 import { requireBehind } from './bridge.ts';
 import { isGuest, isGuestRunning } from './guest.ts';
 import type { Host, Lab } from './lab.ts';

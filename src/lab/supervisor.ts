@@ -1,6 +1,6 @@
 import { readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { sh } from '../shell/sh.ts';
+import { sh } from '../hosts/shell/sh.ts';
 import { cgroupsFor, isSystemdMachine, makeCgroups, removeCgroups } from './cgroup.ts';
 import { isGuest, isGuestRunning, startGuest, stopGuest } from './guest.ts';
 import { DATA } from './host.ts';

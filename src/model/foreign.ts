@@ -33,12 +33,12 @@ export interface ForeignResult {
   readonly how?: 'returned' | 'final' | 'raised';
 }
 
-/** As the user who logged in, or as the one that the task becomes, and with this environment (src/value). */
+/** As the user who logged in, or as the one that the task becomes, and with this environment (src/ansible/value). */
 export interface SentAs {
   readonly becomes: boolean;
   readonly environment?: unknown;
 }
-/** What an action plugin that others wrote may use. What it gets is values as templates have them (src/value). */
+/** What an action plugin that others wrote may use. What it gets is values as templates have them (src/ansible/value). */
 export interface ForeignTask extends Mode {
   /** Arguments and keywords by the names that Ansible gives them, and whether a host had a part in an argument. */
   readonly args: unknown;

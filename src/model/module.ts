@@ -168,7 +168,7 @@ export interface Module<Args extends z.ZodObject, Seen, Ready = z.output<Args>, 
   /** What probes would see after a successful `act`, exactly as the same user would see it. Those probes are not run again. */
   predict?(ready: Ready, seen: Seen, plan: Plan): readonly PredictedState[];
   /**
-   * Lets the act travel in a chain (docs/look-ahead.md). Undefined for one that starts a program of the user's, or that depends on more than its probes
+   * Lets the act travel in a chain (docs/concepts/look-ahead.md). Undefined for one that starts a program of the user's, or that depends on more than its probes
    * confirm: of a file that is its type, permissions, owner and content.
    */
   foresee?(ready: Ready, seen: Seen, plan: Plan): Foresight | undefined;
@@ -219,7 +219,7 @@ export interface ActionContext extends Controller {
   condition(expression: string): boolean;
   /** A variable as JSON; undefined if it is not defined. */
   variable(name: string): Plain | undefined;
-  /** The same as a template value (src/value). E_UNDEFINED if its definition uses an undefined variable. */
+  /** The same as a template value (src/ansible/value). E_UNDEFINED if its definition uses an undefined variable. */
   value(name: string): unknown;
   /** Renders a text, or all texts in a structure. */
   template(value: unknown): Plain;
@@ -251,7 +251,7 @@ export interface Action<Args extends z.ZodObject = z.ZodObject> extends ModuleIn
   readonly args: Args;
   /** Arguments that the action renders itself (assert's `that`, debug's `var`). */
   readonly raw?: readonly string[];
-  /** Arguments passed as template values (src/value) and not as JSON, where 1.0 is 1. */
+  /** Arguments passed as template values (src/ansible/value) and not as JSON, where 1.0 is 1. */
   readonly values?: readonly string[];
   /** What becomes of `ansible_facts` in its result: facts of the host unless it says so; `none`: it only shows them. */
   readonly facts?: 'set_fact' | 'include_vars' | 'none';

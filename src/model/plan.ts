@@ -1,7 +1,7 @@
 import type { Plain } from './module.ts';
 import type { Source } from './source.ts';
 
-/** What a run would do; docs/plan.md. */
+/** What a run would do; docs/guides/plans.md. */
 export interface Plan {
   /** All that took part, in the inventory's order. */
   readonly hosts: readonly string[];

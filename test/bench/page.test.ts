@@ -25,9 +25,9 @@ test('goals are read from where they were told, and the page lists those of all 
   expect(page).toContain('| start | ≤ 1 s | 2 s | missed |\n| copy | ≥ 80 | 90 |  |');
 });
 
-test('docs/performance.md has a place for each part', () => {
+test('docs/reference/performance.md has a place for each part', () => {
   const parts = ['files', 'mixed', 'loops', 'facts', 'large', 'delay', 'scale', 'copy', 'site'];
-  const page = readFileSync('docs/performance.md', 'utf8');
+  const page = readFileSync('docs/reference/performance.md', 'utf8');
   for (const name of parts) expect(withMeasured(page, name, 'new figures')).toContain('new figures');
 });
 

@@ -1,6 +1,6 @@
 import { Writable } from 'node:stream';
 import { runCli } from '../../src/cli/program.ts';
-import type { System } from '../../src/cli/system.ts';
+import type { System } from '../../src/app/system.ts';
 import type { Ran } from './_kplay.ts';
 import { around } from './_system.ts';
 

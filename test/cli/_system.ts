@@ -1,4 +1,4 @@
-import type { System } from '../../src/cli/system.ts';
+import type { System } from '../../src/app/system.ts';
 
 /** Around a command in this process that nobody watches. */
 export const around: Pick<System, 'signals' | 'terminal' | 'processUsage'> = {

@@ -1,8 +1,8 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { OPTIONS } from '../../src/cli/options/definitions/index.ts';
-import type { Option } from '../../src/cli/options/option.ts';
-import { folderWith } from '../galaxy/_sources.ts';
+import { OPTIONS } from '../../src/app/settings/definitions/index.ts';
+import type { Option } from '../../src/app/settings/option.ts';
+import { folderWith } from '../ansible/galaxy/_sources.ts';
 import { kplayHere } from './_in-process.ts';
 
 const CFG = `[defaults]

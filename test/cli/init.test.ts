@@ -1,9 +1,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { parseTargets } from '../../src/cli/init/targets.ts';
-import { freePort } from '../transport/_keys.ts';
-import { canRunSshd, type Sshd, startSshd } from '../transport/_sshd.ts';
+import { parseTargets } from '../../src/app/init/targets.ts';
+import { freePort } from '../hosts/transport/_keys.ts';
+import { canRunSshd, type Sshd, startSshd } from '../hosts/transport/_sshd.ts';
 import { kplayHere } from './_in-process.ts';
 import { folder, kplay } from './_kplay.ts';
 

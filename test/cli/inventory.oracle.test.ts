@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { Case } from '../inventory/_cases.ts';
 import { GOOD } from '../inventory/_cases.ts';
 import { laidOut, runInventories } from '../inventory/_oracle.ts';
-import { oracleBin } from '../yaml/_oracle.ts';
+import { oracleBin } from '../ansible/yaml/_oracle.ts';
 import { kplayHere } from './_in-process.ts';
 import { COMMANDS, CONSTRUCTED, PLUGINS, SCRIPTS, WITH_FILES } from './_inventories.ts';
 

@@ -2,7 +2,7 @@ import { execFile, spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { canUnshare } from '../transport/_shells.ts';
+import { canUnshare } from '../hosts/transport/_shells.ts';
 import { folder } from './_kplay.ts';
 
 const MAIN = join(import.meta.dirname, '../../dist/cli/main.js');

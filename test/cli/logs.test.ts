@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { appendFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { dockerLine, hostWith } from '../logs/_host.ts';
+import { dockerLine, hostWith } from '../cluster/logs/_host.ts';
 import { started } from './_kplay.ts';
 
 const LOG = 'containers/1/1-json.log';

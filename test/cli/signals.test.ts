@@ -3,8 +3,8 @@ import { EventEmitter, once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
-import { listenForInterruption } from '../../src/cli/signals.ts';
-import { isAlive } from '../transport/_shells.ts';
+import { listenForInterruption } from '../../src/app/signals.ts';
+import { isAlive } from '../hosts/transport/_shells.ts';
 import { folder, started } from './_kplay.ts';
 
 const fake = () => {

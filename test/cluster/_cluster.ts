@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, vi } from 'vitest';
 import { labHere, packages } from '../../src/lab/index.ts';
 import type { Event, Outcome } from '../../src/model/event.ts';
-import type { Report } from '../etcd/load.ts';
+import type { Report } from './etcd/load.ts';
 import type { Seen } from './probe.ts';
 
 /** A lab of its own, beside the one that the other tests share: six hosts with Docker. */
@@ -177,7 +177,7 @@ export const probe = (): (() => Promise<Seen>) => witness('test/cluster/probe.ts
 /** Ten writes a second to etcd, over TLS, and as many questions to every member. Trusts whom the last master trusts. */
 export const writer = (): (() => Promise<Report>) =>
   witness(
-    'test/etcd/load.ts',
+    'test/cluster/etcd/load.ts',
     MASTERS.map((_, index) => `https://${NETWORK}.${11 + index}:2379`),
     { LOAD_TLS: join(LAB, 'hosts', MASTERS[2], 'root/etc/kubernetes/pki/etcd') },
   );

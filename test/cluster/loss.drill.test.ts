@@ -27,7 +27,7 @@ import {
 } from './_cluster.ts';
 
 const MINUTES = 60_000;
-const PAGE = 'docs/loss.md';
+const PAGE = 'docs/guides/disaster-recovery.md';
 
 const ready = async (): Promise<readonly string[]> =>
   (await kubectl('get nodes --no-headers', 'h3')).split('\n').map(line => line.split(/\s+/)[1] ?? '');
@@ -43,7 +43,7 @@ const isWhole = async (): Promise<void> => {
   expect([told(again), changedBy(again)]).toEqual(['', []]);
 };
 
-/** Lines of the table in docs/loss.md, by what was lost. */
+/** Lines of the table in docs/guides/disaster-recovery.md, by what was lost. */
 const rows: string[] = [];
 const tell = (what: string, run: Run, cost: string): void => {
   rows.push(`| ${what} | ${run.seconds.toFixed(0)} s | ${cost} |`);
@@ -103,7 +103,7 @@ describe.runIf(process.env['KPLAY_LAB'])('what is lost', () => {
       expect(told(await kplayWith(moved, 'replace.yaml', '-e', 'lost=h1', '-e', 'by=h7'))).toContain('h1 works');
       await lab('down', 'h1');
       expect(told(await kplayWith(moved, 'replace.yaml', '-e', 'lost=h1', '-e', 'by=h7'))).toBe('');
-      // Names of members that are only read at the founding follow with the next site.yaml (docs/scale.md).
+      // Names of members that are only read at the founding follow with the next site.yaml (docs/guides/add-and-remove-nodes.md).
       expect(told(await kplayWith(moved, 'site.yaml'))).toBe('');
       expect(changedBy(await kplayWith(moved, 'site.yaml'))).toEqual([]);
       await lab('up', '1', '--docker');

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { images } from '../../src/lab/index.ts';
 import { hostOf, keyOf, knownHostsOf, labHere } from '../../src/lab/lab.ts';
-import { changedBy, kplay, REGISTRY, type Run, told } from '../etcd/_cluster.ts';
+import { changedBy, kplay, REGISTRY, type Run, told } from './etcd/_cluster.ts';
 import { execute } from '../tasks/_converge.ts';
 import { labShell } from '../tasks/_lab.ts';
 import { SCRATCH } from './_cluster.ts';

@@ -1,6 +1,6 @@
 import { Duplex } from 'node:stream';
 import type { Clock } from '../../src/model/clock.ts';
-import { CONFLICT_MESSAGE, CONFLICT_STATUS } from '../../src/shell/conflict.ts';
+import { CONFLICT_MESSAGE, CONFLICT_STATUS } from '../../src/hosts/shell/conflict.ts';
 import { KplayError } from '../../src/model/errors.ts';
 import type { Address, Connection, Connector, Request, Response } from '../../src/model/session.ts';
 

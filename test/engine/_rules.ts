@@ -1,12 +1,12 @@
 import { LOOK_AHEAD_POLICY, type LookAheadPolicy } from '../../src/engine/look-ahead-policy.ts';
 import type { RunOptions } from '../../src/engine/settings.ts';
 import type { Connector } from '../../src/model/session.ts';
-import { type ResolveOptions, Templar } from '../../src/template/templar.ts';
-import type { TemplateIo } from '../../src/template/io.ts';
-import type { Scope } from '../../src/value/scope.ts';
-import type { Value } from '../../src/value/value.ts';
+import { type ResolveOptions, Templar } from '../../src/ansible/template/templar.ts';
+import type { TemplateIo } from '../../src/ansible/template/io.ts';
+import type { Scope } from '../../src/ansible/value/scope.ts';
+import type { Value } from '../../src/ansible/value/value.ts';
 
-/** Numbers are those of docs/look-ahead.md. */
+/** Numbers are those of docs/concepts/look-ahead.md. */
 export type Rule = 1 | 2 | 3 | 4 | 5 | 6 | 7 | 8 | 9 | 10 | 11;
 
 const policy = (broken: keyof LookAheadPolicy) => (): Partial<RunOptions> => ({ lookAhead: { ...LOOK_AHEAD_POLICY, [broken]: false } });

@@ -5,16 +5,16 @@ import type { Event } from '../../src/model/event.ts';
 import { Inventory } from '../../src/inventory/inventory.ts';
 import type { Action } from '../../src/model/module.ts';
 import type { AnyModule } from '../../src/model/catalog.ts';
-import { type CompileOptions, diskFiles, type Files } from '../../src/playbook/options.ts';
-import { compilePlaybook } from '../../src/playbook/playbook.ts';
+import { type CompileOptions, diskFiles, type Files } from '../../src/ansible/playbook/options.ts';
+import { compilePlaybook } from '../../src/ansible/playbook/playbook.ts';
 import { catalog } from '../../src/tasks/index.ts';
 import { debug } from '../../src/tasks/flow/debug.ts';
 import { fail } from '../../src/tasks/flow/fail.ts';
 import { pause } from '../../src/tasks/flow/pause.ts';
 import { setFact } from '../../src/tasks/flow/set_fact.ts';
 import { waitForConnection } from '../../src/tasks/network/wait_for_connection.ts';
-import { Templar } from '../../src/template/templar.ts';
-import type { TemplateIo } from '../../src/template/io.ts';
+import { Templar } from '../../src/ansible/template/templar.ts';
+import type { TemplateIo } from '../../src/ansible/template/io.ts';
 import { anyModule } from '../../src/tasks/arguments/define.ts';
 import { fakeModules } from './_modules.ts';
 import { BREAKS, type Rule } from './_rules.ts';
@@ -22,7 +22,7 @@ import { Secrets } from '../../src/model/secrets.ts';
 
 export interface Options {
   readonly window?: number;
-  /** A rule of docs/look-ahead.md that the run breaks. */
+  /** A rule of docs/concepts/look-ahead.md that the run breaks. */
   readonly breaks?: Rule | undefined;
   readonly forks?: number;
   readonly check?: boolean;

@@ -6,11 +6,11 @@ import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { claimedScript, claimScript, readClaims, unclaimScript } from '../../src/engine/remote/claims.ts';
 import { readHostView, hostViewScript } from '../../src/engine/remote/host-processes.ts';
-import type { Claims, HostView } from '../../src/guard/guard.ts';
+import type { Claims, HostView } from '../../src/cluster/guard/guard.ts';
 import type { Connection } from '../../src/model/session.ts';
-import { ScriptCache } from '../../src/shell/script-cache.ts';
-import { requestFrame, remoteShellCommand } from '../../src/shell/remote-shell.ts';
-import { connectBy, tempFolder, shells } from '../transport/_shells.ts';
+import { ScriptCache } from '../../src/hosts/shell/script-cache.ts';
+import { requestFrame, remoteShellCommand } from '../../src/hosts/shell/remote-shell.ts';
+import { connectBy, tempFolder, shells } from '../hosts/transport/_shells.ts';
 
 const WAITS = 'echo up; read line';
 /** A program that is called etcd. */

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { onTestFinished } from 'vitest';
 import type { Plain } from '../../src/model/module.ts';
-import { askOracle } from '../yaml/_oracle.ts';
+import { askOracle } from '../ansible/yaml/_oracle.ts';
 import type { Case } from './_cases.ts';
 
 /** A folder with the case's files, and its sources there; gone when the test is over. */

@@ -7,8 +7,8 @@ import { inventoryJson, listHost, listInventory } from '../../src/inventory/list
 import { loadInventory } from '../../src/inventory/load.ts';
 import { readLimit, splitPattern } from '../../src/inventory/pattern.ts';
 import { KplayError } from '../../src/model/errors.ts';
-import { UnsafeText } from '../../src/value/unsafe.ts';
-import { Float } from '../../src/value/value.ts';
+import { UnsafeText } from '../../src/ansible/value/unsafe.ts';
+import { Float } from '../../src/ansible/value/value.ts';
 import { BAD, GOOD } from './_cases.ts';
 import { laidOut } from './_oracle.ts';
 

@@ -6,8 +6,8 @@ import type { Inventory } from '../../src/inventory/inventory.ts';
 import { graphInventory, inventoryJson, listInventory } from '../../src/inventory/listing.ts';
 import { loadInventory } from '../../src/inventory/load.ts';
 import { readLimit } from '../../src/inventory/pattern.ts';
-import type { Value } from '../../src/value/value.ts';
-import { oracleBin } from '../yaml/_oracle.ts';
+import type { Value } from '../../src/ansible/value/value.ts';
+import { oracleBin } from '../ansible/yaml/_oracle.ts';
 import { BAD, GOOD } from './_cases.ts';
 import { askInventories, laidOut } from './_oracle.ts';
 

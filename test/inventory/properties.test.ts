@@ -9,8 +9,8 @@ import { graphInventory, inventoryJson, listInventory, treeInventory } from '../
 import { loadInventory } from '../../src/inventory/load.ts';
 import { readLimit } from '../../src/inventory/pattern.ts';
 import { KplayError } from '../../src/model/errors.ts';
-import type { Value } from '../../src/value/value.ts';
-import { oracleBin } from '../yaml/_oracle.ts';
+import type { Value } from '../../src/ansible/value/value.ts';
+import { oracleBin } from '../ansible/yaml/_oracle.ts';
 import { type Answer, askInventories, type Question } from './_oracle.ts';
 
 /** Inventories to compare; a long run is asked for with KPLAY_INVENTORY_CASES=10000. */

@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import type { Inventory } from '../../src/inventory/inventory.ts';
 import { type LoadOptions, loadInventory } from '../../src/inventory/load.ts';
 import { tomlText } from '../../src/inventory/toml-text.ts';
-import { fromJson } from '../../src/value/json.ts';
-import type { Dict } from '../../src/value/value.ts';
+import { fromJson } from '../../src/ansible/value/json.ts';
+import type { Dict } from '../../src/ansible/value/value.ts';
 import { laidOut } from './_oracle.ts';
 
 const load = (files: Readonly<Record<string, string>>, options: LoadOptions = {}): Inventory =>

@@ -3,8 +3,8 @@ import { basename, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import type { Inventory } from '../../src/inventory/inventory.ts';
 import { loadInventory, type LoadOptions } from '../../src/inventory/load.ts';
-import { fromJson } from '../../src/value/json.ts';
-import type { Value } from '../../src/value/value.ts';
+import { fromJson } from '../../src/ansible/value/json.ts';
+import type { Value } from '../../src/ansible/value/value.ts';
 import { laidOut } from './_oracle.ts';
 
 const load = (files: Readonly<Record<string, string>>, options: LoadOptions = {}): Inventory =>

@@ -14,7 +14,7 @@ export interface Theme {
   readonly env: Readonly<Record<string, string>>;
   /** Shell text that makes a host of the lab fresh, beside the removal of its scratch folder. */
   readonly before: string;
-  /** Disagreements that are meant (docs/ansible-differences.md). */
+  /** Disagreements that are meant (docs/reference/ansible-differences.md). */
   readonly differs: readonly RegExp[];
 }
 

@@ -6,7 +6,7 @@
  */
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { oracleBin } from '../yaml/_oracle.ts';
+import { oracleBin } from '../ansible/yaml/_oracle.ts';
 import { compareInventories } from './corpora/inventories.ts';
 import { comparePlaybooks } from './corpora/playbooks.ts';
 import { type Project, projectsIn } from './corpora/projects.ts';

@@ -8,7 +8,7 @@ const textOf = (path: string): string => {
   return existsSync(file) ? readFileSync(file, 'utf8') : '';
 };
 /** All rows that tell Ansible from kplay: what it does, what kplay does, why, and what holds it. */
-const rows = [...textOf('docs/ansible-differences.md').matchAll(/^\| Ansible \|.*\n\| -.*\n((?:\|.*\n)*)/gm)]
+const rows = [...textOf('docs/reference/ansible-differences.md').matchAll(/^\| Ansible \|.*\n\| -.*\n((?:\|.*\n)*)/gm)]
   .flatMap(([, table = '']) => table.trimEnd().split('\n'))
   .map(row => row.slice(2, -2).split(' | '));
 

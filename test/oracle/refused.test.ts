@@ -2,19 +2,19 @@ import { readFileSync } from 'node:fs';
 import { Command } from 'commander';
 import { describe, expect, test } from 'vitest';
 import { COMMANDS } from '../../src/cli/commands/index.ts';
-import { addOptions } from '../../src/cli/options/command-line.ts';
+import { addOptions } from '../../src/cli/command-line.ts';
 import { Addresses, becomeOf, type Keyword } from '../../src/engine/remote/address.ts';
-import { KEYWORDS } from '../../src/playbook/keywords.ts';
-import { isStatement } from '../../src/playbook/modules.ts';
+import { KEYWORDS } from '../../src/ansible/playbook/keywords.ts';
+import { isStatement } from '../../src/ansible/playbook/modules.ts';
 import { catalog } from '../../src/tasks/index.ts';
-import { filterNames } from '../../src/template/filters/index.ts';
-import { lookupNames } from '../../src/template/lookups/index.ts';
-import { testNames } from '../../src/template/tests.ts';
-import { TaintTracker } from '../../src/value/scope.ts';
-import { askOracle, oracleBin } from '../yaml/_oracle.ts';
+import { filterNames } from '../../src/ansible/template/filters/index.ts';
+import { lookupNames } from '../../src/ansible/template/lookups/index.ts';
+import { testNames } from '../../src/ansible/template/tests.ts';
+import { TaintTracker } from '../../src/ansible/value/scope.ts';
+import { askOracle, oracleBin } from '../ansible/yaml/_oracle.ts';
 
-/** The rows of docs/ansible-differences.md's list: a kind and the names that kplay has not. */
-const lines = readFileSync(new URL('../../docs/ansible-differences.md', import.meta.url), 'utf8')
+/** The rows of docs/reference/ansible-differences.md's list: a kind and the names that kplay has not. */
+const lines = readFileSync(new URL('../../docs/reference/ansible-differences.md', import.meta.url), 'utf8')
   .split('## Refused\n')[1]!
   .split('\n')
   .filter(line => line.startsWith('| '))

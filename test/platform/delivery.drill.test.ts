@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { condaPrograms } from '../../src/lab/images/conda.ts';
 import { labHere } from '../../src/lab/index.ts';
-import { program } from '../kubernetes/_cluster.ts';
+import { program } from '../cluster/kubernetes/_cluster.ts';
 import { changedBy, command, kubectl, type Run, SCRATCH, told } from '../cluster/_cluster.ts';
 import { DIRECT, eventually, REGISTRY } from './_objects.ts';
 import { expectRefusal, MINUTES, smallCluster, twice, withVars } from './_platform.ts';

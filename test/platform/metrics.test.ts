@@ -36,7 +36,7 @@ test('a host checks what it has, and no more', async () => {
 });
 
 test('every alert is in the manual, and can be left out', async () => {
-  const [alerts, manual] = [await alertsWith(), readFileSync(join(HOME, 'docs/platform/metrics.md'), 'utf8')];
+  const [alerts, manual] = [await alertsWith(), readFileSync(join(HOME, 'docs/guides/platform/metrics.md'), 'utf8')];
   expect(alerts.filter(name => !manual.includes(`\`${name}\``))).toEqual([]);
   expect(await alertsWith({ metrics_without_alerts: alerts.filter(name => name !== 'EtcdDown') })).toEqual(['EtcdDown']);
 });

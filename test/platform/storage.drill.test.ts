@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { sh } from '../../src/shell/sh.ts';
+import { sh } from '../../src/hosts/shell/sh.ts';
 import { changedBy, everywhere, type Host, kplayWith, kubectl, lab, NETWORK, on, type Run, SCRATCH, told } from '../cluster/_cluster.ts';
 import { eventually, pullPlug } from './_objects.ts';
 import { expectRefusal, FRUGAL_CEPH, MINUTES, smallCluster, twice, withVars } from './_platform.ts';

@@ -3,7 +3,7 @@ import { chmodSync, existsSync, readFileSync, statSync, symlinkSync, writeFileSy
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { sh } from '../../src/shell/sh.ts';
+import { sh } from '../../src/hosts/shell/sh.ts';
 import { folder, kplay } from '../cli/_kplay.ts';
 
 const HOME = join(import.meta.dirname, '../..');

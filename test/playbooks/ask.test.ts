@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { expect, onTestFinished, test } from 'vitest';
 import { folder, kplay } from '../cli/_kplay.ts';
-import { serve } from '../http/_server.ts';
+import { serve } from '../hosts/http/_server.ts';
 
 const HOME = join(import.meta.dirname, '../..');
 

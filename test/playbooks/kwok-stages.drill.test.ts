@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process';
 import { expect, onTestFinished, test } from 'vitest';
-import { addNode, BUILD_MS, program, startCluster } from '../kubernetes/_cluster.ts';
+import { addNode, BUILD_MS, program, startCluster } from '../cluster/kubernetes/_cluster.ts';
 
 const PODS = '/api/v1/namespaces/default/pods';
 const SOON = { timeout: 120_000, interval: 250 };

@@ -1,8 +1,8 @@
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { folder, kplay } from '../cli/_kplay.ts';
-import { serve } from '../http/_server.ts';
-import { configOf, writeConfig } from '../kubernetes/_server.ts';
+import { serve } from '../hosts/http/_server.ts';
+import { configOf, writeConfig } from '../cluster/kubernetes/_server.ts';
 
 const ROLES = join(import.meta.dirname, '../../playbooks/roles');
 

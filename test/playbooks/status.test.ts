@@ -2,7 +2,7 @@ import { chmodSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { folder, kplay } from '../cli/_kplay.ts';
-import { serve } from '../http/_server.ts';
+import { serve } from '../hosts/http/_server.ts';
 
 type Answer = readonly [status: number, body: string];
 /** A server that answers by path. A port where nothing listens where there is nobody. */

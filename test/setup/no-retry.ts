@@ -1,7 +1,7 @@
 import { beforeAll, type RunnerTask } from 'vitest';
 
 /** A quorum that is lost one time in two is lost: these tests get one attempt, whatever their project or their own options allow. */
-const ABOUT_QUORUM = /^test\/(?:cluster|etcd|guard|operate)\//;
+const ABOUT_QUORUM = /^test\/(?:cluster|app\/operator)\//;
 
 const forbidRetries = (task: RunnerTask): void => {
   task.retry = 0;

@@ -17,7 +17,7 @@ test('npm test leaves out the drills and the listed files, and nothing else', ()
 });
 
 test('npm test keeps the tests of the guards, and a cluster', () => {
-  const kept = [...globSync('test/guard/*.test.ts'), 'test/etcd/guard.lab.test.ts', 'test/cluster/cluster.lab.test.ts'];
+  const kept = [...globSync('test/cluster/guard/*.test.ts'), 'test/cluster/etcd/guard.lab.test.ts', 'test/cluster/cluster.lab.test.ts'];
   expect(all('ci')).toEqual(expect.arrayContaining(kept));
   expect(caseCountsOf('ci', {})).not.toHaveProperty('KPLAY_MODEL_RUNS');
 });

@@ -11,27 +11,27 @@ export type Tier = (typeof TIERS)[number];
  * To move a file between the two tiers, add or remove its line.
  */
 export const E2E_ONLY: readonly string[] = [
-  'test/cli/run/callbacks.oracle.test.ts', // Faster: the tests of test/report.
-  'test/cli/run/converge.lab.test.ts', // Waits for cron and timers. Faster: converge.test.ts.
-  'test/cli/run/kills.lab.test.ts', // Faster: cli/journal/kills.test.ts, shell/temp-files.test.ts.
-  'test/cli/scenario/scenarios.lab.test.ts', // Boots labs of its own.
+  'test/app/run/callbacks.oracle.test.ts', // Faster: the tests of test/app/report.
+  'test/app/run/converge.lab.test.ts', // Waits for cron and timers. Faster: converge.test.ts.
+  'test/app/run/kills.lab.test.ts', // Faster: cli/journal/kills.test.ts, shell/temp-files.test.ts.
+  'test/app/scenario/scenarios.lab.test.ts', // Boots labs of its own.
   'test/cluster/preflight/preflight.lab.test.ts', // Faster: preflight.test.ts, inspection.test.ts.
   'test/cluster/traffic.lab.test.ts',
   'test/engine/task/lookahead.lab.test.ts', // Faster: lookahead.test.ts, chain.test.ts.
-  'test/etcd/backup.lab.test.ts', // A whole cluster is backed up and restored in test/cluster.
-  'test/etcd/damage.lab.test.ts', // Faster: the repair in cluster.lab.test.ts.
-  'test/etcd/founding.lab.test.ts', // Interrupted bootstraps. The other tests of test/etcd begin with a whole one.
-  'test/etcd/install.lab.test.ts', // The clusters in test/cluster install etcd, and converge.
-  'test/etcd/replace.lab.test.ts', // A member is replaced in servers.lab.test.ts.
-  'test/etcd/status.lab.test.ts', // Faster: playbooks/status.test.ts.
-  'test/etcd/systemd.lab.test.ts', // Repeats install and upgrade in another variant.
-  'test/kubernetes/kubectl.lab.test.ts', // Faster: kubeconfig.test.ts.
-  'test/kubernetes/sets.lab.test.ts',
-  'test/kubernetes/watched.lab.test.ts',
+  'test/cluster/etcd/backup.lab.test.ts', // A whole cluster is backed up and restored in test/cluster.
+  'test/cluster/etcd/damage.lab.test.ts', // Faster: the repair in cluster.lab.test.ts.
+  'test/cluster/etcd/founding.lab.test.ts', // Interrupted bootstraps. The other tests of test/cluster/etcd begin with a whole one.
+  'test/cluster/etcd/install.lab.test.ts', // The clusters in test/cluster install etcd, and converge.
+  'test/cluster/etcd/replace.lab.test.ts', // A member is replaced in servers.lab.test.ts.
+  'test/cluster/etcd/status.lab.test.ts', // Faster: playbooks/status.test.ts.
+  'test/cluster/etcd/systemd.lab.test.ts', // Repeats install and upgrade in another variant.
+  'test/cluster/kubernetes/kubectl.lab.test.ts', // Faster: kubeconfig.test.ts.
+  'test/cluster/kubernetes/sets.lab.test.ts',
+  'test/cluster/kubernetes/watched.lab.test.ts',
   'test/lab/kubernetes.lab.test.ts', // The clusters in test/cluster run these images.
   'test/lab/lifecycle.lab.test.ts', // Every lab test boots the lab.
   'test/lab/mirror/mirror.lab.test.ts', // servers.lab.test.ts installs from the mirror.
-  'test/operate/operate.lab.test.ts', // Faster: the other files of test/operate.
+  'test/app/operator/operate.lab.test.ts', // Faster: the other files of test/app/operator.
   'test/oracle/playbooks.lab.test.ts', // Faster: oracle/playbooks.test.ts, tasks/oracle.test.ts.
   'test/playbooks/host.lab.test.ts', // Boots a host of each kind.
   'test/playbooks/runtime.lab.test.ts', // Installs Docker on a bare host.
@@ -42,7 +42,7 @@ export const E2E_ONLY: readonly string[] = [
 ];
 
 /** Files that start no program, but are too slow for the quick tier. */
-const NOT_QUICK: readonly string[] = ['test/engine/task/lookahead.test.ts', 'test/guard/model.test.ts'];
+const NOT_QUICK: readonly string[] = ['test/engine/task/lookahead.test.ts', 'test/cluster/guard/model.test.ts'];
 
 /** How many cases generated tests try in the faster tiers. The full count is each test's own default. */
 const CASE_COUNTS: Readonly<Record<Tier, Readonly<Record<string, string>>>> = {

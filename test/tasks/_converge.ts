@@ -16,7 +16,7 @@ import {
   type Output,
   type Plain,
 } from '../../src/model/module.ts';
-import { fromPlain } from '../../src/value/value.ts';
+import { fromPlain } from '../../src/ansible/value/value.ts';
 import { mapProbes, type Probe, type ProbeKind, type Probes, type ProbeTree } from '../../src/model/probe.ts';
 
 /** A shell to try programs in: the machine's dash with coreutils, or busybox with nothing but its own applets. */

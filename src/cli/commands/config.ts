@@ -1,10 +1,10 @@
-import { withoutLogins } from '../../galaxy/address.ts';
-import { configWithOrigins } from '../options/config.ts';
-import type { configDump } from '../options/definitions/commands.ts';
-import { OPTIONS, type Options } from '../options/definitions/index.ts';
-import type { Option, ValuesOf } from '../options/option.ts';
-import { galaxyPaths, machineInventory, merge } from '../options/settings.ts';
-import type { System } from '../system.ts';
+import { withoutLogins } from '../../ansible/galaxy/address.ts';
+import { configWithOrigins } from '../../app/settings/config.ts';
+import type { configDump } from '../../app/settings/definitions/commands.ts';
+import { OPTIONS, type Options } from '../../app/settings/definitions/index.ts';
+import type { Option, ValuesOf } from '../../app/settings/option.ts';
+import { galaxyPaths, machineInventory, merge } from '../../app/settings/settings.ts';
+import type { System } from '../../app/system.ts';
 
 interface Setting {
   readonly name: string;

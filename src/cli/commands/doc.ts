@@ -4,13 +4,13 @@ import { didYouMean } from '../../model/text/nearest.ts';
 import { catalog } from '../../tasks/index.ts';
 import { type ArgumentDocs, type ModulePage, argumentDocs, moduleNotes } from '../docs/module-arguments.ts';
 import { foreignDocs } from '../docs/foreign-module.ts';
-import { loadConfig } from '../options/config.ts';
-import type { docs } from '../options/definitions/commands.ts';
-import type { ValuesOf } from '../options/option.ts';
-import { galaxyPaths } from '../options/settings.ts';
-import type { System } from '../system.ts';
+import { loadConfig } from '../../app/settings/config.ts';
+import type { docs } from '../../app/settings/definitions/commands.ts';
+import type { ValuesOf } from '../../app/settings/option.ts';
+import { galaxyPaths } from '../../app/settings/settings.ts';
+import type { System } from '../../app/system.ts';
 
-/** `kplay doc`: what docs/modules.md says, in a terminal, or what a module that others wrote says of itself. */
+/** `kplay doc`: what docs/reference/modules.md says, in a terminal, or what a module that others wrote says of itself. */
 export const printDocs = async (
   names: readonly string[],
   { list = false }: ValuesOf<typeof docs.options>,

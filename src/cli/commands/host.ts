@@ -2,17 +2,17 @@ import { resolve } from 'node:path';
 import { withoutCollection } from '../../model/builtin.ts';
 import { KplayError } from '../../model/errors.ts';
 import type { Fields } from '../../model/module.ts';
-import type { Io } from '../io.ts';
-import { loadConfig } from '../options/config.ts';
-import type { Options } from '../options/definitions/index.ts';
-import type { adHoc } from '../options/definitions/run.ts';
-import type { ValuesOf } from '../options/option.ts';
-import { type Settings, hostSettings } from '../options/settings.ts';
-import { type OutputStyle, withReports } from '../run/reports.ts';
-import type { System } from '../system.ts';
+import type { Io } from '../../app/io.ts';
+import { loadConfig } from '../../app/settings/config.ts';
+import type { Options } from '../../app/settings/definitions/index.ts';
+import type { adHoc } from '../../app/settings/definitions/run.ts';
+import type { ValuesOf } from '../../app/settings/option.ts';
+import { type Settings, hostSettings } from '../../app/settings/settings.ts';
+import { type OutputStyle, withReports } from '../../app/run/reports.ts';
+import type { System } from '../../app/system.ts';
 import { openingText } from './version.ts';
 
-type App = typeof import('../run/app.ts');
+type App = typeof import('../../app/run/app.ts');
 type Work = (app: App, settings: Settings, io: Io) => Promise<number>;
 
 const withHosts = async (flags: Options, style: OutputStyle, system: System, work: Work): Promise<number> => {
@@ -21,7 +21,7 @@ const withHosts = async (flags: Options, style: OutputStyle, system: System, wor
   return await withReports(settings, style, system, async io => {
     if (style !== 'none' && !settings.json) io.write(openingText('exec', settings.verbosity, config, system));
     for (const message of config.warnings) io.emit({ type: 'warning', message });
-    return await work(await import('../run/app.ts'), settings, io);
+    return await work(await import('../../app/run/app.ts'), settings, io);
   });
 };
 

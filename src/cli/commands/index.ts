@@ -1,13 +1,13 @@
 import { Argument } from 'commander';
 import { IMAGE_SETS, type ImageSet } from '../../lab/images/sets.ts';
 import { SCHEMAS, type SchemaName, schemaView, SHELLS, type Shell } from '../editors/choices.ts';
-import * as command from '../options/definitions/commands.ts';
-import * as galaxy from '../options/definitions/galaxy.ts';
-import { becoming, connection, hosts, vaultPasswords } from '../options/definitions/hosts.ts';
-import type { Options } from '../options/definitions/index.ts';
-import { newCluster } from '../options/definitions/init.ts';
-import { jobReports, testResults } from '../options/definitions/reports.ts';
-import { planned, planning } from '../options/definitions/plan.ts';
+import * as command from '../../app/settings/definitions/commands.ts';
+import * as galaxy from '../../app/settings/definitions/galaxy.ts';
+import { becoming, connection, hosts, vaultPasswords } from '../../app/settings/definitions/hosts.ts';
+import type { Options } from '../../app/settings/definitions/index.ts';
+import { newCluster } from '../../app/settings/definitions/init.ts';
+import { jobReports, testResults } from '../../app/settings/definitions/reports.ts';
+import { planned, planning } from '../../app/settings/definitions/plan.ts';
 import {
   adHoc,
   guardOverrides,
@@ -21,12 +21,12 @@ import {
   runView,
   tasks,
   verbose,
-} from '../options/definitions/run.ts';
-import { scenarios } from '../options/definitions/scenarios.ts';
-import { sharding } from '../options/definitions/shards.ts';
-import type { OptionGroup } from '../options/option.ts';
-import { atLeast } from '../options/value-types.ts';
-import type { System } from '../system.ts';
+} from '../../app/settings/definitions/run.ts';
+import { scenarios } from '../../app/settings/definitions/scenarios.ts';
+import { sharding } from '../../app/settings/definitions/shards.ts';
+import type { OptionGroup } from '../../app/settings/option.ts';
+import { atLeast } from '../../app/settings/value-types.ts';
+import type { System } from '../../app/system.ts';
 
 /** A command as it is typed, and what it does; or one that has commands of its own. */
 export interface CommandDefinition {

@@ -1,13 +1,13 @@
 import { KplayError } from '../../model/errors.ts';
-import { loadConfig } from '../options/config.ts';
-import type { inventoryFormat } from '../options/definitions/commands.ts';
-import type { Options } from '../options/definitions/index.ts';
-import type { ValuesOf } from '../options/option.ts';
-import { inventorySettings } from '../options/settings.ts';
-import type { InventoryFormat, InventoryView } from '../run/inventory-text.ts';
-import type { System } from '../system.ts';
+import { loadConfig } from '../../app/settings/config.ts';
+import type { inventoryFormat } from '../../app/settings/definitions/commands.ts';
+import type { Options } from '../../app/settings/definitions/index.ts';
+import type { ValuesOf } from '../../app/settings/option.ts';
+import { inventorySettings } from '../../app/settings/settings.ts';
+import type { InventoryFormat, InventoryView } from '../../app/run/inventory-text.ts';
+import type { System } from '../../app/system.ts';
 import { openingText } from './version.ts';
-import { writePrivately } from '../private-file.ts';
+import { writePrivately } from '../../app/private-file.ts';
 
 type InventoryFlags = Options & ValuesOf<typeof inventoryFormat.options>;
 
@@ -16,7 +16,10 @@ export const printInventory = async (group: string | undefined, flags: Inventory
   const view = viewOf(flags, group);
   const config = await loadConfig(system.cwd, system.env);
   const settings = await inventorySettings(flags, config, system);
-  const [{ inventoryText }, { Warnings }] = await Promise.all([import('../run/inventory-text.ts'), import('../../report/warnings.ts')]);
+  const [{ inventoryText }, { Warnings }] = await Promise.all([
+    import('../../app/run/inventory-text.ts'),
+    import('../../app/report/warnings.ts'),
+  ]);
   const warnings = new Warnings(text => void system.stderr.write(text), { color: false });
   system.stdout.write(openingText('inventory', settings.verbosity, config, system));
   const text = inventoryText(settings, view, formatOf(flags), {

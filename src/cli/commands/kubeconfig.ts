@@ -1,16 +1,16 @@
 import { contextName, kubeconfigText } from '../../cluster/kubeconfig.ts';
 import { KplayError } from '../../model/errors.ts';
-import { sh } from '../../shell/sh.ts';
-import { fetchAdminAccess } from '../kubeconfig/fetch.ts';
-import { mergeKubeconfig } from '../kubeconfig/merge.ts';
-import { loadConfig } from '../options/config.ts';
-import type { kubeconfigOutput } from '../options/definitions/commands.ts';
-import type { Options } from '../options/definitions/index.ts';
-import type { ValuesOf } from '../options/option.ts';
-import { hostSettings } from '../options/settings.ts';
-import { Project } from '../run/project.ts';
-import { withReports } from '../run/reports.ts';
-import type { System } from '../system.ts';
+import { sh } from '../../hosts/shell/sh.ts';
+import { fetchAdminAccess } from '../../app/kubeconfig/fetch.ts';
+import { mergeKubeconfig } from '../../app/kubeconfig/merge.ts';
+import { loadConfig } from '../../app/settings/config.ts';
+import type { kubeconfigOutput } from '../../app/settings/definitions/commands.ts';
+import type { Options } from '../../app/settings/definitions/index.ts';
+import type { ValuesOf } from '../../app/settings/option.ts';
+import { hostSettings } from '../../app/settings/settings.ts';
+import { Project } from '../../app/run/project.ts';
+import { withReports } from '../../app/run/reports.ts';
+import type { System } from '../../app/system.ts';
 
 export type KubeconfigFlags = Options & ValuesOf<typeof kubeconfigOutput.options>;
 

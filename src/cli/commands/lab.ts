@@ -15,10 +15,10 @@ import {
   sshCommand,
   up,
 } from '../../lab/index.ts';
-import { sh } from '../../shell/sh.ts';
-import type { labHosts } from '../options/definitions/commands.ts';
-import type { ValuesOf } from '../options/option.ts';
-import type { System } from '../system.ts';
+import { sh } from '../../hosts/shell/sh.ts';
+import type { labHosts } from '../../app/settings/definitions/commands.ts';
+import type { ValuesOf } from '../../app/settings/option.ts';
+import type { System } from '../../app/system.ts';
 
 /** On stderr, as scripts may read stdout. */
 const progressTo =

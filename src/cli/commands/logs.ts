@@ -1,21 +1,21 @@
-import type { LogHost } from '../../logs/host.ts';
-import { harmless, type Line, lineText, type Query, timeAt } from '../../logs/line.ts';
-import { LogReader } from '../../logs/reader.ts';
-import { findStore, type StoreAccess } from '../../logs/store-access.ts';
-import { StoredLines } from '../../logs/store.ts';
+import type { LogHost } from '../../cluster/logs/host.ts';
+import { harmless, type Line, lineText, type Query, timeAt } from '../../cluster/logs/line.ts';
+import { LogReader } from '../../cluster/logs/reader.ts';
+import { findStore, type StoreAccess } from '../../cluster/logs/store-access.ts';
+import { StoredLines } from '../../cluster/logs/store.ts';
 import { KplayError } from '../../model/errors.ts';
-import { realClock } from '../clock.ts';
-import { EXIT } from '../exit-codes.ts';
-import type { Io } from '../io.ts';
-import { loadConfig } from '../options/config.ts';
-import type { logLines } from '../options/definitions/commands.ts';
-import type { Options } from '../options/definitions/index.ts';
-import type { ValuesOf } from '../options/option.ts';
-import { hostSettings } from '../options/settings.ts';
-import { HostLinks } from '../run/host-links.ts';
-import { Project } from '../run/project.ts';
-import { withReports } from '../run/reports.ts';
-import type { System } from '../system.ts';
+import { realClock } from '../../app/clock.ts';
+import { EXIT } from '../../app/exit-codes.ts';
+import type { Io } from '../../app/io.ts';
+import { loadConfig } from '../../app/settings/config.ts';
+import type { logLines } from '../../app/settings/definitions/commands.ts';
+import type { Options } from '../../app/settings/definitions/index.ts';
+import type { ValuesOf } from '../../app/settings/option.ts';
+import { hostSettings } from '../../app/settings/settings.ts';
+import { HostLinks } from '../../app/run/host-links.ts';
+import { Project } from '../../app/run/project.ts';
+import { withReports } from '../../app/run/reports.ts';
+import type { System } from '../../app/system.ts';
 
 type LogFlags = Options & ValuesOf<typeof logLines.options>;
 interface Machine extends LogHost {

@@ -1,8 +1,8 @@
-import { CLUSTERS, MACHINES, asCluster, asMachine } from '../../operate/resources.ts';
-import { inventoryOf, machinesOf } from '../../operate/inventory.ts';
+import { CLUSTERS, MACHINES, asCluster, asMachine } from '../../app/operator/resources.ts';
+import { inventoryOf, machinesOf } from '../../app/operator/inventory.ts';
 import { KplayError } from '../../model/errors.ts';
-import { type DeclaredFlags, kubeconfigOf, withDeclared } from '../operate/declared.ts';
-import type { System } from '../system.ts';
+import { type DeclaredFlags, kubeconfigOf, withDeclared } from '../../app/operator/declared.ts';
+import type { System } from '../../app/system.ts';
 
 /** `kplay machines`: an inventory script's answer to --list, with the variables of all hosts, so that nobody asks for those of one. */
 export const printMachines = async (name: string, flags: DeclaredFlags, system: System): Promise<number> => {

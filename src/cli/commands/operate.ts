@@ -1,15 +1,15 @@
 import { randomBytes } from 'node:crypto';
 import { hostname } from 'node:os';
 import { resolve } from 'node:path';
-import { realClock } from '../clock.ts';
-import { type DeclaredFlags, kubeconfigOf, withDeclared } from '../operate/declared.ts';
-import { loadConfig } from '../options/config.ts';
-import type { operating } from '../options/definitions/commands.ts';
-import type { Options } from '../options/definitions/index.ts';
-import type { ValuesOf } from '../options/option.ts';
-import { hostSettings } from '../options/settings.ts';
-import { withReports } from '../run/reports.ts';
-import type { System } from '../system.ts';
+import { realClock } from '../../app/clock.ts';
+import { type DeclaredFlags, kubeconfigOf, withDeclared } from '../../app/operator/declared.ts';
+import { loadConfig } from '../../app/settings/config.ts';
+import type { operating } from '../../app/settings/definitions/commands.ts';
+import type { Options } from '../../app/settings/definitions/index.ts';
+import type { ValuesOf } from '../../app/settings/option.ts';
+import { hostSettings } from '../../app/settings/settings.ts';
+import { withReports } from '../../app/run/reports.ts';
+import type { System } from '../../app/system.ts';
 import { escapeControls } from '../../model/text/controls.ts';
 
 export type OperateFlags = Options & ValuesOf<typeof operating.options> & DeclaredFlags;
@@ -21,7 +21,7 @@ export const operateClusters = async (flags: OperateFlags, system: System): Prom
   const { namespace, inventories = resolve(system.cwd, 'inventories') } = flags;
   const kubeconfig = kubeconfigOf(flags, system.env);
   return await withReports(settings, 'none', system, async io => {
-    const [{ operate }, { handsOf }] = await Promise.all([import('../../operate/operate.ts'), import('../operate/hands.ts')]);
+    const [{ operate }, { handsOf }] = await Promise.all([import('../../app/operator/operate.ts'), import('../../app/operator/hands.ts')]);
     const log = (message: string): void => io.write(`${realClock.now().toISOString()} ${escapeControls(message)}\n`);
     const hands = handsOf({ flags, config, system, io, inventories, kubeconfig, namespace, log });
     const identity = `${hostname()}-${process.pid}-${randomBytes(3).toString('hex')}`;

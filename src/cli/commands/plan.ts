@@ -2,21 +2,21 @@ import { randomBytes } from 'node:crypto';
 import { resolve } from 'node:path';
 import { KplayError } from '../../model/errors.ts';
 import { escapeControls } from '../../model/text/controls.ts';
-import { HEAD, keptOptions, type PlanFile, readPlan, refuseUnwritable } from '../../plan/file.ts';
-import { Inputs } from '../../plan/inputs.ts';
-import { isRefused, planText } from '../../report/plan/text.ts';
-import { EXIT } from '../exit-codes.ts';
-import { withJournal } from '../journal/settings.ts';
-import { loadConfig } from '../options/config.ts';
-import type { Options } from '../options/definitions/index.ts';
-import type { planning } from '../options/definitions/plan.ts';
-import type { ValuesOf } from '../options/option.ts';
-import { playbookPath, runSettings } from '../options/settings.ts';
-import { withInventoryLock } from '../run/inventory-lock.ts';
-import { refuseApplied, runIdOf, writePlan } from '../run/plan-claim.ts';
-import { followPlan, makePlan } from '../run/plan.ts';
-import { withReports } from '../run/reports.ts';
-import type { System } from '../system.ts';
+import { HEAD, keptOptions, type PlanFile, readPlan, refuseUnwritable } from '../../engine/plan/file.ts';
+import { Inputs } from '../../engine/plan/inputs.ts';
+import { isRefused, planText } from '../../app/report/plan/text.ts';
+import { EXIT } from '../../app/exit-codes.ts';
+import { withJournal } from '../../app/journal/settings.ts';
+import { loadConfig } from '../../app/settings/config.ts';
+import type { Options } from '../../app/settings/definitions/index.ts';
+import type { planning } from '../../app/settings/definitions/plan.ts';
+import type { ValuesOf } from '../../app/settings/option.ts';
+import { playbookPath, runSettings } from '../../app/settings/settings.ts';
+import { withInventoryLock } from '../../app/run/inventory-lock.ts';
+import { refuseApplied, runIdOf, writePlan } from '../../app/run/plan-claim.ts';
+import { followPlan, makePlan } from '../../app/run/plan.ts';
+import { withReports } from '../../app/run/reports.ts';
+import type { System } from '../../app/system.ts';
 
 /** `kplay plan`. */
 export const planPlaybooks = async (

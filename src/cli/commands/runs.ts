@@ -1,17 +1,17 @@
 import { KplayError } from '../../model/errors.ts';
 import type { Event } from '../../model/event.ts';
-import { durationText } from '../../report/duration.ts';
-import { EXIT } from '../exit-codes.ts';
-import { eventsIn } from '../journal/events.ts';
-import { isAtWork } from '../journal/lock.ts';
-import { type KeptRun, keptRuns, runNamed, sittingsOf } from '../journal/read.ts';
-import { journalFolder } from '../journal/settings.ts';
-import type { Options } from '../options/definitions/index.ts';
-import type { runsView } from '../options/definitions/run.ts';
-import type { ValuesOf } from '../options/option.ts';
-import { viewSettings } from '../options/settings.ts';
-import { withReports } from '../run/reports.ts';
-import type { System } from '../system.ts';
+import { durationText } from '../../app/report/duration.ts';
+import { EXIT } from '../../app/exit-codes.ts';
+import { eventsIn } from '../../app/journal/events.ts';
+import { isAtWork } from '../../app/journal/lock.ts';
+import { type KeptRun, keptRuns, runNamed, sittingsOf } from '../../app/journal/read.ts';
+import { journalFolder } from '../../app/journal/settings.ts';
+import type { Options } from '../../app/settings/definitions/index.ts';
+import type { runsView } from '../../app/settings/definitions/run.ts';
+import type { ValuesOf } from '../../app/settings/option.ts';
+import { viewSettings } from '../../app/settings/settings.ts';
+import { withReports } from '../../app/run/reports.ts';
+import type { System } from '../../app/system.ts';
 import { escapeControls } from '../../model/text/controls.ts';
 
 type Search = ValuesOf<typeof runsView.options> & { readonly most: number };
@@ -99,6 +99,6 @@ export const showRun = async (id: string | undefined, flags: Options & { readonl
     for (const event of eventsIn(lines)) io.emit(event);
     return 0;
   });
-  if (flags.open) await (await import('../journal/browser.ts')).openInBrowser(page!, system);
+  if (flags.open) await (await import('../../app/journal/browser.ts')).openInBrowser(page!, system);
   return 0;
 };

@@ -1,9 +1,9 @@
-import { sh } from '../../shell/sh.ts';
-import { loadConfig } from '../options/config.ts';
-import type { Options } from '../options/definitions/index.ts';
-import { withReports } from '../run/reports.ts';
-import { runSettings } from '../options/settings.ts';
-import type { System } from '../system.ts';
+import { sh } from '../../hosts/shell/sh.ts';
+import { loadConfig } from '../../app/settings/config.ts';
+import type { Options } from '../../app/settings/definitions/index.ts';
+import { withReports } from '../../app/run/reports.ts';
+import { runSettings } from '../../app/settings/settings.ts';
+import type { System } from '../../app/system.ts';
 
 /** Shorter than for runs: people wait for the status, and waiting longer for a host that is off does not help. */
 const TIMEOUT_MS = 5000;
@@ -20,7 +20,7 @@ export const printStatus = async ({ apps, ...flags }: Options & { readonly apps?
   const extraVars = [JSON.stringify({ status_options: options }), ...(flags.extraVars ?? [])];
   const settings = await runSettings([apps ? 'status-apps.yaml' : 'status.yaml'], { ...flags, timeoutMs, extraVars }, config, system);
   return await withReports(settings, 'messages', system, async io => {
-    const { runPlaybooks } = await import('../run/app.ts');
+    const { runPlaybooks } = await import('../../app/run/app.ts');
     return await runPlaybooks(settings, io);
   });
 };

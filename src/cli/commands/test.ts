@@ -1,22 +1,22 @@
 import { relative } from 'node:path';
 import { sweepLabs } from '../../lab/test-labs.ts';
 import { KplayError } from '../../model/errors.ts';
-import { type ScenarioResult, scenarioReport } from '../scenario/report.ts';
-import { asKplayError, errorText, exitCodeOf } from '../known-errors.ts';
-import { type Config, loadConfig } from '../options/config.ts';
-import { connection } from '../options/definitions/hosts.ts';
-import type { Options } from '../options/definitions/index.ts';
-import type { scenarios } from '../options/definitions/scenarios.ts';
-import type { ValuesOf } from '../options/option.ts';
-import { hostSettings, semanticsOf } from '../options/settings.ts';
-import { readSource } from '../run/read-source.ts';
-import { findScenarios } from '../scenario/find.ts';
-import { runScenario, type Testing } from '../scenario/run.ts';
-import type { Scenario } from '../scenario/scenario.ts';
-import { listenForInterruption } from '../signals.ts';
-import type { System } from '../system.ts';
+import { type ScenarioResult, scenarioReport } from '../../app/scenario/report.ts';
+import { asKplayError, errorText, exitCodeOf } from '../../app/known-errors.ts';
+import { type Config, loadConfig } from '../../app/settings/config.ts';
+import { connection } from '../../app/settings/definitions/hosts.ts';
+import type { Options } from '../../app/settings/definitions/index.ts';
+import type { scenarios } from '../../app/settings/definitions/scenarios.ts';
+import type { ValuesOf } from '../../app/settings/option.ts';
+import { hostSettings, semanticsOf } from '../../app/settings/settings.ts';
+import { readSource } from '../../app/run/read-source.ts';
+import { findScenarios } from '../../app/scenario/find.ts';
+import { runScenario, type Testing } from '../../app/scenario/run.ts';
+import type { Scenario } from '../../app/scenario/scenario.ts';
+import { listenForInterruption } from '../../app/signals.ts';
+import type { System } from '../../app/system.ts';
 import { escapeControls } from '../../model/text/controls.ts';
-import { terminalWriter } from '../../report/paint.ts';
+import { terminalWriter } from '../../app/report/paint.ts';
 
 type TestFlags = Options & ValuesOf<typeof scenarios.options>;
 

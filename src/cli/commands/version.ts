@@ -1,8 +1,8 @@
 import { resolve } from 'node:path';
 import { ANSIBLE_CORE } from '../../model/semantics.ts';
-import { type Config, loadConfig } from '../options/config.ts';
-import { galaxyPaths, merge, semanticsOf } from '../options/settings.ts';
-import type { System } from '../system.ts';
+import { type Config, loadConfig } from '../../app/settings/config.ts';
+import { galaxyPaths, merge, semanticsOf } from '../../app/settings/settings.ts';
+import type { System } from '../../app/system.ts';
 
 /** `--version` of a command, as Ansible's programs answer: scripts look for the core's version and for the folders. */
 export const printVersion = async (command: string, system: System): Promise<number> => {

@@ -1,11 +1,11 @@
-import { ModuleFinder } from '../../python/finder.ts';
-import { choicesOf, documentationOf, textsIn } from '../../python/documentation.ts';
-import { InstalledAnsible } from '../../python/installation.ts';
-import { toPlain } from '../../value/plain.ts';
-import { str } from '../../value/repr.ts';
-import type { YamlNode } from '../../yaml/node.ts';
-import type { Settings } from '../options/settings.ts';
-import type { System } from '../system.ts';
+import { ModuleFinder } from '../../ansible/python/finder.ts';
+import { choicesOf, documentationOf, textsIn } from '../../ansible/python/documentation.ts';
+import { InstalledAnsible } from '../../ansible/python/installation.ts';
+import { toPlain } from '../../ansible/value/plain.ts';
+import { str } from '../../ansible/value/repr.ts';
+import type { YamlNode } from '../../ansible/yaml/node.ts';
+import type { Settings } from '../../app/settings/settings.ts';
+import type { System } from '../../app/system.ts';
 import type { ModulePage } from './module-arguments.ts';
 
 /** What a module that others wrote says of itself. Undefined where there is none of this name, or it says nothing. */

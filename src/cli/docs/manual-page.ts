@@ -1,8 +1,8 @@
 import type { CommandDefinition } from '../commands/index.ts';
 import { argumentsOf, commandName, type Flag, flagsOf, type Placeholder } from '../editors/usage.ts';
-import { OPTIONS } from '../options/definitions/index.ts';
-import type { Option } from '../options/option.ts';
-import type { System } from '../system.ts';
+import { OPTIONS } from '../../app/settings/definitions/index.ts';
+import type { Option } from '../../app/settings/option.ts';
+import type { System } from '../../app/system.ts';
 import { EXAMPLES, EXIT_CODES, PURPOSE } from './about.ts';
 import { withoutLinks } from './plain-text.ts';
 import { defaultOf, textOf } from './settings-docs.ts';

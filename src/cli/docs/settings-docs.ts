@@ -1,8 +1,8 @@
-import { OPTIONS } from '../options/definitions/index.ts';
-import type { Option } from '../options/option.ts';
-import { UNSUPPORTED, type Unsupported } from '../options/unsupported-settings.ts';
+import { OPTIONS } from '../../app/settings/definitions/index.ts';
+import type { Option } from '../../app/settings/option.ts';
+import { UNSUPPORTED, type Unsupported } from '../../app/settings/unsupported-settings.ts';
 
-/** docs/settings.md: kplay.config.yaml and Ansible's settings, from the tables they are read by. */
+/** docs/reference/settings.md: kplay.config.yaml and Ansible's settings, from the tables they are read by. */
 export const settingsDocs = (): string =>
   [
     '# Settings',

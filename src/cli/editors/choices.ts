@@ -1,5 +1,5 @@
-import { group } from '../options/option.ts';
-import { yesNo } from '../options/value-types.ts';
+import { group } from '../../app/settings/option.ts';
+import { yesNo } from '../../app/settings/value-types.ts';
 
 export const SCHEMAS = ['playbook', 'tasks', 'inventory', 'variables', 'config'] as const;
 export type SchemaName = (typeof SCHEMAS)[number];

@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import type { CommandDefinition } from '../commands/index.ts';
 import { manualPage } from '../docs/manual-page.ts';
 import { KplayError } from '../../model/errors.ts';
-import { EXIT } from '../exit-codes.ts';
-import type { System } from '../system.ts';
+import { EXIT } from '../../app/exit-codes.ts';
+import type { System } from '../../app/system.ts';
 
 /** `kplay man`: the page as man(1) shows it on a terminal, and its source anywhere else. */
 export const showManual = (commands: readonly CommandDefinition[], system: System): number => {

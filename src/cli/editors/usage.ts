@@ -1,6 +1,6 @@
 // What the table of commands says in commander's notation, taken apart.
 import type { CommandDefinition } from '../commands/index.ts';
-import type { Option } from '../options/option.ts';
+import type { Option } from '../../app/settings/option.ts';
 
 /** `<name>`, `[name]` or `<name...>`. */
 export interface Placeholder {

@@ -1,4 +1,4 @@
-import type { ProcessUsage } from '../system.ts';
+import type { ProcessUsage } from '../../app/system.ts';
 
 /** Measures from a given moment on; without one, since the process started. */
 export const processUsageSince =

@@ -2,7 +2,7 @@ import type { IncomingHttpHeaders } from 'node:http';
 import type { Duplex } from 'node:stream';
 import type { SecureContext } from 'node:tls';
 import { LIMITS } from '../../model/limits/limits.ts';
-import { HttpClient, type Origin } from '../../http/client.ts';
+import { HttpClient, type Origin } from '../../hosts/http/client.ts';
 import { KplayError } from '../../model/errors.ts';
 import { hostnameOf, type Login, portOf, proxyFor, type Sources } from './sources.ts';
 

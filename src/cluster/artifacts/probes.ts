@@ -1,6 +1,6 @@
 import { KplayError } from '../../model/errors.ts';
 import type { Probe, ProbeKind } from '../../model/probe.ts';
-import { raw, sh } from '../../shell/sh.ts';
+import { raw, sh } from '../../hosts/shell/sh.ts';
 import type { Installed } from './needs.ts';
 import { type Architecture, MACHINES } from './table.ts';
 

@@ -1,4 +1,4 @@
-import { sh } from '../../shell/sh.ts';
+import { sh } from '../../hosts/shell/sh.ts';
 import { parseCidr } from '../ipv4.ts';
 import { contains } from './blocks.ts';
 import type { Opening } from './ports.ts';

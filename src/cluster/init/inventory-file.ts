@@ -1,4 +1,4 @@
-import { quote } from '../../shell/sh.ts';
+import { quote } from '../../hosts/shell/sh.ts';
 import { DEFAULT_VERSIONS } from '../artifacts/table.ts';
 import type { Layout, PlacedHost } from './layout.ts';
 import { DEFAULT_POD_CIDR, DEFAULT_SERVICE_CIDR } from './ranges.ts';

@@ -1,5 +1,5 @@
 import { isIPv4 } from 'node:net';
-import { raw, sh } from '../../shell/sh.ts';
+import { raw, sh } from '../../hosts/shell/sh.ts';
 import { type Cluster, type Connectivity, hasFloatingVip, type InspectedHost, type InventoryHost, isNewCluster } from './cluster.ts';
 import { SBIN_PATH } from './inspection.ts';
 import { type ClusterCheck, type Finding, finding } from './finding.ts';

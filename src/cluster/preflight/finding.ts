@@ -1,6 +1,6 @@
 import type { Cluster, InspectedHost, Problem } from './cluster.ts';
 
-/** The checks by the names that reports, `preflight_ignore` and docs/requirements.md use. */
+/** The checks by the names that reports, `preflight_ignore` and docs/getting-started/requirements.md use. */
 export const CHECKS = [
   'inspection',
   'root',

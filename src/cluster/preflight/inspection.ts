@@ -1,5 +1,5 @@
 import type { ProbeKind } from '../../model/probe.ts';
-import { raw, sh } from '../../shell/sh.ts';
+import { raw, sh } from '../../hosts/shell/sh.ts';
 import { KERNEL_MODULES } from './report.ts';
 
 /** A login without root privileges often lacks these, and `ip` may be there. */

@@ -1,8 +1,8 @@
 import pLimit, { type LimitFunction } from 'p-limit';
 import type { TaskInfo } from '../../model/event.ts';
-import type { Permits } from '../../guard/permits.ts';
-import { taskName } from '../../playbook/select.ts';
-import type { Located, Node, Play, Task } from '../../playbook/types.ts';
+import type { Permits } from '../../cluster/guard/permits.ts';
+import { taskName } from '../../ansible/playbook/select.ts';
+import type { Located, Node, Play, Task } from '../../ansible/playbook/types.ts';
 import type { HostState } from '../task/host-state.ts';
 import { Lockstep, type Position, Round } from './lockstep.ts';
 import type { RunContext } from '../task/run-context.ts';

@@ -1,5 +1,5 @@
-import { isSet } from '../../playbook/fields.ts';
-import type { Node, Task } from '../../playbook/types.ts';
+import { isSet } from '../../ansible/playbook/fields.ts';
+import type { Node, Task } from '../../ansible/playbook/types.ts';
 import type { Machine } from '../remote/targets.ts';
 import type { Company } from '../task/task-run.ts';
 import type { HostState } from '../task/host-state.ts';
@@ -9,7 +9,7 @@ import type { Round } from './lockstep.ts';
 
 /*
  * Where a host may act before the others have come that far: nobody can notice it, and nothing that happens to another host would have kept it from acting
- * (docs/look-ahead.md, "Chains").
+ * (docs/concepts/look-ahead.md, "Chains").
  */
 
 const MOST_LINKS = 200;

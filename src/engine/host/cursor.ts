@@ -1,4 +1,4 @@
-import type { Located, Node, Task } from '../../playbook/types.ts';
+import type { Located, Node, Task } from '../../ansible/playbook/types.ts';
 import type { Batch } from './batch.ts';
 import type { HostState } from '../task/host-state.ts';
 import type { Position, Round } from './lockstep.ts';

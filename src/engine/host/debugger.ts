@@ -1,10 +1,10 @@
 import { KplayError } from '../../model/errors.ts';
 import { CTRL_C } from '../../model/question.ts';
-import { taskName } from '../../playbook/select.ts';
-import type { Task } from '../../playbook/types.ts';
-import { repr } from '../../value/repr.ts';
-import { withVariables, type Scope } from '../../value/scope.ts';
-import { fromPlain, type Value } from '../../value/value.ts';
+import { taskName } from '../../ansible/playbook/select.ts';
+import type { Task } from '../../ansible/playbook/types.ts';
+import { repr } from '../../ansible/value/repr.ts';
+import { withVariables, type Scope } from '../../ansible/value/scope.ts';
+import { fromPlain, type Value } from '../../ansible/value/value.ts';
 import { isFailed, isSkipped, isUnreachable, outcomeOf, type Result, statusOf } from '../task/result/result.ts';
 import type { TaskRun } from '../task/task-run.ts';
 import type { Batch } from './batch.ts';

@@ -1,6 +1,6 @@
 import { KplayError } from '../../model/errors.ts';
 import type { TaskInfo } from '../../model/event.ts';
-import type { Task } from '../../playbook/types.ts';
+import type { Task } from '../../ansible/playbook/types.ts';
 import type { Batch } from './batch.ts';
 import type { HostState } from '../task/host-state.ts';
 

@@ -1,6 +1,6 @@
 import { runDebugged } from './debugger.ts';
 import type { TaskInfo } from '../../model/event.ts';
-import type { Block, Located, Node, Task } from '../../playbook/types.ts';
+import type { Block, Located, Node, Task } from '../../ansible/playbook/types.ts';
 import type { Batch } from './batch.ts';
 import { HostEnded, HostFailed } from './control-flow.ts';
 import type { HostState } from '../task/host-state.ts';

@@ -1,5 +1,5 @@
 import { KplayError } from '../../model/errors.ts';
-import type { Task } from '../../playbook/types.ts';
+import type { Task } from '../../ansible/playbook/types.ts';
 import { unmet } from '../task/conditions.ts';
 import { HostEnded, PlayEnded } from './control-flow.ts';
 import type { Round } from './lockstep.ts';

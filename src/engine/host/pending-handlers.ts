@@ -1,8 +1,8 @@
 import { KplayError } from '../../model/errors.ts';
 import type { Status } from '../../model/event.ts';
 import type { Source } from '../../model/source.ts';
-import type { Play, Task } from '../../playbook/types.ts';
-import { SpeculationRejected } from '../../template/io.ts';
+import type { Play, Task } from '../../ansible/playbook/types.ts';
+import { SpeculationRejected } from '../../ansible/template/io.ts';
 import { digest, writtenOf } from '../journal/digest.ts';
 import type { Ending, Notification } from '../journal/entry.ts';
 import type { ActWatcher, Journal } from '../journal/journal.ts';

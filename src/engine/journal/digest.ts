@@ -1,7 +1,7 @@
 import { createHmac, hash } from 'node:crypto';
-import type { Task } from '../../playbook/types.ts';
-import { VerbatimText } from '../../value/kinds.ts';
-import { VaultedText } from '../../value/vaulted.ts';
+import type { Task } from '../../ansible/playbook/types.ts';
+import { VerbatimText } from '../../ansible/value/kinds.ts';
+import { VaultedText } from '../../ansible/value/vaulted.ts';
 import { namesSecret, type Secrets } from '../../model/secrets.ts';
 
 /** `filter` gets each key with its value, texts as strings. */

@@ -1,4 +1,4 @@
-import type { OwedPermit } from '../../guard/permit-types.ts';
+import type { OwedPermit } from '../../cluster/guard/permit-types.ts';
 import type { Fields } from '../../model/module.ts';
 
 /**
@@ -51,7 +51,7 @@ export interface Setback {
   readonly undone?: number;
 }
 
-/** What the engine writes into a journal, beside the events; docs/journal.md. */
+/** What the engine writes into a journal, beside the events; docs/guides/resume-a-run.md. */
 export type Entry =
   /** A command is next. This is on the disk before it is sent. */
   | ({ readonly type: 'intent' } & StepName)

@@ -1,5 +1,5 @@
-import type { OwedPermit, PermitLedger } from '../../guard/permit-types.ts';
-import type { Task } from '../../playbook/types.ts';
+import type { OwedPermit, PermitLedger } from '../../cluster/guard/permit-types.ts';
+import type { Task } from '../../ansible/playbook/types.ts';
 import { digest, keyedDigest, writtenOf } from './digest.ts';
 import type { Ending, EntrySink, Notification, Setback, StepName } from './entry.ts';
 import type { Past } from './past.ts';

@@ -1,4 +1,4 @@
-import type { OwedPermit } from '../../guard/permit-types.ts';
+import type { OwedPermit } from '../../cluster/guard/permit-types.ts';
 import type { Ending, Entry, Notification, Setback, StepName } from './entry.ts';
 import { PastEdits } from './past-edits.ts';
 

@@ -2,12 +2,12 @@ import { withoutCollection } from '../../model/builtin.ts';
 import { KplayError } from '../../model/errors.ts';
 import { controllerUser } from '../../model/identity.ts';
 import type { Address, Become, SshArgs } from '../../model/session.ts';
-import type { InheritedKeywords } from '../../playbook/types.ts';
-import type { Scope } from '../../value/scope.ts';
-import { shlexSplit } from '../../value/text/shlex.ts';
-import { str } from '../../value/repr.ts';
-import type { Value } from '../../value/value.ts';
-import { sh } from '../../shell/sh.ts';
+import type { InheritedKeywords } from '../../ansible/playbook/types.ts';
+import type { Scope } from '../../ansible/value/scope.ts';
+import { shlexSplit } from '../../ansible/value/text/shlex.ts';
+import { str } from '../../ansible/value/repr.ts';
+import type { Value } from '../../ansible/value/value.ts';
+import { sh } from '../../hosts/shell/sh.ts';
 import type { ConnectionDefaults } from '../settings.ts';
 
 /** A keyword's templated value, or undefined when it was not written. */

@@ -1,12 +1,12 @@
 import { isUtf8 } from 'node:buffer';
 import { KplayError } from '../../model/errors.ts';
 import type { Fields, JobState, Output, Step } from '../../model/module.ts';
-import type { Task } from '../../playbook/types.ts';
-import { JOB_TEMP_FILE_CLEANUP } from '../../shell/temp-files.ts';
-import { joinLiteral, shellPath } from '../../shell/path.ts';
-import { raw, type Sh, sh } from '../../shell/sh.ts';
-import { STAY_IN_JOB_SESSION } from '../../shell/session.ts';
-import { PATIENCE_MS } from '../../guard/turns.ts';
+import type { Task } from '../../ansible/playbook/types.ts';
+import { JOB_TEMP_FILE_CLEANUP } from '../../hosts/shell/temp-files.ts';
+import { joinLiteral, shellPath } from '../../hosts/shell/path.ts';
+import { raw, type Sh, sh } from '../../hosts/shell/sh.ts';
+import { STAY_IN_JOB_SESSION } from '../../hosts/shell/session.ts';
+import { PATIENCE_MS } from '../../cluster/guard/turns.ts';
 import type { HostModule } from '../../model/catalog.ts';
 import { converge, type Converged, type ModuleRuntime, type Invocation, paced } from './converge.ts';
 import type { Act, ObservationCache } from './observation-cache.ts';

@@ -2,7 +2,7 @@ import type { AnyModule } from '../../model/catalog.ts';
 import { KplayError } from '../../model/errors.ts';
 import { changesOf, type Foresight, type Step } from '../../model/module.ts';
 import { type Confirmation, mapProbes, type Probe, probesIn } from '../../model/probe.ts';
-import type { Task } from '../../playbook/types.ts';
+import type { Task } from '../../ansible/playbook/types.ts';
 import type { SentLink } from './chain-script.ts';
 import type { ModuleRuntime } from './converge.ts';
 

@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import type { Output } from '../../model/module.ts';
 import type { Confirmation } from '../../model/probe.ts';
-import { sh } from '../../shell/sh.ts';
+import { sh } from '../../hosts/shell/sh.ts';
 
 /** One task, or one item of a loop, as the host is told of it. */
 export interface SentLink {

@@ -1,7 +1,7 @@
-import { conflictIn } from '../../shell/conflict.ts';
+import { conflictIn } from '../../hosts/shell/conflict.ts';
 import { KplayError } from '../../model/errors.ts';
 import { changesOf, type Foresight, type Output, type Step } from '../../model/module.ts';
-import type { Task } from '../../playbook/types.ts';
+import type { Task } from '../../ansible/playbook/types.ts';
 import { type Follower, type Link, linksAfter, travelling } from './chain-links.ts';
 import { type AnsweredLink, chainScript } from './chain-script.ts';
 import { acting, type Converged, type ModuleRuntime } from './converge.ts';
@@ -15,7 +15,7 @@ interface Answer extends Pick<Follower, 'task' | 'item' | 'acting'> {
   readonly done: Converged | KplayError;
 }
 
-/** One host's acts that travel in the request of an earlier one, and what came of them, until their turns come (docs/look-ahead.md). */
+/** One host's acts that travel in the request of an earlier one, and what came of them, until their turns come (docs/concepts/look-ahead.md). */
 export class Chain {
   readonly #answers: Answer[] = [];
   readonly #limit: number;

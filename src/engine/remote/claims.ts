@@ -1,5 +1,5 @@
-import type { Claim, Claims } from '../../guard/guard.ts';
-import { raw, sh } from '../../shell/sh.ts';
+import type { Claim, Claims } from '../../cluster/guard/guard.ts';
+import { raw, sh } from '../../hosts/shell/sh.ts';
 
 /**
  * A run's claim on a host is a file in memory, named after the shell that runs its acts there. That shell ends when its connection is gone and its last act

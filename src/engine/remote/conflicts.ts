@@ -1,4 +1,4 @@
-import { isConflict } from '../../shell/conflict.ts';
+import { isConflict } from '../../hosts/shell/conflict.ts';
 import { extendError } from '../../model/errors.ts';
 import type { Changes, Step } from '../../model/module.ts';
 

@@ -2,7 +2,7 @@ import { posix } from 'node:path';
 import { KplayError } from '../../model/errors.ts';
 import type { Step } from '../../model/module.ts';
 import type { Become, Response } from '../../model/session.ts';
-import { raw, sh } from '../../shell/sh.ts';
+import { raw, sh } from '../../hosts/shell/sh.ts';
 import type { RunOptions } from '../settings.ts';
 import { becomeKey, type ExecutionContext, type Targets } from './targets.ts';
 

@@ -1,8 +1,8 @@
 import type { Mode, Step } from '../../model/module.ts';
 import type { ForeignContext, ForeignJob, ForeignModule } from '../../model/foreign.ts';
 import type { HostModule } from '../../model/catalog.ts';
-import { toJson } from '../../value/json.ts';
-import type { Value } from '../../value/value.ts';
+import { toJson } from '../../ansible/value/json.ts';
+import type { Value } from '../../ansible/value/value.ts';
 import { type AsyncJob, type AsyncOptions, pacedJob, startSteps } from './async-job.ts';
 import { acting, type Converged, type Invocation, type ModuleRuntime, paced } from './converge.ts';
 import { noteWrites } from './disk-sync.ts';

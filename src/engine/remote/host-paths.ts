@@ -1,5 +1,5 @@
 import { posix } from 'node:path';
-import { isWithin } from '../../guard/used-paths.ts';
+import { isWithin } from '../../cluster/guard/used-paths.ts';
 
 /** A line of /proc/PID/mountinfo (proc(5)): the directory `root` of a device appears at `point`. */
 interface Mount {

@@ -1,7 +1,7 @@
-import type { Process, HostView, NoView } from '../../guard/guard.ts';
+import type { Process, HostView, NoView } from '../../cluster/guard/guard.ts';
 import type { Response } from '../../model/session.ts';
 import { reasonIn } from '../../model/text/reason.ts';
-import { raw, sh } from '../../shell/sh.ts';
+import { raw, sh } from '../../hosts/shell/sh.ts';
 import { hostPathsIn } from './host-paths.ts';
 
 /**

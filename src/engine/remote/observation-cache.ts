@@ -51,7 +51,7 @@ const mapIn = <V>(outer: Map<string, Map<string, V>>, key: string): Map<string, 
   return inner;
 };
 
-/** What was observed on every target, and whether it still counts (docs/look-ahead.md, rules 2, 3 and 5). */
+/** What was observed on every target, and whether it still counts (docs/concepts/look-ahead.md, rules 2, 3 and 5). */
 export class ObservationCache {
   /** By target, identity, kind and subject. */
   readonly #held = new Map<string, Map<string, Map<string, Map<string, Held>>>>();

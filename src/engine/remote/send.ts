@@ -1,4 +1,4 @@
-import { conflictIn } from '../../shell/conflict.ts';
+import { conflictIn } from '../../hosts/shell/conflict.ts';
 import { KplayError } from '../../model/errors.ts';
 import { reasonIn } from '../../model/text/reason.ts';
 import type { Input, Output, Step } from '../../model/module.ts';

@@ -1,5 +1,5 @@
 import type { Address, Become, Connection, Connector } from '../../model/session.ts';
-import { ownTarget } from '../../shell/remote-shell.ts';
+import { ownTarget } from '../../hosts/shell/remote-shell.ts';
 import { PrefetchWindow } from './prefetch-window.ts';
 import type { Measure } from '../profiling.ts';
 import type { UnsyncedWrite } from './disk-sync.ts';

@@ -1,10 +1,10 @@
 import pLimit from 'p-limit';
-import { Pacing } from '../../guard/pacing.ts';
-import { Permits } from '../../guard/permits.ts';
-import { type Selection, isSelected } from '../../playbook/select.ts';
-import type { Located, Play, Task } from '../../playbook/types.ts';
-import type { Scope } from '../../value/scope.ts';
-import type { Value } from '../../value/value.ts';
+import { Pacing } from '../../cluster/guard/pacing.ts';
+import { Permits } from '../../cluster/guard/permits.ts';
+import { type Selection, isSelected } from '../../ansible/playbook/select.ts';
+import type { Located, Play, Task } from '../../ansible/playbook/types.ts';
+import type { Scope } from '../../ansible/value/scope.ts';
+import type { Value } from '../../ansible/value/value.ts';
 import { truthy } from '../remote/address.ts';
 import { Batch, type HostFailure } from '../host/batch.ts';
 import type { RunContext } from '../task/run-context.ts';

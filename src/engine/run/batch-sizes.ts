@@ -1,5 +1,5 @@
 import { KplayError } from '../../model/errors.ts';
-import type { Value } from '../../value/value.ts';
+import type { Value } from '../../ansible/value/value.ts';
 
 /**
  * How `serial` cuts a play's hosts into batches: numbers or percentages of all its hosts, the last one repeating until none are left

@@ -1,9 +1,9 @@
 import { KplayError } from '../../model/errors.ts';
-import { selectNodes } from '../../playbook/select.ts';
-import type { Play } from '../../playbook/types.ts';
-import { isTruthy } from '../../value/kinds.ts';
-import { str } from '../../value/repr.ts';
-import type { Scope } from '../../value/scope.ts';
+import { selectNodes } from '../../ansible/playbook/select.ts';
+import type { Play } from '../../ansible/playbook/types.ts';
+import { isTruthy } from '../../ansible/value/kinds.ts';
+import { str } from '../../ansible/value/repr.ts';
+import type { Scope } from '../../ansible/value/scope.ts';
 import { batchesOf } from './batch-sizes.ts';
 import type { RunContext } from '../task/run-context.ts';
 import type { HostState } from '../task/host-state.ts';

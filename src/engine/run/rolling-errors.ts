@@ -1,6 +1,6 @@
 import { KplayError } from '../../model/errors.ts';
 import type { Source } from '../../model/source.ts';
-import type { Rolling } from '../../playbook/types.ts';
+import type { Rolling } from '../../ansible/playbook/types.ts';
 import type { HostFailure } from '../host/batch.ts';
 
 type HostFailures = ReadonlyMap<string, HostFailure>;

@@ -1,7 +1,7 @@
 import { KplayError } from '../../model/errors.ts';
-import type { Located, Rolling } from '../../playbook/types.ts';
-import { toPlain } from '../../value/plain.ts';
-import { str } from '../../value/repr.ts';
+import type { Located, Rolling } from '../../ansible/playbook/types.ts';
+import { toPlain } from '../../ansible/value/plain.ts';
+import { str } from '../../ansible/value/repr.ts';
 import type { HostFailure } from '../host/batch.ts';
 import { nextOf, sizeOf } from './batch-sizes.ts';
 import type { HostState } from '../task/host-state.ts';
@@ -11,7 +11,7 @@ import { runBatch, type Phase, type BatchResult, type PlayRun } from './batch-ru
 type HostFailures = ReadonlyMap<string, HostFailure>;
 
 /**
- * A rolling play: batch by batch, each through the play, its gate, its soak and its gate again; docs/rolling.md. Throws E_ROLLING where it
+ * A rolling play: batch by batch, each through the play, its gate, its soak and its gate again; docs/guides/rolling-updates.md. Throws E_ROLLING where it
  * must not go on, after the batch in which a host failed was rolled back.
  */
 export const runRolling = async (playRun: PlayRun, rolling: Rolling, hosts: readonly HostState[]): Promise<void> => {

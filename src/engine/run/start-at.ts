@@ -1,5 +1,5 @@
-import { startsAt } from '../../playbook/select.ts';
-import type { Node, Play } from '../../playbook/types.ts';
+import { startsAt } from '../../ansible/playbook/select.ts';
+import type { Node, Play } from '../../ansible/playbook/types.ts';
 
 /** The nodes from the first task that `--start-at-task` names on, in their blocks; undefined when none of them is it. */
 const from = (nodes: readonly Node[], pattern: string): readonly Node[] | undefined => {

@@ -2,13 +2,13 @@ import { extendError, KplayError } from '../../model/errors.ts';
 import type { Plain } from '../../model/module.ts';
 import { type ForeignPlaces, isForeign, type ModuleDefinition as Definition } from '../../model/catalog.ts';
 import type { Source } from '../../model/source.ts';
-import { argumentMessage, WRONG_MODE } from '../../playbook/arguments/argument-message.ts';
-import type { Located, Task } from '../../playbook/types.ts';
+import { argumentMessage, WRONG_MODE } from '../../ansible/playbook/arguments/argument-message.ts';
+import type { Located, Task } from '../../ansible/playbook/types.ts';
 import type { Templating } from './templating.ts';
-import { type WithTaint, withTaint, type Scope } from '../../value/scope.ts';
-import { toPlain } from '../../value/plain.ts';
-import { str } from '../../value/repr.ts';
-import type { Value } from '../../value/value.ts';
+import { type WithTaint, withTaint, type Scope } from '../../ansible/value/scope.ts';
+import { toPlain } from '../../ansible/value/plain.ts';
+import { str } from '../../ansible/value/repr.ts';
+import type { Value } from '../../ansible/value/value.ts';
 
 /** A value the user left out with `omit` disappears, at any depth. */
 const withoutOmitted = (value: Value, omit: Value | undefined): Value | undefined => {

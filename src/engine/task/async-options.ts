@@ -1,8 +1,8 @@
 import { randomInt } from 'node:crypto';
 import type { Clock } from '../../model/clock.ts';
 import type { ModuleDefinition } from '../../model/catalog.ts';
-import type { Task } from '../../playbook/types.ts';
-import type { Scope } from '../../value/scope.ts';
+import type { Task } from '../../ansible/playbook/types.ts';
+import type { Scope } from '../../ansible/value/scope.ts';
 import type { AsyncOptions } from '../remote/async-job.ts';
 import type { Keywords } from './keywords.ts';
 

@@ -1,11 +1,11 @@
 import { extendError, KplayError } from '../../model/errors.ts';
 import { isFields } from '../../model/json.ts';
 import type { Fields, Plain } from '../../model/module.ts';
-import type { Located, Task } from '../../playbook/types.ts';
+import type { Located, Task } from '../../ansible/playbook/types.ts';
 import type { Templating } from './templating.ts';
-import type { Scope } from '../../value/scope.ts';
-import type { LayeredScope } from '../../vars/layered.ts';
-import { fromPlain, type Value } from '../../value/value.ts';
+import type { Scope } from '../../ansible/value/scope.ts';
+import type { LayeredScope } from '../../ansible/vars/layered.ts';
+import { fromPlain, type Value } from '../../ansible/value/value.ts';
 import { failure, isSkipped, isUnreachable, type Result } from './result/result.ts';
 
 /** A condition as written. */

@@ -1,7 +1,7 @@
-import type { InheritedKeywords } from '../../playbook/types.ts';
-import { markAllUnsafe } from '../../value/unsafe.ts';
-import type { Value } from '../../value/value.ts';
-import type { Vars } from '../../vars/layered.ts';
+import type { InheritedKeywords } from '../../ansible/playbook/types.ts';
+import { markAllUnsafe } from '../../ansible/value/unsafe.ts';
+import type { Value } from '../../ansible/value/value.ts';
+import type { Vars } from '../../ansible/vars/layered.ts';
 import type { ConnectionDefaults } from '../settings.ts';
 
 /** For a delegated task: the address of the host it is delegated to. */

@@ -1,13 +1,13 @@
 import { dirname, isAbsolute, join } from 'node:path';
 import { extendError, KplayError } from '../../model/errors.ts';
 import type { Controller, TemplateOptions } from '../../model/module.ts';
-import type { Files } from '../../playbook/options.ts';
-import { findFile } from '../../playbook/paths.ts';
-import type { Task } from '../../playbook/types.ts';
-import type { Vault } from '../../vault/vault.ts';
+import type { Files } from '../../ansible/playbook/options.ts';
+import { findFile } from '../../ansible/playbook/paths.ts';
+import type { Task } from '../../ansible/playbook/types.ts';
+import type { Vault } from '../../ansible/vault/vault.ts';
 import type { Contents } from '../remote/contents.ts';
 import type { Templating } from './templating.ts';
-import type { Scope } from '../../value/scope.ts';
+import type { Scope } from '../../ansible/value/scope.ts';
 
 export interface ControllerServices {
   readonly templar: Templating;

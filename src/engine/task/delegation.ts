@@ -1,8 +1,8 @@
 import { KplayError } from '../../model/errors.ts';
-import { isTemplate } from '../../playbook/fields.ts';
-import { ScopeDict, withVariables } from '../../value/scope.ts';
-import { markUnsafe } from '../../value/unsafe.ts';
-import type { LayeredScope } from '../../vars/layered.ts';
+import { isTemplate } from '../../ansible/playbook/fields.ts';
+import { ScopeDict, withVariables } from '../../ansible/value/scope.ts';
+import { markUnsafe } from '../../ansible/value/unsafe.ts';
+import type { LayeredScope } from '../../ansible/vars/layered.ts';
 import type { TaskRun } from './task-run.ts';
 import type { TaskRunner } from './task-runner.ts';
 

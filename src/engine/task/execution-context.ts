@@ -1,6 +1,6 @@
 import type { Address, Become } from '../../model/session.ts';
-import type { Scope } from '../../value/scope.ts';
-import type { Value } from '../../value/value.ts';
+import type { Scope } from '../../ansible/value/scope.ts';
+import type { Value } from '../../ansible/value/value.ts';
 import { type Addresses, becomeOf, becomes, exportsOf } from '../remote/address.ts';
 import type { Keywords } from './keywords.ts';
 import { becomeKey, loginOf, type ExecutionContext, type Target } from '../remote/targets.ts';

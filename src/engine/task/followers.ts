@@ -1,10 +1,10 @@
 import type { AnyModule, Catalog } from '../../model/catalog.ts';
 import type { TaskInfo } from '../../model/event.ts';
-import type { Task } from '../../playbook/types.ts';
-import { moduleOf } from '../../playbook/whose-module.ts';
-import { withTaint } from '../../value/scope.ts';
-import type { Value } from '../../value/value.ts';
-import type { LayeredScope } from '../../vars/layered.ts';
+import type { Task } from '../../ansible/playbook/types.ts';
+import { moduleOf } from '../../ansible/playbook/whose-module.ts';
+import { withTaint } from '../../ansible/value/scope.ts';
+import type { Value } from '../../ansible/value/value.ts';
+import type { LayeredScope } from '../../ansible/vars/layered.ts';
 import type { Follower } from '../remote/chain-links.ts';
 import type { ExecutionContext } from '../remote/targets.ts';
 import { argumentsOf } from './arguments.ts';

@@ -1,10 +1,10 @@
 import type { Counts, Status } from '../../model/event.ts';
 import type { Fields } from '../../model/module.ts';
 import type { Probe } from '../../model/probe.ts';
-import type { Role, Task } from '../../playbook/types.ts';
-import { fromPlain, type Value } from '../../value/value.ts';
-import { type FactRules, factVars } from '../../vars/facts.ts';
-import type { Vars } from '../../vars/layered.ts';
+import type { Role, Task } from '../../ansible/playbook/types.ts';
+import { fromPlain, type Value } from '../../ansible/value/value.ts';
+import { type FactRules, factVars } from '../../ansible/vars/facts.ts';
+import type { Vars } from '../../ansible/vars/layered.ts';
 import type { PlannedContext } from './execution-context.ts';
 
 /** The levels of precedence at which a run stores values for a host. */

@@ -1,10 +1,10 @@
 import { KplayError } from '../../model/errors.ts';
-import type { Loop } from '../../playbook/types.ts';
-import { markTainted, type Scope } from '../../value/scope.ts';
-import { withoutTuples } from '../../value/kinds.ts';
-import { str } from '../../value/repr.ts';
-import { Undefined, type Value } from '../../value/value.ts';
-import { resolveWhereDefined } from '../../vars/layered.ts';
+import type { Loop } from '../../ansible/playbook/types.ts';
+import { markTainted, type Scope } from '../../ansible/value/scope.ts';
+import { withoutTuples } from '../../ansible/value/kinds.ts';
+import { str } from '../../ansible/value/repr.ts';
+import { Undefined, type Value } from '../../ansible/value/value.ts';
+import { resolveWhereDefined } from '../../ansible/vars/layered.ts';
 import type { Templating } from './templating.ts';
 
 const LISTS_ONLY: ReadonlySet<string> = new Set(['list', 'indexed_items']);

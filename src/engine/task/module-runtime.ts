@@ -1,7 +1,7 @@
-import type { GuardClient } from '../../guard/guard.ts';
-import type { IntendedAct } from '../../guard/required-permits.ts';
+import type { GuardClient } from '../../cluster/guard/guard.ts';
+import type { IntendedAct } from '../../cluster/guard/required-permits.ts';
 import type { HostModule } from '../../model/catalog.ts';
-import type { LayeredScope } from '../../vars/layered.ts';
+import type { LayeredScope } from '../../ansible/vars/layered.ts';
 import { unmeasured } from '../profiling.ts';
 import type { ModuleRuntime } from '../remote/converge.ts';
 import { guardClient } from '../remote/guard-client.ts';

@@ -1,6 +1,6 @@
-import type { Node, Task } from '../../playbook/types.ts';
-import { SpeculationRejected } from '../../template/io.ts';
-import type { VariableSources } from '../../vars/precedence.ts';
+import type { Node, Task } from '../../ansible/playbook/types.ts';
+import { SpeculationRejected } from '../../ansible/template/io.ts';
+import type { VariableSources } from '../../ansible/vars/precedence.ts';
 import type { RunOptions } from '../settings.ts';
 import type { execute } from './execute.ts';
 import type { HostState } from './host-state.ts';

@@ -1,7 +1,7 @@
 import type { AnyModule, Catalog, ModuleDefinition } from '../../model/catalog.ts';
 import { type Probe, probesIn } from '../../model/probe.ts';
-import type { RawVars, Task } from '../../playbook/types.ts';
-import { type Scope, wrapScope } from '../../value/scope.ts';
+import type { RawVars, Task } from '../../ansible/playbook/types.ts';
+import { type Scope, wrapScope } from '../../ansible/value/scope.ts';
 import { argumentsOf } from './arguments.ts';
 import { unmet } from './conditions.ts';
 import { controllerFor } from './controller.ts';
@@ -16,7 +16,7 @@ import type { ExecutionContext } from '../remote/targets.ts';
 import type { TaskRunner } from './task-runner.ts';
 import type { Templating } from './templating.ts';
 import type { TaskRun } from './task-run.ts';
-import { moduleOf } from '../../playbook/whose-module.ts';
+import { moduleOf } from '../../ansible/playbook/whose-module.ts';
 
 const MOST_PROBES = 1_000;
 const MOST_ITEMS = 200;

@@ -1,4 +1,4 @@
-import type { LayeredScope } from '../../vars/layered.ts';
+import type { LayeredScope } from '../../ansible/vars/layered.ts';
 import { judge, unmet, withResult } from './conditions.ts';
 import { isChanged, isFailed, isUnreachable, type Result } from './result/result.ts';
 import type { TaskRun } from './task-run.ts';

@@ -1,6 +1,6 @@
 import type { TaskInfo } from '../../model/event.ts';
-import type { RawVars, Task } from '../../playbook/types.ts';
-import type { Scope } from '../../value/scope.ts';
+import type { RawVars, Task } from '../../ansible/playbook/types.ts';
+import type { Scope } from '../../ansible/value/scope.ts';
 import type { Chain } from '../remote/chain.ts';
 import type { HostState } from './host-state.ts';
 import type { Templating } from './templating.ts';

@@ -1,13 +1,13 @@
 import { KplayError } from '../../model/errors.ts';
 import type { ModuleDefinition as Definition } from '../../model/catalog.ts';
 import type { Fields } from '../../model/module.ts';
-import type { Pacing } from '../../guard/pacing.ts';
-import type { Permits } from '../../guard/permits.ts';
-import type { Task } from '../../playbook/types.ts';
-import type { LayeredScope } from '../../vars/layered.ts';
-import { type Value } from '../../value/value.ts';
-import { isTemplate } from '../../template/language/syntax.ts';
-import { withTaint } from '../../value/scope.ts';
+import type { Pacing } from '../../cluster/guard/pacing.ts';
+import type { Permits } from '../../cluster/guard/permits.ts';
+import type { Task } from '../../ansible/playbook/types.ts';
+import type { LayeredScope } from '../../ansible/vars/layered.ts';
+import { type Value } from '../../ansible/value/value.ts';
+import { isTemplate } from '../../ansible/template/language/syntax.ts';
+import { withTaint } from '../../ansible/value/scope.ts';
 import { execute } from './execute.ts';
 import { givenArguments } from './arguments.ts';
 import { type Condition, ResultVariables, unmet, withResult } from './conditions.ts';
@@ -40,7 +40,7 @@ import { journalled } from './resume/step.ts';
 import { AFRESH, type Start, withRetries } from './retries.ts';
 import type { TaskRun } from './task-run.ts';
 import type { Variables } from './variables.ts';
-import { moduleOf } from '../../playbook/whose-module.ts';
+import { moduleOf } from '../../ansible/playbook/whose-module.ts';
 
 /** Runs tasks of one play on single hosts: loop, `when`, arguments, retries, and what counts as changed and failed. */
 export class TaskRunner {

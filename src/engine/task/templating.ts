@@ -1,11 +1,11 @@
 import type { TemplateOptions } from '../../model/module.ts';
 import type { Source } from '../../model/source.ts';
-import type { Difference } from '../../template/difference.ts';
-import type { Templar } from '../../template/templar.ts';
-import type { NamedArguments } from '../../value/call.ts';
-import type { Scope } from '../../value/scope.ts';
-import type { Value } from '../../value/value.ts';
-import { type Resolve, resolveWhereDefined } from '../../vars/layered.ts';
+import type { Difference } from '../../ansible/template/difference.ts';
+import type { Templar } from '../../ansible/template/templar.ts';
+import type { NamedArguments } from '../../ansible/value/call.ts';
+import type { Scope } from '../../ansible/value/scope.ts';
+import type { Value } from '../../ansible/value/value.ts';
+import { type Resolve, resolveWhereDefined } from '../../ansible/vars/layered.ts';
 
 /** The templar as the engine uses it, for running tasks or for prefetching. `at`: where the text is written. */
 export interface Templating {

@@ -1,5 +1,5 @@
 import { basename } from 'node:path';
-import { sh } from '../../shell/sh.ts';
+import { sh } from '../../hosts/shell/sh.ts';
 import { DEBIAN_13, resolvConf } from './debian.ts';
 import type { Build, Kind, Place } from './kind.ts';
 import { type Repack, buildRpms, specOf } from './rpm.ts';

@@ -1,7 +1,7 @@
 import { readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { makeDirectory } from '../../model/files/make-directory.ts';
-import { sh } from '../../shell/sh.ts';
+import { sh } from '../../hosts/shell/sh.ts';
 import { writeFiles } from '../files.ts';
 import { downloadPackages, unpackPackages } from '../images/archive.ts';
 import type { Lab } from '../lab.ts';

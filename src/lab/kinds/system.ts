@@ -1,6 +1,6 @@
 import { mkdir, rm } from 'node:fs/promises';
 import { basename, join } from 'node:path';
-import { raw, sh } from '../../shell/sh.ts';
+import { raw, sh } from '../../hosts/shell/sh.ts';
 import { BARE, FILES, SETUP_EVERY } from '../base.ts';
 import { type Files, writeFiles } from '../files.ts';
 import { downloadPackages, mirror } from '../images/archive.ts';

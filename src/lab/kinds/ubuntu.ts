@@ -1,6 +1,6 @@
 import { readFile, readdir, rm, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
-import { sh } from '../../shell/sh.ts';
+import { sh } from '../../hosts/shell/sh.ts';
 import { downloadPackages } from '../images/archive.ts';
 import { writeIndex } from '../images/packages.ts';
 import { run } from '../run.ts';

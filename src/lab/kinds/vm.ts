@@ -1,4 +1,4 @@
-import { sh } from '../../shell/sh.ts';
+import { sh } from '../../hosts/shell/sh.ts';
 import { DEBIAN_13, debian13 } from './debian.ts';
 import type { Kind, Place } from './kind.ts';
 import { configured, server, withPackages } from './system.ts';

@@ -9,7 +9,7 @@ interface Limit {
   readonly hint: string;
 }
 
-/** Every limit on what users, hosts and servers give to kplay. docs/limits.md has a row for each, which a test checks. */
+/** Every limit on what users, hosts and servers give to kplay. docs/reference/limits.md has a row for each, which a test checks. */
 export const LIMITS = {
   dataDepth: { max: 500, unit: 'levels', hint: 'flatten the data; check that it does not contain itself' },
   dataItems: { max: 10_000_000, unit: 'values', hint: 'check the sizes that are multiplied here, or split the data' },
@@ -45,7 +45,10 @@ export const limitText = (name: LimitName): string => {
  * the same.
  */
 export const limitError = (code: ErrorCode, name: LimitName, subject: string, facts: ErrorFacts = {}): KplayError =>
-  new KplayError(code, `${subject} exceeds the limit of ${limitText(name)}`, { hint: `${LIMITS[name].hint} (docs/limits.md)`, ...facts });
+  new KplayError(code, `${subject} exceeds the limit of ${limitText(name)}`, {
+    hint: `${LIMITS[name].hint} (docs/reference/limits.md)`,
+    ...facts,
+  });
 
 /** Throws if `count` is past the limit. */
 export const checkLimit = (code: ErrorCode, name: LimitName, subject: string, count: number): void => {
@@ -59,7 +62,7 @@ export const checkLimit = (code: ErrorCode, name: LimitName, subject: string, co
 export const withRuntimeLimits = (error: unknown, code: ErrorCode = 'E_LIMIT'): unknown => {
   if (!(error instanceof Error) || error instanceof KplayError) return error;
   const known = (message: string, name: LimitName): KplayError =>
-    new KplayError(code, message, { cause: error, hint: `${LIMITS[name].hint} (docs/limits.md)` });
+    new KplayError(code, message, { cause: error, hint: `${LIMITS[name].hint} (docs/reference/limits.md)` });
   if (error.message.startsWith('Maximum call stack size'))
     return known('recursive loop detected, or nesting too deep: it exceeds the limit of the call stack', 'templateDepth');
   const isTooLong = /^(?:Invalid (?:string|array) length|Cannot create a string longer|Maximum BigInt size)/.test(error.message);

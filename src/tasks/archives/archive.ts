@@ -3,12 +3,12 @@ import type * as z from 'zod';
 import { KplayError } from '../../model/errors.ts';
 import type { Changes, Fields } from '../../model/module.ts';
 import type { ProbeKind } from '../../model/probe.ts';
-import { shellPath } from '../../shell/path.ts';
-import { type Stat, stat } from '../../probes/stat.ts';
-import { expandedGlob } from '../../shell/expand.ts';
-import { noteFolder, TEMP_PREFIX } from '../../shell/temp-files.ts';
-import { raw, sh } from '../../shell/sh.ts';
-import { fnmatch } from '../../value/text/fnmatch.ts';
+import { shellPath } from '../../hosts/shell/path.ts';
+import { type Stat, stat } from '../../hosts/probes/stat.ts';
+import { expandedGlob } from '../../hosts/shell/expand.ts';
+import { noteFolder, TEMP_PREFIX } from '../../hosts/shell/temp-files.ts';
+import { raw, sh } from '../../hosts/shell/sh.ts';
+import { fnmatch } from '../../ansible/value/text/fnmatch.ts';
 import { argsOf, bool, choice, list, listOf, optional, path } from '../arguments/args.ts';
 import { defineModule } from '../arguments/define.ts';
 import {

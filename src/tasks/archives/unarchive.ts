@@ -1,11 +1,11 @@
 import type * as z from 'zod';
 import { KplayError } from '../../model/errors.ts';
 import type { Controller, Fields } from '../../model/module.ts';
-import { differenceSubject, difference } from '../../probes/difference.ts';
-import { literalPath } from '../../shell/path.ts';
-import { type Stat, stat } from '../../probes/stat.ts';
-import { noteFolder, TEMP_PREFIX, makeTempFolder } from '../../shell/temp-files.ts';
-import { raw, type Sh, sh } from '../../shell/sh.ts';
+import { differenceSubject, difference } from '../../hosts/probes/difference.ts';
+import { literalPath } from '../../hosts/shell/path.ts';
+import { type Stat, stat } from '../../hosts/probes/stat.ts';
+import { noteFolder, TEMP_PREFIX, makeTempFolder } from '../../hosts/shell/temp-files.ts';
+import { raw, type Sh, sh } from '../../hosts/shell/sh.ts';
 import { argsOf, bool, int, list, optional, path, str } from '../arguments/args.ts';
 import {
   accountProbes,

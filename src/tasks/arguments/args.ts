@@ -13,7 +13,7 @@ import { octal, SYMBOLIC_MODE } from '../files/mode.ts';
 const TRUE: readonly Plain[] = ['y', 'yes', 'on', '1', 'true', 't', 1];
 const FALSE: readonly Plain[] = ['n', 'no', 'off', '0', 'false', 'f', 0];
 
-/** Why a value cannot be what an argument takes; who tells it says before that which argument it is (src/playbook/arguments/argument-message.ts). */
+/** Why a value cannot be what an argument takes; who tells it says before that which argument it is (src/ansible/playbook/arguments/argument-message.ts). */
 const unable = (type: string, why: string): string => `unable to convert to ${type}: ${why}`;
 
 const exact = z.instanceof(ExactNumber);

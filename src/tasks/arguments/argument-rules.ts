@@ -1,9 +1,9 @@
-import { equals } from '../../value/compare.ts';
-import { getValue, hasKey } from '../../value/dict.ts';
-import { iterate } from '../../value/iterate.ts';
-import { isDict, isText, isTruthy } from '../../value/kinds.ts';
-import { str } from '../../value/repr.ts';
-import type { Dict, Value } from '../../value/value.ts';
+import { equals } from '../../ansible/value/compare.ts';
+import { getValue, hasKey } from '../../ansible/value/dict.ts';
+import { iterate } from '../../ansible/value/iterate.ts';
+import { isDict, isText, isTruthy } from '../../ansible/value/kinds.ts';
+import { str } from '../../ansible/value/repr.ts';
+import type { Dict, Value } from '../../ansible/value/value.ts';
 
 const namesIn = (term: Value): readonly Value[] => (isText(term) ? [term] : iterate(term));
 const joined = (term: Value, by: string): string => iterate(term).map(str).join(by);

@@ -1,11 +1,11 @@
 import { KplayError } from '../../model/errors.ts';
-import { equals } from '../../value/compare.ts';
-import { getValue, hasKey, setValue } from '../../value/dict.ts';
-import { requireDefined } from '../../value/errors.ts';
-import { iterate } from '../../value/iterate.ts';
-import { isDict, isList, isText, textOf, isTruthy, typeName } from '../../value/kinds.ts';
-import { repr, str } from '../../value/repr.ts';
-import type { Dict, Value } from '../../value/value.ts';
+import { equals } from '../../ansible/value/compare.ts';
+import { getValue, hasKey, setValue } from '../../ansible/value/dict.ts';
+import { requireDefined } from '../../ansible/value/errors.ts';
+import { iterate } from '../../ansible/value/iterate.ts';
+import { isDict, isList, isText, textOf, isTruthy, typeName } from '../../ansible/value/kinds.ts';
+import { repr, str } from '../../ansible/value/repr.ts';
+import type { Dict, Value } from '../../ansible/value/value.ts';
 import { exclusive, RULES } from './argument-rules.ts';
 import { classOf, converted, Mismatch, toDict } from './argument-types.ts';
 

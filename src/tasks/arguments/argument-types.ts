@@ -1,12 +1,12 @@
 import type { z } from 'zod';
 import { KplayError } from '../../model/errors.ts';
-import { scaled } from '../../value/decimal.ts';
-import { fromJson, toJson } from '../../value/json.ts';
-import { isDict, isInteger, isList, isNumber, isText, textOf, typeName } from '../../value/kinds.ts';
-import { parseLiteral } from '../../value/literal.ts';
-import { toPlain } from '../../value/plain.ts';
-import { repr, str } from '../../value/repr.ts';
-import { type Dict, Float, fromPlain, type Value } from '../../value/value.ts';
+import { scaled } from '../../ansible/value/decimal.ts';
+import { fromJson, toJson } from '../../ansible/value/json.ts';
+import { isDict, isInteger, isList, isNumber, isText, textOf, typeName } from '../../ansible/value/kinds.ts';
+import { parseLiteral } from '../../ansible/value/literal.ts';
+import { toPlain } from '../../ansible/value/plain.ts';
+import { repr, str } from '../../ansible/value/repr.ts';
+import { type Dict, Float, fromPlain, type Value } from '../../ansible/value/value.ts';
 import { bool, dict, float, int } from './args.ts';
 
 /** A value is not what an argument spec says; the message is Ansible's. */

@@ -1,6 +1,6 @@
 import type { X509Certificate } from 'node:crypto';
 import { KplayError } from '../../model/errors.ts';
-import { content } from '../../probes/content.ts';
+import { content } from '../../hosts/probes/content.ts';
 import { argsOf, listOf, path } from '../arguments/args.ts';
 import { defineModule } from '../arguments/define.ts';
 import { daysLeft, describeCertificate, readCertificate } from './read.ts';

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { posix } from 'node:path';
 import { KplayError } from '../../model/errors.ts';
 import type { Changes, Mode, Step } from '../../model/module.ts';
-import type { Node, Stat } from '../../probes/stat.ts';
+import type { Node, Stat } from '../../hosts/probes/stat.ts';
 import { mode as modeArg } from '../arguments/args.ts';
 import {
   attributeChanges,

@@ -8,9 +8,9 @@ import { fileUrl, hostnameOf, loginFor, proxyFor, type Sources } from '../../clu
 import { FILE_NAMES, type ReleaseFile } from '../../cluster/artifacts/table.ts';
 import { KplayError } from '../../model/errors.ts';
 import type { Output, Step } from '../../model/module.ts';
-import { type Stat, stat } from '../../probes/stat.ts';
-import { raw, sh } from '../../shell/sh.ts';
-import { noteFolder, TEMP_PREFIX } from '../../shell/temp-files.ts';
+import { type Stat, stat } from '../../hosts/probes/stat.ts';
+import { raw, sh } from '../../hosts/shell/sh.ts';
+import { noteFolder, TEMP_PREFIX } from '../../hosts/shell/temp-files.ts';
 import { argsOf, choice, str } from '../arguments/args.ts';
 import { definePrepared } from '../arguments/define.ts';
 import { curlQuote } from '../network/http.ts';

@@ -12,7 +12,7 @@ import {
 import { type ImageReference, nameAtDigest, parseReference } from '../../cluster/artifacts/reference.ts';
 import { KplayError } from '../../model/errors.ts';
 import type { Change, Output, Step } from '../../model/module.ts';
-import { raw, sh } from '../../shell/sh.ts';
+import { raw, sh } from '../../hosts/shell/sh.ts';
 import { argsOf, bool, str } from '../arguments/args.ts';
 import { definePrepared } from '../arguments/define.ts';
 import { binDirectoryArg, bundledInput, bundleOf, lockOf, sourcesArg } from './artifact-args.ts';

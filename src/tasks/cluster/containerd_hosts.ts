@@ -5,7 +5,7 @@ import { type HostsFile, hostsFiles } from '../../cluster/artifacts/containerd-s
 import { type LocalHostsFile, localHostsFiles } from '../../cluster/artifacts/probes.ts';
 import { parseReference } from '../../cluster/artifacts/reference.ts';
 import type { Change, Changes, Step } from '../../model/module.ts';
-import { content } from '../../probes/content.ts';
+import { content } from '../../hosts/probes/content.ts';
 import { argsOf, list, path } from '../arguments/args.ts';
 import { definePrepared } from '../arguments/define.ts';
 import { removeFile, stillAbsent, stillHasDigest } from '../files/precondition.ts';

@@ -1,8 +1,8 @@
 import { hash } from 'node:crypto';
 import { posix } from 'node:path';
 import type { Step } from '../../model/module.ts';
-import type { Node } from '../../probes/stat.ts';
-import { sh } from '../../shell/sh.ts';
+import type { Node } from '../../hosts/probes/stat.ts';
+import { sh } from '../../hosts/shell/sh.ts';
 import { atomicWrite } from '../files/atomic-write.ts';
 import type { Precondition } from '../files/precondition.ts';
 

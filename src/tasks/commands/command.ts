@@ -1,13 +1,13 @@
 import * as z from 'zod';
 import { KplayError } from '../../model/errors.ts';
 import type { Controller, Fields, Output, Plain } from '../../model/module.ts';
-import { glob } from '../../probes/glob.ts';
-import { escapeGlob, expandedWord } from '../../shell/expand.ts';
-import { quote } from '../../shell/sh.ts';
+import { glob } from '../../hosts/probes/glob.ts';
+import { escapeGlob, expandedWord } from '../../hosts/shell/expand.ts';
+import { quote } from '../../hosts/shell/sh.ts';
 import { any, bool, list, optional, path, str } from '../arguments/args.ts';
 import { definePrepared, type Definition } from '../arguments/define.ts';
 import { changeDir, FIND_PROGRAM, programStep, parseProgramOutput, shellCommand, outputFields, timingFields } from './program.ts';
-import { shlexJoin, shlexSplit } from '../../value/text/shlex.ts';
+import { shlexJoin, shlexSplit } from '../../ansible/value/text/shlex.ts';
 
 const common = {
   cmd: optional(str).describe('The command line, as free-form text or by name.'),

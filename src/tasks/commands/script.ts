@@ -2,15 +2,15 @@ import { basename } from 'node:path';
 import type * as z from 'zod';
 import { readFile } from '../../model/files/reads.ts';
 import { KplayError } from '../../model/errors.ts';
-import { glob } from '../../probes/glob.ts';
-import { escapeGlob } from '../../shell/expand.ts';
-import { noteHostFolder, TEMP_PREFIX } from '../../shell/temp-files.ts';
-import { quote, sh } from '../../shell/sh.ts';
+import { glob } from '../../hosts/probes/glob.ts';
+import { escapeGlob } from '../../hosts/shell/expand.ts';
+import { noteHostFolder, TEMP_PREFIX } from '../../hosts/shell/temp-files.ts';
+import { quote, sh } from '../../hosts/shell/sh.ts';
 import { argsOf, bool, optional, path, str } from '../arguments/args.ts';
 import { definePrepared } from '../arguments/define.ts';
 import { programStep, parseProgramOutput, outputFields } from './program.ts';
 import { readDecrypted } from '../files/content-source.ts';
-import { shlexWords } from '../../value/text/shlex.ts';
+import { shlexWords } from '../../ansible/value/text/shlex.ts';
 
 const args = argsOf(() => ({
   cmd: optional(str).describe('Path of the script on the controller, and its arguments as shell text.'),

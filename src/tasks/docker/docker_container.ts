@@ -7,7 +7,7 @@ import { checkValues, type Comparison } from './compare.ts';
 import type { RunLine } from './line.ts';
 import { analyze, disturbs, observe, result, type ContainerSeen, steps, type ContainerSpec } from './manage.ts';
 import { imageName } from './values.ts';
-import { shlexSplit } from '../../value/text/shlex.ts';
+import { shlexSplit } from '../../ansible/value/text/shlex.ts';
 
 const args = argsOf(() => ({
   name: str.describe('The container: its whole name, or its id as docker prints it.'),

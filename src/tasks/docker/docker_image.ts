@@ -1,10 +1,10 @@
 import type * as z from 'zod';
 import { KplayError } from '../../model/errors.ts';
 import type { Change, Fields, Step } from '../../model/module.ts';
-import { dig, image, type Inspected } from '../../probes/docker.ts';
-import { stat, type Stat } from '../../probes/stat.ts';
-import { shellPath } from '../../shell/path.ts';
-import { raw, sh } from '../../shell/sh.ts';
+import { dig, image, type Inspected } from '../../hosts/probes/docker.ts';
+import { stat, type Stat } from '../../hosts/probes/stat.ts';
+import { shellPath } from '../../hosts/shell/path.ts';
+import { raw, sh } from '../../hosts/shell/sh.ts';
 import { inspected } from './inspected.ts';
 import { argsOf, bool, choice, optional, path, str } from '../arguments/args.ts';
 import { definePrepared } from '../arguments/define.ts';

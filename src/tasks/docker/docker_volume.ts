@@ -1,7 +1,7 @@
 import type * as z from 'zod';
 import type { Changes, Fields } from '../../model/module.ts';
-import { dig, type Inspected, volume } from '../../probes/docker.ts';
-import { sh } from '../../shell/sh.ts';
+import { dig, type Inspected, volume } from '../../hosts/probes/docker.ts';
+import { sh } from '../../hosts/shell/sh.ts';
 import { argsOf, choice, dict, optional, str } from '../arguments/args.ts';
 import { definePrepared } from '../arguments/define.ts';
 import { inspected } from './inspected.ts';

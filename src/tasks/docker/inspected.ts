@@ -1,5 +1,5 @@
 import type { Output } from '../../model/module.ts';
-import type { Inspected } from '../../probes/docker.ts';
+import type { Inspected } from '../../hosts/probes/docker.ts';
 
 /** The object that a step has inspected at its end, if it has. */
 export const inspected = (output: Output | undefined): Inspected | undefined =>

@@ -1,6 +1,6 @@
 import { KplayError } from '../../model/errors.ts';
 import { didYouMean } from '../../model/text/nearest.ts';
-import { shlexSplit } from '../../value/text/shlex.ts';
+import { shlexSplit } from '../../ansible/value/text/shlex.ts';
 import type { Option } from './option.ts';
 import { OPTIONS } from './options.ts';
 

@@ -1,7 +1,7 @@
 import { KplayError } from '../../model/errors.ts';
 import type { Change, Changes, Fields, Mode, Output, Plain, Step } from '../../model/module.ts';
 import type { Probes } from '../../model/probe.ts';
-import { type Container, containerProbe, dig, type Inspected, registryDigest } from '../../probes/docker.ts';
+import { type Container, containerProbe, dig, type Inspected, registryDigest } from '../../hosts/probes/docker.ts';
 import { type Comparison, differences } from './compare.ts';
 import { formatLine, type RunLine } from './line.ts';
 import * as act from './replace.ts';

@@ -1,6 +1,6 @@
 import { isFields } from '../../model/json.ts';
 import type { Plain } from '../../model/module.ts';
-import { dig, type Engine, type Inspected } from '../../probes/docker.ts';
+import { dig, type Engine, type Inspected } from '../../hosts/probes/docker.ts';
 import * as value from './values.ts';
 
 /** What an option of docker run is, and the kinds that most of them are of. */

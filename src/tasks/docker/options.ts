@@ -1,5 +1,5 @@
 import type { Plain } from '../../model/module.ts';
-import { dig, type Engine } from '../../probes/docker.ts';
+import { dig, type Engine } from '../../hosts/probes/docker.ts';
 import { aliases, expose, hasOwnName, link, macAddress, network, networks, publish, shares, shortId } from './networking.ts';
 import {
   type Option,

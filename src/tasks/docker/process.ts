@@ -1,5 +1,5 @@
 import { KplayError } from '../../model/errors.ts';
-import { dig } from '../../probes/docker.ts';
+import { dig } from '../../hosts/probes/docker.ts';
 import { type Option, at, byKey, config, host, items, last, record, set, sorted, string, strings } from './option.ts';
 import * as value from './values.ts';
 

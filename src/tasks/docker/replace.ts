@@ -1,4 +1,4 @@
-import { raw, sh } from '../../shell/sh.ts';
+import { raw, sh } from '../../hosts/shell/sh.ts';
 
 /** What to do with a container; all decisions were made before. */
 interface ReplaceOptions {

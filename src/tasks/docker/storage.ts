@@ -1,5 +1,5 @@
 import type { Plain } from '../../model/module.ts';
-import { dig } from '../../probes/docker.ts';
+import { dig } from '../../hosts/probes/docker.ts';
 import { type Option, type Path, at, byKey, config, host, items, record, sorted, string, strings } from './option.ts';
 import * as value from './values.ts';
 

@@ -1,7 +1,7 @@
 import { posix } from 'node:path';
 import { KplayError } from '../../model/errors.ts';
 import type { Plain } from '../../model/module.ts';
-import { isId } from '../../probes/docker.ts';
+import { isId } from '../../hosts/probes/docker.ts';
 
 /** Values of docker run's options, as docker/cli reads them. */
 

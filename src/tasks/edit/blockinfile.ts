@@ -1,6 +1,6 @@
 import type * as z from 'zod';
 import { KplayError } from '../../model/errors.ts';
-import { pythonRegex } from '../../value/text/python-regex.ts';
+import { pythonRegex } from '../../ansible/value/text/python-regex.ts';
 import { argsOf, bool, choice, optional, str } from '../arguments/args.ts';
 import { defineModule } from '../arguments/define.ts';
 import { writesPathIn } from '../arguments/writes.ts';

@@ -3,9 +3,9 @@ import { posix } from 'node:path';
 import { KplayError } from '../../model/errors.ts';
 import type { Change, Changes, Fields, Foresight, PredictedState, Mode, Output, Step } from '../../model/module.ts';
 import type { ProbeKind } from '../../model/probe.ts';
-import { content, MAX_DIFF_BYTES } from '../../probes/content.ts';
-import { type Node, type Stat, stat } from '../../probes/stat.ts';
-import { sh } from '../../shell/sh.ts';
+import { content, MAX_DIFF_BYTES } from '../../hosts/probes/content.ts';
+import { type Node, type Stat, stat } from '../../hosts/probes/stat.ts';
+import { sh } from '../../hosts/shell/sh.ts';
 import { bool, optional, path, str } from '../arguments/args.ts';
 import {
   accountProbes,

@@ -1,7 +1,7 @@
 import type * as z from 'zod';
 import { KplayError } from '../../model/errors.ts';
-import { linesWithEnds } from '../../value/text/lines.ts';
-import { expandReplacement, pythonRegex } from '../../value/text/python-regex.ts';
+import { linesWithEnds } from '../../ansible/value/text/lines.ts';
+import { expandReplacement, pythonRegex } from '../../ansible/value/text/python-regex.ts';
 import { argsOf, bool, choice, optional, str } from '../arguments/args.ts';
 import { defineModule } from '../arguments/define.ts';
 import { writesPathIn } from '../arguments/writes.ts';

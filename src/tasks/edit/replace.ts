@@ -1,6 +1,6 @@
 import type * as z from 'zod';
 import { extendError, KplayError } from '../../model/errors.ts';
-import { expandReplacement, pythonRegex } from '../../value/text/python-regex.ts';
+import { expandReplacement, pythonRegex } from '../../ansible/value/text/python-regex.ts';
 import { argsOf, optional, str } from '../arguments/args.ts';
 import { definePrepared } from '../arguments/define.ts';
 import { writesPathIn } from '../arguments/writes.ts';

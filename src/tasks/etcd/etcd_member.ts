@@ -1,7 +1,7 @@
 import type * as z from 'zod';
-import { type Cluster, Etcd, type Member } from '../../etcd/client.ts';
-import { EtcdError } from '../../etcd/error.ts';
-import { unhealthyOf, type Health, type Refusal, votersOf, whyNotAdd, whyNotRemove } from '../../etcd/quorum.ts';
+import { type Cluster, Etcd, type Member } from '../../cluster/etcd/client.ts';
+import { EtcdError } from '../../cluster/etcd/error.ts';
+import { unhealthyOf, type Health, type Refusal, votersOf, whyNotAdd, whyNotRemove } from '../../cluster/etcd/quorum.ts';
 import { extendError, KplayError } from '../../model/errors.ts';
 import type { Fields } from '../../model/module.ts';
 import { argsOf, bool, choice, int, list, optional, path, str } from '../arguments/args.ts';

@@ -3,15 +3,15 @@ import { createHash, randomBytes } from 'node:crypto';
 import { posix } from 'node:path';
 import { KplayError } from '../../model/errors.ts';
 import type { Fields, Input, Output, Step } from '../../model/module.ts';
-import type { Node } from '../../probes/stat.ts';
-import { noteFolder, TEMP_PREFIX } from '../../shell/temp-files.ts';
-import { EXEC_IN_SESSION } from '../../shell/session.ts';
-import { quote, raw, type Sh, sh } from '../../shell/sh.ts';
+import type { Node } from '../../hosts/probes/stat.ts';
+import { noteFolder, TEMP_PREFIX } from '../../hosts/shell/temp-files.ts';
+import { EXEC_IN_SESSION } from '../../hosts/shell/session.ts';
+import { quote, raw, type Sh, sh } from '../../hosts/shell/sh.ts';
 import { statCommand, printNode, type ResolvedAttributes, applyAttributes } from './attributes.ts';
 import { PartialUpload } from './partial-upload.ts';
 import { lockDirectoryOf, type Precondition, requireUnchanged } from './precondition.ts';
 import { outputFields } from '../commands/program.ts';
-import { shlexSplit } from '../../value/text/shlex.ts';
+import { shlexSplit } from '../../ansible/value/text/shlex.ts';
 
 /** A regular file that replaces whatever is at `path`. */
 export interface AtomicWrite {

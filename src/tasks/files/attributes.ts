@@ -1,10 +1,10 @@
 import { KplayError } from '../../model/errors.ts';
 import type { Change, Changes, Fields } from '../../model/module.ts';
 import type { Probe } from '../../model/probe.ts';
-import { groupId, userId } from '../../probes/account.ts';
-import { fileFlags } from '../../probes/file-flags.ts';
-import { type Node, NODE_FORMAT, parseNode, type Stat } from '../../probes/stat.ts';
-import { raw, type Sh, sh } from '../../shell/sh.ts';
+import { groupId, userId } from '../../hosts/probes/account.ts';
+import { fileFlags } from '../../hosts/probes/file-flags.ts';
+import { type Node, NODE_FORMAT, parseNode, type Stat } from '../../hosts/probes/stat.ts';
+import { raw, type Sh, sh } from '../../hosts/shell/sh.ts';
 import { bool, mode, optional, str } from '../arguments/args.ts';
 import { octal, permissions } from './mode.ts';
 import { requireUnchanged, stillHasMode } from './precondition.ts';

@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { open, readdir, readFile, readFileSync, readlink, realpath, stat, statSync } from '../../model/files/reads.ts';
 import { extendError, KplayError } from '../../model/errors.ts';
 import type { Controller, Input } from '../../model/module.ts';
-import { MAX_DIFF_BYTES } from '../../probes/content.ts';
-import { isVaulted } from '../../vault/envelope.ts';
+import { MAX_DIFF_BYTES } from '../../hosts/probes/content.ts';
+import { isVaulted } from '../../ansible/vault/envelope.ts';
 
 /** The content for a file on a host. */
 export interface ContentSource<From = Input> {

@@ -8,9 +8,9 @@ import { checkLimit } from '../../model/limits/limits.ts';
 import { makeDirectory } from '../../model/files/make-directory.ts';
 import { KplayError } from '../../model/errors.ts';
 import type { ActionContext, Fields } from '../../model/module.ts';
-import { largeContent } from '../../probes/content.ts';
-import { sha256 } from '../../probes/digest.ts';
-import { type Stat, stat } from '../../probes/stat.ts';
+import { largeContent } from '../../hosts/probes/content.ts';
+import { sha256 } from '../../hosts/probes/digest.ts';
+import { type Stat, stat } from '../../hosts/probes/stat.ts';
 import { argsOf, bool, path, str } from '../arguments/args.ts';
 import { defineAction } from '../arguments/define.ts';
 

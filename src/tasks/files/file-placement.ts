@@ -2,9 +2,9 @@ import { posix } from 'node:path';
 import { KplayError } from '../../model/errors.ts';
 import type { Change, Changes, Fields, Mode, Step } from '../../model/module.ts';
 import type { Probes } from '../../model/probe.ts';
-import { oldText, oldTextSubject } from '../../probes/content.ts';
-import { sha256 } from '../../probes/digest.ts';
-import { type Node, type Stat, stat } from '../../probes/stat.ts';
+import { oldText, oldTextSubject } from '../../hosts/probes/content.ts';
+import { sha256 } from '../../hosts/probes/digest.ts';
+import { type Node, type Stat, stat } from '../../hosts/probes/stat.ts';
 import {
   attributeChanges,
   type Attributes,

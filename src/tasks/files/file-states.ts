@@ -1,7 +1,7 @@
 import { KplayError } from '../../model/errors.ts';
 import type { Change, Changes, Fields, Mode } from '../../model/module.ts';
-import type { Node, Stat } from '../../probes/stat.ts';
-import type { Tree } from '../../probes/tree.ts';
+import type { Node, Stat } from '../../hosts/probes/stat.ts';
+import type { Tree } from '../../hosts/probes/tree.ts';
 import {
   attributeChanges,
   type Attributes,

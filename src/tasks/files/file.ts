@@ -1,11 +1,11 @@
 import { posix } from 'node:path';
 import type * as z from 'zod';
 import type { Fields } from '../../model/module.ts';
-import { content } from '../../probes/content.ts';
-import { empty } from '../../probes/empty.ts';
-import { joinLiteral } from '../../shell/path.ts';
-import { stat } from '../../probes/stat.ts';
-import { treeSubject, tree } from '../../probes/tree.ts';
+import { content } from '../../hosts/probes/content.ts';
+import { empty } from '../../hosts/probes/empty.ts';
+import { joinLiteral } from '../../hosts/shell/path.ts';
+import { stat } from '../../hosts/probes/stat.ts';
+import { treeSubject, tree } from '../../hosts/probes/tree.ts';
 import { argsOf, bool, choice, optional, path, str } from '../arguments/args.ts';
 import { accountProbes, attributeArgs, nodeFields, printedNode } from './attributes.ts';
 import { defineModule } from '../arguments/define.ts';

@@ -1,9 +1,9 @@
 import { dirname } from 'node:path/posix';
 import type { Foresight } from '../../model/module.ts';
 import type { Probe } from '../../model/probe.ts';
-import { content } from '../../probes/content.ts';
-import { sha256 } from '../../probes/digest.ts';
-import { type Access, type Node, type Stat, stat } from '../../probes/stat.ts';
+import { content } from '../../hosts/probes/content.ts';
+import { sha256 } from '../../hosts/probes/digest.ts';
+import { type Access, type Node, type Stat, stat } from '../../hosts/probes/stat.ts';
 import { newNode, type ResolvedAttributes } from './attributes.ts';
 import type { StatePlan } from './file-states.ts';
 

@@ -1,7 +1,7 @@
 import { extendError, KplayError } from '../../model/errors.ts';
 import type { Mode } from '../../model/module.ts';
 import type { Probe } from '../../model/probe.ts';
-import { groupId, userId } from '../../probes/account.ts';
+import { groupId, userId } from '../../hosts/probes/account.ts';
 import type { Attributes } from './attributes.ts';
 
 /** In check mode an owner who is not there may be one whom an earlier task would make: the file module warns of it. */

@@ -1,8 +1,8 @@
 import { createHash, randomBytes } from 'node:crypto';
 import { posix } from 'node:path';
 import type { Input, Output } from '../../model/module.ts';
-import { noteFolderAs, noteName, TEMP_PREFIX } from '../../shell/temp-files.ts';
-import { raw, sh } from '../../shell/sh.ts';
+import { noteFolderAs, noteName, TEMP_PREFIX } from '../../hosts/shell/temp-files.ts';
+import { raw, sh } from '../../hosts/shell/sh.ts';
 
 /** How long a partial upload is kept for a run that sends the rest. */
 const KEPT_SECONDS = 86_400;

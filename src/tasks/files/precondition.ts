@@ -1,12 +1,12 @@
 import { hash } from 'node:crypto';
 import { posix } from 'node:path';
-import { CONFLICT_MESSAGE, CONFLICT_STATUS } from '../../shell/conflict.ts';
+import { CONFLICT_MESSAGE, CONFLICT_STATUS } from '../../hosts/shell/conflict.ts';
 import type { Step } from '../../model/module.ts';
-import type { FolderFile } from '../../probes/folder.ts';
-import type { Node, Stat } from '../../probes/stat.ts';
-import { raw, sh } from '../../shell/sh.ts';
+import type { FolderFile } from '../../hosts/probes/folder.ts';
+import type { Node, Stat } from '../../hosts/probes/stat.ts';
+import { raw, sh } from '../../hosts/shell/sh.ts';
 
-/** What must still be true on the host for a write that was derived from an observation (docs/look-ahead.md, "Concurrent writers"). */
+/** What must still be true on the host for a write that was derived from an observation (docs/concepts/look-ahead.md, "Concurrent writers"). */
 export interface Precondition {
   /** What the error calls the file. */
   readonly name: string;

@@ -1,5 +1,5 @@
 import type { Changes } from '../../model/module.ts';
-import type { Entry } from '../../probes/tree.ts';
+import type { Entry } from '../../hosts/probes/tree.ts';
 import {
   attributeChanges,
   type Attributes,
@@ -9,7 +9,7 @@ import {
   resolveAttributes,
   applyAttributes,
 } from './attributes.ts';
-import { raw, sh } from '../../shell/sh.ts';
+import { raw, sh } from '../../hosts/shell/sh.ts';
 import { timestampChanges, type Timestamps, type TimestampsSeen, touch } from './timestamps.ts';
 
 /** A file below the directory whose attributes or timestamps are not as wanted. */

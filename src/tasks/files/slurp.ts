@@ -1,7 +1,7 @@
 import { dirname } from 'node:path/posix';
 import { KplayError } from '../../model/errors.ts';
-import { content } from '../../probes/content.ts';
-import { type Stat, stat } from '../../probes/stat.ts';
+import { content } from '../../hosts/probes/content.ts';
+import { type Stat, stat } from '../../hosts/probes/stat.ts';
 import { argsOf, path } from '../arguments/args.ts';
 import { defineModule } from '../arguments/define.ts';
 

@@ -1,5 +1,5 @@
 import type { Fields } from '../../model/module.ts';
-import type { Node } from '../../probes/stat.ts';
+import type { Node } from '../../hosts/probes/stat.ts';
 
 /** The fields that stat and find have in common. */
 export const statInfo = (node: Node): Fields => ({

@@ -1,8 +1,8 @@
 import { posix } from 'node:path';
 import { KplayError } from '../../model/errors.ts';
 import type { Output, Step } from '../../model/module.ts';
-import { raw, sh } from '../../shell/sh.ts';
-import { noteFolder, TEMP_PREFIX } from '../../shell/temp-files.ts';
+import { raw, sh } from '../../hosts/shell/sh.ts';
+import { noteFolder, TEMP_PREFIX } from '../../hosts/shell/temp-files.ts';
 import { applyAttributes, makeDirectories, printNode, updateAttributes } from './attributes.ts';
 import type { StatePlan } from './file-states.ts';
 import { applyToAll } from './recurse.ts';

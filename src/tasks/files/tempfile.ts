@@ -1,6 +1,6 @@
 import { KplayError } from '../../model/errors.ts';
-import { shellPath } from '../../shell/path.ts';
-import { raw, sh } from '../../shell/sh.ts';
+import { shellPath } from '../../hosts/shell/path.ts';
+import { raw, sh } from '../../hosts/shell/sh.ts';
 import { argsOf, choice, optional, path, str } from '../arguments/args.ts';
 import { defineModule } from '../arguments/define.ts';
 import { writesNothing } from '../arguments/writes.ts';

@@ -3,7 +3,7 @@ import type * as z from 'zod';
 import { stat as statFile } from '../../model/files/reads.ts';
 import { KplayError } from '../../model/errors.ts';
 import type { Controller } from '../../model/module.ts';
-import { joinLiteral } from '../../shell/path.ts';
+import { joinLiteral } from '../../hosts/shell/path.ts';
 import { argsOf, bool, mode, optional, path, str } from '../arguments/args.ts';
 import { attributeArgs } from './attributes.ts';
 import { copySteps, type CopyRequest, type CopyPlan, type CopySeen, foreseeCopy, observeCopy, planCopy, copyResult } from './copy-plan.ts';

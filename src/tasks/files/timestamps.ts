@@ -1,9 +1,9 @@
 import { KplayError } from '../../model/errors.ts';
 import type { Change } from '../../model/module.ts';
 import type { Probe } from '../../model/probe.ts';
-import type { Node } from '../../probes/stat.ts';
-import { epoch } from '../../probes/time.ts';
-import { raw, type Sh, sh } from '../../shell/sh.ts';
+import type { Node } from '../../hosts/probes/stat.ts';
+import { epoch } from '../../hosts/probes/time.ts';
+import { raw, type Sh, sh } from '../../hosts/shell/sh.ts';
 
 /** A `modification_time` or `access_time`: left alone, the time of the act, or a time on the host's clock (`YYYY-MM-DD hh:mm:ss`). */
 type Timestamp = 'preserve' | 'now' | { readonly local: string };

@@ -1,7 +1,7 @@
 import { KplayError } from '../../model/errors.ts';
 import type { Plain } from '../../model/module.ts';
-import { str } from '../../value/repr.ts';
-import { fromPlain } from '../../value/value.ts';
+import { str } from '../../ansible/value/repr.ts';
+import { fromPlain } from '../../ansible/value/value.ts';
 import { any, argsOf, int, optional } from '../arguments/args.ts';
 import { defineAction } from '../arguments/define.ts';
 

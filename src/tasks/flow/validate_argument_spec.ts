@@ -1,9 +1,9 @@
 import * as z from 'zod';
 import { KplayError } from '../../model/errors.ts';
-import { isDict } from '../../value/kinds.ts';
-import { toPlain } from '../../value/plain.ts';
-import { str } from '../../value/repr.ts';
-import type { Dict, Value } from '../../value/value.ts';
+import { isDict } from '../../ansible/value/kinds.ts';
+import { toPlain } from '../../ansible/value/plain.ts';
+import { str } from '../../ansible/value/repr.ts';
+import type { Dict, Value } from '../../ansible/value/value.ts';
 import { any, argsOf } from '../arguments/args.ts';
 import { complaints, tellable } from '../arguments/argument-spec.ts';
 import { classOf } from '../arguments/argument-types.ts';

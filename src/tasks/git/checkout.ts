@@ -1,8 +1,8 @@
 import { posix } from 'node:path';
 import { KplayError } from '../../model/errors.ts';
 import type { ProbeKind } from '../../model/probe.ts';
-import { shellPath } from '../../shell/path.ts';
-import { raw, sh } from '../../shell/sh.ts';
+import { shellPath } from '../../hosts/shell/path.ts';
+import { raw, sh } from '../../hosts/shell/sh.ts';
 import { gitError } from './git-error.ts';
 import { reachRemote, type Remote } from './remote.ts';
 

@@ -1,6 +1,6 @@
 import { posix } from 'node:path';
 import type { Plain } from '../../model/module.ts';
-import { raw, sh } from '../../shell/sh.ts';
+import { raw, sh } from '../../hosts/shell/sh.ts';
 import { type Checkout, type CheckoutQuestion, type LocalRepository, writeArchive } from './checkout.ts';
 import { reachRemote } from './remote.ts';
 import { headBranch, kindOf, type VersionKind } from './versions.ts';

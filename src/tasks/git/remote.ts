@@ -1,5 +1,5 @@
-import { joinLiteral, shellPath } from '../../shell/path.ts';
-import { quote, raw, sh } from '../../shell/sh.ts';
+import { joinLiteral, shellPath } from '../../hosts/shell/path.ts';
+import { quote, raw, sh } from '../../hosts/shell/sh.ts';
 
 /** How git reaches the repository. */
 export interface Remote {

@@ -1,6 +1,6 @@
 import type * as z from 'zod';
-import type { Condition } from '../../kubernetes/ready.ts';
-import type { PollLimits } from '../../kubernetes/poll.ts';
+import type { Condition } from '../../cluster/kubernetes/ready.ts';
+import type { PollLimits } from '../../cluster/kubernetes/poll.ts';
 import { argsOf, bool, choice, int, optional, path, str } from '../arguments/args.ts';
 
 /** The collection that the modules are named after. */

@@ -1,9 +1,9 @@
 import * as z from 'zod';
-import type { Manifest } from '../../kubernetes/client.ts';
+import type { Manifest } from '../../cluster/kubernetes/client.ts';
 import { KplayError } from '../../model/errors.ts';
 import { isFields } from '../../model/json.ts';
 import type { Controller, Plain } from '../../model/module.ts';
-import { parseManifests } from '../../kubernetes/manifests.ts';
+import { parseManifests } from '../../cluster/kubernetes/manifests.ts';
 import { argsOf, bool, optional, str } from '../arguments/args.ts';
 import { readDecrypted } from '../files/content-source.ts';
 

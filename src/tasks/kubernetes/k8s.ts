@@ -1,6 +1,6 @@
 import * as z from 'zod';
-import { Kubernetes, type Manifest } from '../../kubernetes/client.ts';
-import { withoutSecrets } from '../../kubernetes/diff-text.ts';
+import { Kubernetes, type Manifest } from '../../cluster/kubernetes/client.ts';
+import { withoutSecrets } from '../../cluster/kubernetes/diff-text.ts';
 import type { Fields } from '../../model/module.ts';
 import { any, argsOf, bool, choice, dict, optional, path, str } from '../arguments/args.ts';
 import { defineApi } from '../arguments/define.ts';

@@ -1,8 +1,8 @@
 import type * as z from 'zod';
-import { updateObject, getExisting } from '../../kubernetes/update.ts';
-import { Kubernetes, type Manifest } from '../../kubernetes/client.ts';
-import { cordonChanges, cordonPatch, isCordonRecorded, restorePatch } from '../../kubernetes/cordon.ts';
-import { nodeRef } from '../../kubernetes/drain.ts';
+import { updateObject, getExisting } from '../../cluster/kubernetes/update.ts';
+import { Kubernetes, type Manifest } from '../../cluster/kubernetes/client.ts';
+import { cordonChanges, cordonPatch, isCordonRecorded, restorePatch } from '../../cluster/kubernetes/cordon.ts';
+import { nodeRef } from '../../cluster/kubernetes/drain.ts';
 import type { Changes } from '../../model/module.ts';
 import { argsOf, bool, str } from '../arguments/args.ts';
 import { defineApi } from '../arguments/define.ts';

@@ -1,9 +1,9 @@
 import * as z from 'zod';
-import { updateObject, getExisting } from '../../kubernetes/update.ts';
-import { Kubernetes } from '../../kubernetes/client.ts';
-import { cordonChanges, cordonPatch, restorePatch } from '../../kubernetes/cordon.ts';
-import { type Drain, drain, drainChanges, type Drained, nodeRef, preflight, observeNode } from '../../kubernetes/drain.ts';
-import { podName } from '../../kubernetes/pods.ts';
+import { updateObject, getExisting } from '../../cluster/kubernetes/update.ts';
+import { Kubernetes } from '../../cluster/kubernetes/client.ts';
+import { cordonChanges, cordonPatch, restorePatch } from '../../cluster/kubernetes/cordon.ts';
+import { type Drain, drain, drainChanges, type Drained, nodeRef, preflight, observeNode } from '../../cluster/kubernetes/drain.ts';
+import { podName } from '../../cluster/kubernetes/pods.ts';
 import { argsOf, bool, choice, int, list, optional, str } from '../arguments/args.ts';
 import { defineApi } from '../arguments/define.ts';
 import { cordonMessage, uncordonMessage } from './k8s_cordon.ts';

@@ -1,7 +1,7 @@
 import type * as z from 'zod';
-import { Kubernetes, type Manifest } from '../../kubernetes/client.ts';
-import { isReady } from '../../kubernetes/ready.ts';
-import { pollUntil } from '../../kubernetes/poll.ts';
+import { Kubernetes, type Manifest } from '../../cluster/kubernetes/client.ts';
+import { isReady } from '../../cluster/kubernetes/ready.ts';
+import { pollUntil } from '../../cluster/kubernetes/poll.ts';
 import { KplayError } from '../../model/errors.ts';
 import { argsOf, list, optional, str } from '../arguments/args.ts';
 import { defineApi } from '../arguments/define.ts';

@@ -1,7 +1,7 @@
 import * as z from 'zod';
-import { updateObject, getExisting } from '../../kubernetes/update.ts';
-import { describeObject, Kubernetes, type Manifest, type ObjectRef } from '../../kubernetes/client.ts';
-import { withoutSecrets } from '../../kubernetes/diff-text.ts';
+import { updateObject, getExisting } from '../../cluster/kubernetes/update.ts';
+import { describeObject, Kubernetes, type Manifest, type ObjectRef } from '../../cluster/kubernetes/client.ts';
+import { withoutSecrets } from '../../cluster/kubernetes/diff-text.ts';
 import type { Plain } from '../../model/module.ts';
 import { any, argsOf, choice, optional, str } from '../arguments/args.ts';
 import { defineApi } from '../arguments/define.ts';

@@ -1,6 +1,6 @@
 import type * as z from 'zod';
-import { Kubernetes, type Manifest } from '../../kubernetes/client.ts';
-import { isReady } from '../../kubernetes/ready.ts';
+import { Kubernetes, type Manifest } from '../../cluster/kubernetes/client.ts';
+import { isReady } from '../../cluster/kubernetes/ready.ts';
 import { KplayError } from '../../model/errors.ts';
 import type { Change } from '../../model/module.ts';
 import { any, argsOf, bool, choice, int, optional, str } from '../arguments/args.ts';

@@ -1,7 +1,7 @@
 import * as z from 'zod';
-import { updateObject, getExisting } from '../../kubernetes/update.ts';
-import { Kubernetes, type Manifest } from '../../kubernetes/client.ts';
-import { nodeRef } from '../../kubernetes/drain.ts';
+import { updateObject, getExisting } from '../../cluster/kubernetes/update.ts';
+import { Kubernetes, type Manifest } from '../../cluster/kubernetes/client.ts';
+import { nodeRef } from '../../cluster/kubernetes/drain.ts';
 import { argsOf, bool, choice, optional, str } from '../arguments/args.ts';
 import { defineApi } from '../arguments/define.ts';
 import { accessArgs, collections } from './arguments.ts';

@@ -1,11 +1,18 @@
 import { isDeepStrictEqual } from 'node:util';
-import { type ApplyOptions, type Kubernetes, type Manifest, type ObjectRef, type Resource, objectTitle } from '../../kubernetes/client.ts';
-import { ApiError } from '../../kubernetes/api-error.ts';
-import { definedFields, diffTexts } from '../../kubernetes/diff-text.ts';
-import { pollUntil } from '../../kubernetes/poll.ts';
+import {
+  type ApplyOptions,
+  type Kubernetes,
+  type Manifest,
+  type ObjectRef,
+  type Resource,
+  objectTitle,
+} from '../../cluster/kubernetes/client.ts';
+import { ApiError } from '../../cluster/kubernetes/api-error.ts';
+import { definedFields, diffTexts } from '../../cluster/kubernetes/diff-text.ts';
+import { pollUntil } from '../../cluster/kubernetes/poll.ts';
 import { extendError, KplayError } from '../../model/errors.ts';
 import type { Change, Plain } from '../../model/module.ts';
-import { MAX_DIFF_BYTES } from '../../probes/content.ts';
+import { MAX_DIFF_BYTES } from '../../hosts/probes/content.ts';
 import type { Definition } from './definitions.ts';
 
 /** What is, and what would be. */

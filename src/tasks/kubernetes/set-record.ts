@@ -1,5 +1,5 @@
 import * as z from 'zod';
-import type { Kubernetes, Manifest, ObjectRef } from '../../kubernetes/client.ts';
+import type { Kubernetes, Manifest, ObjectRef } from '../../cluster/kubernetes/client.ts';
 import { KplayError } from '../../model/errors.ts';
 import type { Definition } from './definitions.ts';
 

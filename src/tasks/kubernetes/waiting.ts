@@ -1,7 +1,7 @@
-import type { Kubernetes, Manifest } from '../../kubernetes/client.ts';
-import { type PollLimits, pollUntil } from '../../kubernetes/poll.ts';
-import { type Condition, isReady } from '../../kubernetes/ready.ts';
-import { troublesOf } from '../../kubernetes/troubles.ts';
+import type { Kubernetes, Manifest } from '../../cluster/kubernetes/client.ts';
+import { type PollLimits, pollUntil } from '../../cluster/kubernetes/poll.ts';
+import { type Condition, isReady } from '../../cluster/kubernetes/ready.ts';
+import { troublesOf } from '../../cluster/kubernetes/troubles.ts';
 import { KplayError } from '../../model/errors.ts';
 import type { Definition } from './definitions.ts';
 import { resolveRef } from './objects.ts';

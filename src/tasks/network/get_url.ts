@@ -1,8 +1,8 @@
 import type * as z from 'zod';
 import { KplayError } from '../../model/errors.ts';
 import type { Change, Fields, Mode } from '../../model/module.ts';
-import { type Algorithm, ALGORITHMS, digests } from '../../probes/digest.ts';
-import { type Stat, stat } from '../../probes/stat.ts';
+import { type Algorithm, ALGORITHMS, digests } from '../../hosts/probes/digest.ts';
+import { type Stat, stat } from '../../hosts/probes/stat.ts';
 import { argsOf, bool, dict, int, list, listOf, optional, path, str } from '../arguments/args.ts';
 import {
   accountProbes,

@@ -1,7 +1,7 @@
 import { LIMITS, limitText } from '../../model/limits/limits.ts';
 import { KplayError } from '../../model/errors.ts';
-import { noteHostFolder, TEMP_PREFIX, makeTempFolder } from '../../shell/temp-files.ts';
-import { raw, sh } from '../../shell/sh.ts';
+import { noteHostFolder, TEMP_PREFIX, makeTempFolder } from '../../hosts/shell/temp-files.ts';
+import { raw, sh } from '../../hosts/shell/sh.ts';
 import { COPY_DEST_ATTRIBUTES } from '../files/atomic-write.ts';
 
 /** An HTTP request, for any of the programs that can make it. */

@@ -1,6 +1,6 @@
 import { KplayError } from '../../model/errors.ts';
 import type { Fields } from '../../model/module.ts';
-import { shellAnswers } from '../../probes/shell.ts';
+import { shellAnswers } from '../../hosts/probes/shell.ts';
 import { argsOf, str } from '../arguments/args.ts';
 import { defineModule } from '../arguments/define.ts';
 

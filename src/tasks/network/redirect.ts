@@ -1,5 +1,5 @@
-import { raw, sh } from '../../shell/sh.ts';
-import { makeTempFolder } from '../../shell/temp-files.ts';
+import { raw, sh } from '../../hosts/shell/sh.ts';
+import { makeTempFolder } from '../../hosts/shell/temp-files.ts';
 import { type HttpRequest, type HttpResponse, httpScript, parseResponse } from './http.ts';
 
 /** A URL without user and password. curl adds those of a login to the URL that it ends at. */

@@ -1,6 +1,6 @@
-import { shellPath } from '../../shell/path.ts';
-import { type Node, NODE_FORMAT, parseNode } from '../../probes/stat.ts';
-import { raw, sh } from '../../shell/sh.ts';
+import { shellPath } from '../../hosts/shell/path.ts';
+import { type Node, NODE_FORMAT, parseNode } from '../../hosts/probes/stat.ts';
+import { raw, sh } from '../../hosts/shell/sh.ts';
 import { applyAttributes } from '../files/attributes.ts';
 import { replaceWithBody, splitFields } from './http.ts';
 import type { UriArgs } from './uri.ts';

@@ -1,6 +1,6 @@
-import type { Algorithm } from '../../probes/digest.ts';
-import { type Node, NODE_FORMAT, parseNode, type Stat } from '../../probes/stat.ts';
-import { raw, sh } from '../../shell/sh.ts';
+import type { Algorithm } from '../../hosts/probes/digest.ts';
+import { type Node, NODE_FORMAT, parseNode, type Stat } from '../../hosts/probes/stat.ts';
+import { raw, sh } from '../../hosts/shell/sh.ts';
 import { BACKUP } from '../files/atomic-write.ts';
 import { applyAttributes, newNode, type ResolvedAttributes } from '../files/attributes.ts';
 import { type HttpResponse, replaceWithBody } from './http.ts';

@@ -1,6 +1,6 @@
 import { KplayError } from '../../model/errors.ts';
 import type { Change, Mode } from '../../model/module.ts';
-import type { Deb, SimulatedChange, Lists, Package } from '../../probes/apt.ts';
+import type { Deb, SimulatedChange, Lists, Package } from '../../hosts/probes/apt.ts';
 import type { AptArgs } from './apt-args.ts';
 import { type PackageChange, packageChanges, readSpec, type PackageSpec } from './package-changes.ts';
 

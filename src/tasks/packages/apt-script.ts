@@ -1,5 +1,5 @@
-import { LISTS_SCRIPT } from '../../probes/apt.ts';
-import { sh } from '../../shell/sh.ts';
+import { LISTS_SCRIPT } from '../../hosts/probes/apt.ts';
+import { sh } from '../../hosts/shell/sh.ts';
 import type { AptArgs } from './apt-args.ts';
 import type { AptPlan } from './apt-plan.ts';
 

@@ -1,6 +1,6 @@
 import type { Fields, Output } from '../../model/module.ts';
-import { deb as debFile, lists, packages, packageSubject, parseLists, simulation } from '../../probes/apt.ts';
-import { quote } from '../../shell/sh.ts';
+import { deb as debFile, lists, packages, packageSubject, parseLists, simulation } from '../../hosts/probes/apt.ts';
+import { quote } from '../../hosts/shell/sh.ts';
 import { defineModule, type Definition } from '../arguments/define.ts';
 import { outputFields } from '../commands/program.ts';
 import { type AptArgs, args, packageArgs } from './apt-args.ts';

@@ -1,10 +1,10 @@
 import type * as z from 'zod';
 import { KplayError } from '../../model/errors.ts';
 import type { Change, Fields, Output, Step } from '../../model/module.ts';
-import { aptKeys, keyIdsIn, listKeysScript } from '../../probes/packages/apt-keys.ts';
-import { content } from '../../probes/content.ts';
-import { shellPath } from '../../shell/path.ts';
-import { raw, sh } from '../../shell/sh.ts';
+import { aptKeys, keyIdsIn, listKeysScript } from '../../hosts/probes/packages/apt-keys.ts';
+import { content } from '../../hosts/probes/content.ts';
+import { shellPath } from '../../hosts/shell/path.ts';
+import { raw, sh } from '../../hosts/shell/sh.ts';
 import { argsOf, bool, choice, optional, path, str } from '../arguments/args.ts';
 import { defineModule } from '../arguments/define.ts';
 import { httpProbe } from '../network/http-probe.ts';

@@ -1,8 +1,8 @@
 import type * as z from 'zod';
 import { KplayError } from '../../model/errors.ts';
 import type { Change, Mode, Plain } from '../../model/module.ts';
-import { type Stat, stat } from '../../probes/stat.ts';
-import { sh } from '../../shell/sh.ts';
+import { type Stat, stat } from '../../hosts/probes/stat.ts';
+import { sh } from '../../hosts/shell/sh.ts';
 import { argsOf, bool, choice, int, list, listOf, mode, optional, str } from '../arguments/args.ts';
 import { defineModule } from '../arguments/define.ts';
 import { editStep, type EditArgs, editOnly, type EditPlan, type EditSeen, observeEdit, planEdit } from '../edit/edit.ts';

@@ -1,7 +1,7 @@
 import type * as z from 'zod';
 import type { Fields, Plain } from '../../model/module.ts';
-import { answers, password, passwordSubject } from '../../probes/packages/debconf.ts';
-import { sh } from '../../shell/sh.ts';
+import { answers, password, passwordSubject } from '../../hosts/probes/packages/debconf.ts';
+import { sh } from '../../hosts/shell/sh.ts';
 import { any, argsOf, bool, choice, optional, str } from '../arguments/args.ts';
 import { defineModule } from '../arguments/define.ts';
 

@@ -1,6 +1,6 @@
 import { KplayError } from '../../model/errors.ts';
-import { selection } from '../../probes/packages/selection.ts';
-import { sh } from '../../shell/sh.ts';
+import { selection } from '../../hosts/probes/packages/selection.ts';
+import { sh } from '../../hosts/shell/sh.ts';
 import { argsOf, choice, str } from '../arguments/args.ts';
 import { defineModule } from '../arguments/define.ts';
 

@@ -1,7 +1,7 @@
 import { KplayError } from '../../model/errors.ts';
 import type { Change } from '../../model/module.ts';
-import type { Package } from '../../probes/apt.ts';
-import { fnmatch } from '../../value/text/fnmatch.ts';
+import type { Package } from '../../hosts/probes/apt.ts';
+import { fnmatch } from '../../ansible/value/text/fnmatch.ts';
 import { compareVersions } from './debian-version.ts';
 
 /** A package as a task names it: `nginx`, `nginx=1.2*`, `nginx>=1.2`. */

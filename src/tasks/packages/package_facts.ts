@@ -1,8 +1,8 @@
 import { KplayError } from '../../model/errors.ts';
 import type { Fields, Plain } from '../../model/module.ts';
 import type { ProbeKind } from '../../model/probe.ts';
-import { type ApkAnswer, apkPackages } from '../../probes/packages/apk.ts';
-import { type InstalledPackage, installedPackages } from '../../probes/packages/installed-packages.ts';
+import { type ApkAnswer, apkPackages } from '../../hosts/probes/packages/apk.ts';
+import { type InstalledPackage, installedPackages } from '../../hosts/probes/packages/installed-packages.ts';
 import { argsOf, choice, list } from '../arguments/args.ts';
 import { defineModule } from '../arguments/define.ts';
 

@@ -1,5 +1,5 @@
-import type { FolderFile } from '../../probes/folder.ts';
-import { linesWithEnds } from '../../value/text/lines.ts';
+import type { FolderFile } from '../../hosts/probes/folder.ts';
+import { linesWithEnds } from '../../ansible/value/text/lines.ts';
 import type { Precondition } from '../files/precondition.ts';
 
 /** A file of sources.list(5) in its one-line style. */

@@ -1,4 +1,4 @@
-import { linesWithEnds } from '../../value/text/lines.ts';
+import { linesWithEnds } from '../../ansible/value/text/lines.ts';
 
 /** Types of keys that sshd(8) takes in an authorized_keys file, and those of signatures that stand in their place. */
 const TYPES: ReadonlySet<string> = new Set(

@@ -1,8 +1,8 @@
 import type * as z from 'zod';
 import { KplayError } from '../../model/errors.ts';
 import { hashName, matchesHost } from '../../model/host-names.ts';
-import { sh } from '../../shell/sh.ts';
-import { linesWithEnds } from '../../value/text/lines.ts';
+import { sh } from '../../hosts/shell/sh.ts';
+import { linesWithEnds } from '../../ansible/value/text/lines.ts';
 import { argsOf, bool, choice, optional, path, str } from '../arguments/args.ts';
 import { defineModule } from '../arguments/define.ts';
 import {

@@ -1,4 +1,4 @@
-import { noteFolder, TEMP_PREFIX } from '../../shell/temp-files.ts';
+import { noteFolder, TEMP_PREFIX } from '../../hosts/shell/temp-files.ts';
 
 /**
  * Shell functions over passwd(5), shadow(5) and group(5), for hosts without shadow's programs: busybox has some of them on some systems, with

@@ -1,5 +1,5 @@
 import type { Fields, Output } from '../../model/module.ts';
-import { splitLines } from '../../value/text/methods.ts';
+import { splitLines } from '../../ansible/value/text/methods.ts';
 
 /** What the programs of shadow printed; Ansible's `user` and `group` tell it only where it is something. */
 export const outputFields = (output: Output | undefined): Fields => {

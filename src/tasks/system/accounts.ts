@@ -1,7 +1,7 @@
 import type { Changes } from '../../model/module.ts';
-import { ENTRY, type User } from '../../probes/user.ts';
-import { noteHostFolder, TEMP_PREFIX } from '../../shell/temp-files.ts';
-import { quote, raw, sh } from '../../shell/sh.ts';
+import { ENTRY, type User } from '../../hosts/probes/user.ts';
+import { noteHostFolder, TEMP_PREFIX } from '../../hosts/shell/temp-files.ts';
+import { quote, raw, sh } from '../../hosts/shell/sh.ts';
 import { ACCOUNT_FILES } from './account-files.ts';
 import type { UserArgs } from './user-args.ts';
 

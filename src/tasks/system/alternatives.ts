@@ -1,9 +1,9 @@
 import * as z from 'zod';
 import { KplayError } from '../../model/errors.ts';
 import type { Change } from '../../model/module.ts';
-import { type Alternative, type Alternatives, alternatives as known, type Subcommand } from '../../probes/system/alternatives.ts';
-import { type Stat, stat } from '../../probes/stat.ts';
-import { sh } from '../../shell/sh.ts';
+import { type Alternative, type Alternatives, alternatives as known, type Subcommand } from '../../hosts/probes/system/alternatives.ts';
+import { type Stat, stat } from '../../hosts/probes/stat.ts';
+import { sh } from '../../hosts/shell/sh.ts';
 import { argsOf, choice, int, listOf, optional, path, str } from '../arguments/args.ts';
 import { defineModule } from '../arguments/define.ts';
 

@@ -2,10 +2,10 @@ import { hash } from 'node:crypto';
 import { posix } from 'node:path';
 import type * as z from 'zod';
 import type { Change, Fields, Step } from '../../model/module.ts';
-import { content } from '../../probes/content.ts';
-import { CRONTAB, crontab } from '../../probes/crontab.ts';
-import { type Stat, stat } from '../../probes/stat.ts';
-import { raw, sh } from '../../shell/sh.ts';
+import { content } from '../../hosts/probes/content.ts';
+import { CRONTAB, crontab } from '../../hosts/probes/crontab.ts';
+import { type Stat, stat } from '../../hosts/probes/stat.ts';
+import { raw, sh } from '../../hosts/shell/sh.ts';
 import { argsOf, bool, choice, optional, path, str } from '../arguments/args.ts';
 import {
   type Crontab,

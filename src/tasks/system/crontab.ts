@@ -1,5 +1,5 @@
 import { KplayError } from '../../model/errors.ts';
-import { splitLines } from '../../value/text/methods.ts';
+import { splitLines } from '../../ansible/value/text/methods.ts';
 
 /** A crontab as Ansible's cron module reads and edits it: a job stands below a line `#Ansible: NAME`. All functions leave what they get alone. */
 export type Crontab = readonly string[];

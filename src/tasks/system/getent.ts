@@ -1,8 +1,8 @@
 import { KplayError } from '../../model/errors.ts';
 import type { Plain } from '../../model/module.ts';
 import type { ProbeKind } from '../../model/probe.ts';
-import { sh } from '../../shell/sh.ts';
-import { splitLines } from '../../value/text/methods.ts';
+import { sh } from '../../hosts/shell/sh.ts';
+import { splitLines } from '../../ansible/value/text/methods.ts';
 import { argsOf, bool, optional, str } from '../arguments/args.ts';
 import { defineModule } from '../arguments/define.ts';
 

@@ -1,6 +1,6 @@
 import type * as z from 'zod';
-import { type Group, groups } from '../../probes/user.ts';
-import { raw, sh } from '../../shell/sh.ts';
+import { type Group, groups } from '../../hosts/probes/user.ts';
+import { raw, sh } from '../../hosts/shell/sh.ts';
 import { ACCOUNT_FILES } from './account-files.ts';
 import { failure, outputFields } from './account-results.ts';
 import { argsOf, bool, choice, int, optional, str } from '../arguments/args.ts';

@@ -1,9 +1,9 @@
 import type * as z from 'zod';
 import { KplayError } from '../../model/errors.ts';
 import type { Changes, Fields, Step } from '../../model/module.ts';
-import { NAME_FILES, type NameFile, NAMES_SCRIPT, type Names, hostNames, parseNames } from '../../probes/hostname.ts';
-import { type Stat, stat } from '../../probes/stat.ts';
-import { sh } from '../../shell/sh.ts';
+import { NAME_FILES, type NameFile, NAMES_SCRIPT, type Names, hostNames, parseNames } from '../../hosts/probes/hostname.ts';
+import { type Stat, stat } from '../../hosts/probes/stat.ts';
+import { sh } from '../../hosts/shell/sh.ts';
 import { argsOf, choice, optional, str } from '../arguments/args.ts';
 import { defineModule } from '../arguments/define.ts';
 import { writeTextFile } from '../files/atomic-write.ts';

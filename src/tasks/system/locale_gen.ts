@@ -1,7 +1,7 @@
 import type * as z from 'zod';
 import { KplayError } from '../../model/errors.ts';
 import type { Change } from '../../model/module.ts';
-import { type Locale, locales } from '../../probes/system/locales.ts';
+import { type Locale, locales } from '../../hosts/probes/system/locales.ts';
 import { argsOf, choice, list } from '../arguments/args.ts';
 import { defineModule } from '../arguments/define.ts';
 import { editOnly, type EditPlan, type EditSeen, editStep, observeEdit, planEdit } from '../edit/edit.ts';

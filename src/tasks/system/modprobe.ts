@@ -1,11 +1,11 @@
 import type * as z from 'zod';
 import type { Change, Step } from '../../model/module.ts';
-import { folderFiles, type FolderFile } from '../../probes/folder.ts';
-import { loaded, LOADED } from '../../probes/kernel.ts';
-import { raw, sh } from '../../shell/sh.ts';
+import { folderFiles, type FolderFile } from '../../hosts/probes/folder.ts';
+import { loaded, LOADED } from '../../hosts/probes/kernel.ts';
+import { raw, sh } from '../../hosts/shell/sh.ts';
 import { argsOf, choice, str } from '../arguments/args.ts';
 import { defineModule } from '../arguments/define.ts';
-import { shlexSplit } from '../../value/text/shlex.ts';
+import { shlexSplit } from '../../ansible/value/text/shlex.ts';
 import { writeTextFile } from '../files/atomic-write.ts';
 import { stillHolds, unchangedFolderFile } from '../files/precondition.ts';
 

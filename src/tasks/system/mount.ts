@@ -1,9 +1,9 @@
 import type * as z from 'zod';
 import { KplayError } from '../../model/errors.ts';
 import type { Change, Fields, Mode, Step } from '../../model/module.ts';
-import { type Mounted, mounted } from '../../probes/mounts.ts';
-import { type Stat, stat } from '../../probes/stat.ts';
-import { raw, sh } from '../../shell/sh.ts';
+import { type Mounted, mounted } from '../../hosts/probes/mounts.ts';
+import { type Stat, stat } from '../../hosts/probes/stat.ts';
+import { raw, sh } from '../../hosts/shell/sh.ts';
 import { argsOf, bool, choice, optional, path, str } from '../arguments/args.ts';
 import { defineModule } from '../arguments/define.ts';
 import { editStep, backupPathOf, type EditArgs, editOnly, type EditPlan, type EditSeen, observeEdit, planEdit } from '../edit/edit.ts';

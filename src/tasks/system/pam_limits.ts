@@ -1,6 +1,6 @@
 import type * as z from 'zod';
 import { KplayError } from '../../model/errors.ts';
-import { linesWithEnds } from '../../value/text/lines.ts';
+import { linesWithEnds } from '../../ansible/value/text/lines.ts';
 import { argsOf, bool, choice, path, str } from '../arguments/args.ts';
 import { defineModule } from '../arguments/define.ts';
 import {

@@ -1,8 +1,8 @@
 import type * as z from 'zod';
 import type { Fields } from '../../model/module.ts';
-import { boot, bootScript } from '../../probes/boot.ts';
-import { EXEC_IN_SESSION } from '../../shell/session.ts';
-import { raw, sh } from '../../shell/sh.ts';
+import { boot, bootScript } from '../../hosts/probes/boot.ts';
+import { EXEC_IN_SESSION } from '../../hosts/shell/session.ts';
+import { raw, sh } from '../../hosts/shell/sh.ts';
 import { argsOf, int, list, optional, str } from '../arguments/args.ts';
 import { defineModule } from '../arguments/define.ts';
 

@@ -1,9 +1,9 @@
 import type * as z from 'zod';
 import { KplayError } from '../../model/errors.ts';
 import type { Change, Changes, Fields, Step } from '../../model/module.ts';
-import { CONTROL, type InitScript, initScript, initScriptSubject } from '../../probes/init-script.ts';
-import { sh } from '../../shell/sh.ts';
-import { shlexSplit } from '../../value/text/shlex.ts';
+import { CONTROL, type InitScript, initScript, initScriptSubject } from '../../hosts/probes/init-script.ts';
+import { sh } from '../../hosts/shell/sh.ts';
+import { shlexSplit } from '../../ansible/value/text/shlex.ts';
 import { int, optional, str } from '../arguments/args.ts';
 import { defineModule } from '../arguments/define.ts';
 import { parseProgramOutput, programStep, shellCommand } from '../commands/program.ts';

@@ -1,5 +1,5 @@
 import * as z from 'zod';
-import { type Service, services } from '../../probes/system/services.ts';
+import { type Service, services } from '../../hosts/probes/system/services.ts';
 import { defineModule } from '../arguments/define.ts';
 
 /** ansible.builtin.service_facts: what services there are and how they fare, as the fact `services`. */

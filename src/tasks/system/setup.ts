@@ -1,8 +1,8 @@
 import { KplayError } from '../../model/errors.ts';
 import type { Fields, Plain } from '../../model/module.ts';
-import { COLLECTORS, facts } from '../../probes/facts.ts';
-import { failuresIn, localFacts } from '../../probes/facts/local.ts';
-import { fnmatch } from '../../value/text/fnmatch.ts';
+import { COLLECTORS, facts } from '../../hosts/probes/facts.ts';
+import { failuresIn, localFacts } from '../../hosts/probes/facts/local.ts';
+import { fnmatch } from '../../ansible/value/text/fnmatch.ts';
 import { argsOf, bool, int, list, path } from '../arguments/args.ts';
 import { defineModule, type Definition } from '../arguments/define.ts';
 

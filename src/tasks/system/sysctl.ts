@@ -1,7 +1,7 @@
 import type * as z from 'zod';
 import type { Changes, Mode, Step } from '../../model/module.ts';
-import { appliedAtBoot, parameter } from '../../probes/kernel.ts';
-import { sh } from '../../shell/sh.ts';
+import { appliedAtBoot, parameter } from '../../hosts/probes/kernel.ts';
+import { sh } from '../../hosts/shell/sh.ts';
 import { argsOf, bool, choice, optional, path, str } from '../arguments/args.ts';
 import { defineModule } from '../arguments/define.ts';
 import {

@@ -1,8 +1,8 @@
 import type * as z from 'zod';
 import { KplayError } from '../../model/errors.ts';
 import type { Change, Fields, Output } from '../../model/module.ts';
-import { enablement, SCOPES, systemctl, type Unit, unit } from '../../probes/unit.ts';
-import { quote } from '../../shell/sh.ts';
+import { enablement, SCOPES, systemctl, type Unit, unit } from '../../hosts/probes/unit.ts';
+import { quote } from '../../hosts/shell/sh.ts';
 import { argsOf, bool, choice, optional, str } from '../arguments/args.ts';
 import { defineModule, type Definition } from '../arguments/define.ts';
 

@@ -1,7 +1,7 @@
 import { KplayError } from '../../model/errors.ts';
 import type { Fields } from '../../model/module.ts';
-import { type Clocks, clocks } from '../../probes/system/timezone.ts';
-import { sh } from '../../shell/sh.ts';
+import { type Clocks, clocks } from '../../hosts/probes/system/timezone.ts';
+import { sh } from '../../hosts/shell/sh.ts';
 import { argsOf, choice, optional, str } from '../arguments/args.ts';
 import { defineModule, differing } from '../arguments/define.ts';
 

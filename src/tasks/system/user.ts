@@ -1,12 +1,12 @@
 import { KplayError } from '../../model/errors.ts';
 import type { Change, Changes, Fields, Output, Step } from '../../model/module.ts';
 import type { Probe } from '../../model/probe.ts';
-import { type Group, groups, sshKey, type SshKey, user as account, type User } from '../../probes/user.ts';
+import { type Group, groups, sshKey, type SshKey, user as account, type User } from '../../hosts/probes/user.ts';
 import { failure, outputFields } from './account-results.ts';
 import { createScript, dayOf, keyScript, modifyScript, passwordScript, PRELUDE, removeScript } from './accounts.ts';
 import { defineModule } from '../arguments/define.ts';
 import { userArgs, type UserArgs, userWarnings } from './user-args.ts';
-import { stat, type Stat } from '../../probes/stat.ts';
+import { stat, type Stat } from '../../hosts/probes/stat.ts';
 
 interface Seen {
   readonly account: User | undefined;

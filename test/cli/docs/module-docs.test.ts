@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { z } from 'zod';
-import { moduleDocs } from '../../../src/cli/docs/module-docs.ts';
+import { moduleDocs } from '../../../scripts/module-docs.ts';
 import { settingsDocs } from '../../../src/cli/docs/settings-docs.ts';
 import type { ModuleDefinition } from '../../../src/model/catalog.ts';
 import { catalog } from '../../../src/tasks/index.ts';
@@ -12,11 +12,11 @@ const all = (): readonly ModuleDefinition[] => {
   return names().flatMap(name => get(name) ?? []);
 };
 
-test('docs/modules.md is what `npm run docs` writes', () => {
-  expect(readFileSync(join(import.meta.dirname, '../../../docs/modules.md'), 'utf8')).toBe(moduleDocs(all()));
+test('docs/reference/modules.md is what `npm run docs` writes', () => {
+  expect(readFileSync(join(import.meta.dirname, '../../../docs/reference/modules.md'), 'utf8')).toBe(moduleDocs(all()));
 });
-test('so is docs/settings.md', () => {
-  expect(readFileSync(join(import.meta.dirname, '../../../docs/settings.md'), 'utf8')).toBe(settingsDocs());
+test('so is docs/reference/settings.md', () => {
+  expect(readFileSync(join(import.meta.dirname, '../../../docs/reference/settings.md'), 'utf8')).toBe(settingsDocs());
 });
 
 test('every argument says what it is for', () => {

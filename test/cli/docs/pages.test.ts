@@ -2,20 +2,20 @@ import { existsSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
-import { withDrawing } from '../../../src/cli/docs/rooms.ts';
+import { withDrawing } from '../../../scripts/layers.ts';
 import type { AnyModule } from '../../../src/model/catalog.ts';
 import { runOnce } from '../../tasks/_converge.ts';
 
 const HOME = join(import.meta.dirname, '../../..');
 const read = (page: string): string => readFileSync(join(HOME, page), 'utf8');
 
-test('docs/architecture.md has the drawing that `npm run docs` makes', () => {
-  const page = read('docs/architecture.md');
+test('docs/contributing/architecture.md has the drawing that `npm run docs` makes', () => {
+  const page = read('docs/contributing/architecture.md');
   expect(page).toBe(withDrawing(page));
 });
 
-test('the steps of docs/architecture.md are there: each function in its file', () => {
-  const steps = [...read('docs/architecture.md').matchAll(/^\| \d+ \| \[[^\]]+\]\(([^)]+)\) \|(.*)\|$/gm)];
+test('the steps of docs/contributing/architecture.md are there: each function in its file', () => {
+  const steps = [...read('docs/contributing/architecture.md').matchAll(/^\| \d+ \| \[[^\]]+\]\(([^)]+)\) \|(.*)\|$/gm)];
   expect(steps.length).toBeGreaterThan(8);
   for (const [, file = '', text = ''] of steps) {
     const code = readFileSync(join(HOME, 'docs', file), 'utf8');
@@ -24,7 +24,7 @@ test('the steps of docs/architecture.md are there: each function in its file', (
   }
 });
 
-test.for(['docs/architecture.md', 'CONTRIBUTING.md'])('every link of %s leads somewhere', page => {
+test.for(['docs/contributing/architecture.md', 'CONTRIBUTING.md'])('every link of %s leads somewhere', page => {
   for (const [, to = ''] of read(page).matchAll(/\]\((?!https?:)([^)#]+)/g))
     expect(existsSync(join(HOME, dirname(page), to)), to).toBe(true);
 });

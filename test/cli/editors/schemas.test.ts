@@ -7,9 +7,9 @@ import * as z from 'zod';
 import { SCHEMAS, type SchemaName } from '../../../src/cli/editors/choices.ts';
 import { inventorySchema } from '../../../src/cli/editors/schema/inventory.ts';
 import { schemaText } from '../../../src/cli/editors/schema/print.ts';
-import { documentedOptions } from '../../../src/python/documentation.ts';
-import { ModuleFinder } from '../../../src/python/finder.ts';
-import { InstalledAnsible } from '../../../src/python/installation.ts';
+import { documentedOptions } from '../../../src/ansible/python/documentation.ts';
+import { ModuleFinder } from '../../../src/ansible/python/finder.ts';
+import { InstalledAnsible } from '../../../src/ansible/python/installation.ts';
 import { catalog } from '../../../src/tasks/index.ts';
 import { kplayHere } from '../_in-process.ts';
 

@@ -44,7 +44,7 @@ test('holds what runs, what ships and what explains it, and nothing else', () =>
     'dist/cli/main.js',
     'dist/cli/help/run.txt',
     'playbooks/k8s.yaml',
-    'docs/modules.md',
+    'docs/reference/modules.md',
     'dist/cli/coredns.go',
   ])
     expect(packed).toContain(path);

@@ -7,7 +7,7 @@ import { connectivityScript, parseConnectivity } from '../../../src/cluster/pref
 import { inspectionScript } from '../../../src/cluster/preflight/inspection.ts';
 import { formatCidr } from '../../../src/cluster/ipv4.ts';
 import { parseReport } from '../../../src/cluster/preflight/report.ts';
-import { busyboxFolder, tempFolder } from '../../transport/_shells.ts';
+import { busyboxFolder, tempFolder } from '../../hosts/transport/_shells.ts';
 
 const canIsolate = spawnSync('unshare', ['-n', '-p', '-f', '--mount-proc', 'true']).status === 0;
 

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { hostOf, keyOf, knownHostsOf, labHere } from '../../../src/lab/lab.ts';
 import { folder, kplay as cli } from '../../cli/_kplay.ts';
-import { changedBy, kplay, told } from '../../etcd/_cluster.ts';
+import { changedBy, kplay, told } from '../etcd/_cluster.ts';
 import { execute } from '../../tasks/_converge.ts';
 import { labShell } from '../../tasks/_lab.ts';
 

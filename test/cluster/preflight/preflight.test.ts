@@ -208,7 +208,7 @@ test('a slow host is not a wrong clock, and a wrong clock is seen to within the 
   );
 });
 
-test('docs/requirements.md has a row for each check', () => {
-  const [, section = ''] = readFileSync('docs/requirements.md', 'utf8').split('## Preflight checks');
+test('docs/getting-started/requirements.md has a row for each check', () => {
+  const [, section = ''] = readFileSync('docs/getting-started/requirements.md', 'utf8').split('## Preflight checks');
   expect([...section.matchAll(/^\| `([a-z-]+)` \|/gm)].map(([, name]) => name).toSorted()).toEqual(CHECKS.toSorted());
 });

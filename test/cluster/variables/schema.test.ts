@@ -1,14 +1,14 @@
 import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { roleVariables, variablesDocs } from '../../../src/cli/docs/variables-docs.ts';
-import { checkable, coerce } from '../../../src/cli/variables/coerce.ts';
+import { roleVariables, variablesDocs } from '../../../scripts/variables-docs.ts';
+import { checkable, coerce } from '../../../src/app/variables/coerce.ts';
 import { intendedName, mistakeIn } from '../../../src/cluster/variables/check.ts';
 import { variableSchema, variableSections } from '../../../src/cluster/variables/schema.ts';
 import { KEY_TYPES } from '../../../src/tasks/certificates/keys.ts';
-import { toJson } from '../../../src/value/json.ts';
-import { fromPlain, type Value } from '../../../src/value/value.ts';
-import { VaultedText } from '../../../src/value/vaulted.ts';
+import { toJson } from '../../../src/ansible/value/json.ts';
+import { fromPlain, type Value } from '../../../src/ansible/value/value.ts';
+import { VaultedText } from '../../../src/ansible/value/vaulted.ts';
 
 const schema = variableSchema();
 const defaults = roleVariables('defaults');
@@ -50,8 +50,8 @@ test('pki_key_type has the choices of the certificate module', () => {
   expect(typeOf('pki_key_type').choices).toEqual(KEY_TYPES);
 });
 
-test('docs/variables.md is what `npm run docs` generates', () => {
-  expect(readFileSync('docs/variables.md', 'utf8')).toBe(variablesDocs());
+test('docs/reference/variables.md is what `npm run docs` generates', () => {
+  expect(readFileSync('docs/reference/variables.md', 'utf8')).toBe(variablesDocs());
 });
 
 test.for([

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { Secrets } from '../../../src/model/secrets.ts';
-import { Chance } from '../../guard/_runs.ts';
+import { Chance } from '../../cluster/guard/_runs.ts';
 
 const PIECES = ['a', 'b', 'ab', '1', '12', '‹', '›', '‹#›', '\n', "'", '"', ' ', 'é', '😀'];
 

@@ -1,9 +1,9 @@
 import { execFileSync } from 'node:child_process';
 import { chmodSync } from 'node:fs';
 import type { Connector } from '../../../src/model/session.ts';
-import { sh } from '../../../src/shell/sh.ts';
+import { sh } from '../../../src/hosts/shell/sh.ts';
 import { FakeClock } from '../_fake.ts';
-import { connectBy, shells, tempFolder } from '../../transport/_shells.ts';
+import { connectBy, shells, tempFolder } from '../../hosts/transport/_shells.ts';
 
 const TREE = String.raw`find . -mindepth 1 -printf '%p %y %m %U:%G %n %l\n' | LC_ALL=C sort; find . -type f | LC_ALL=C sort | xargs -r grep -a ''; :`;
 

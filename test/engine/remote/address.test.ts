@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { Addresses } from '../../../src/engine/remote/address.ts';
-import { TaintTracker } from '../../../src/value/scope.ts';
+import { TaintTracker } from '../../../src/ansible/value/scope.ts';
 
 test.for([
   ['localhost', 'localhost', {}, 'local'],

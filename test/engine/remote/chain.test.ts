@@ -3,12 +3,12 @@ import { randomUUID } from 'node:crypto';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Entry } from '../../../src/engine/journal/entry.ts';
-import { sh } from '../../../src/shell/sh.ts';
+import { sh } from '../../../src/hosts/shell/sh.ts';
 import { journalOf } from '../journal/_journal.ts';
 import { type Options, type Ran, runOn } from '../_run.ts';
 import { type Habits, Machines } from './_machines.ts';
 
-/* The proof for chains (docs/look-ahead.md), with kplay's own modules in real shells: a run with them tells and leaves what one in strict order does. */
+/* The proof for chains (docs/concepts/look-ahead.md), with kplay's own modules in real shells: a run with them tells and leaves what one in strict order does. */
 
 type Data = Readonly<Record<string, unknown>>;
 const TWO = { a: 'm1', b: 'm2' };

@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { sh } from '../../../src/shell/sh.ts';
+import { sh } from '../../../src/hosts/shell/sh.ts';
 import { type Options, runOn } from '../_run.ts';
 import { type Habits, Machines } from './_machines.ts';
 
-/* No lost update (docs/look-ahead.md, "Concurrent writers"), with kplay's own modules in real shells. */
+/* No lost update (docs/concepts/look-ahead.md, "Concurrent writers"), with kplay's own modules in real shells. */
 
 type Data = Readonly<Record<string, unknown>>;
 const isRoot = process.getuid?.() === 0;

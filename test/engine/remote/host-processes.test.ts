@@ -2,9 +2,9 @@ import { mkdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { hostViewScript, noViewAfter, viewFrom } from '../../../src/engine/remote/host-processes.ts';
-import type { HostView, NoView } from '../../../src/guard/guard.ts';
-import { sh } from '../../../src/shell/sh.ts';
-import { connectBy, shells, tempFolder } from '../../transport/_shells.ts';
+import type { HostView, NoView } from '../../../src/cluster/guard/guard.ts';
+import { sh } from '../../../src/hosts/shell/sh.ts';
+import { connectBy, shells, tempFolder } from '../../hosts/transport/_shells.ts';
 
 const UID = '0f6a3c1e-52b7-4d0c-9a41-7be2c8d95f10';
 const STATIC_UID = '9c1b7e02d4a85f36b0e1c7d2a3f49b58';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { ObservationCache } from '../../../src/engine/remote/observation-cache.ts';
 import { LOOK_AHEAD_POLICY } from '../../../src/engine/look-ahead-policy.ts';
-import { stat } from '../../../src/probes/stat.ts';
+import { stat } from '../../../src/hosts/probes/stat.ts';
 import { FakeClock } from '../_fake.ts';
 
 const PROBE = { kind: stat, subject: '/etc/motd' };

@@ -6,13 +6,13 @@ import { text } from 'node:stream/consumers';
 import { expect, test } from 'vitest';
 import { probeScript } from '../../../src/engine/remote/probe-script.ts';
 import type { ProbeKind } from '../../../src/model/probe.ts';
-import { content } from '../../../src/probes/content.ts';
-import { digests } from '../../../src/probes/digest.ts';
-import { flags, mime } from '../../../src/probes/extras.ts';
-import { glob } from '../../../src/probes/glob.ts';
-import { stat } from '../../../src/probes/stat.ts';
+import { content } from '../../../src/hosts/probes/content.ts';
+import { digests } from '../../../src/hosts/probes/digest.ts';
+import { flags, mime } from '../../../src/hosts/probes/extras.ts';
+import { glob } from '../../../src/hosts/probes/glob.ts';
+import { stat } from '../../../src/hosts/probes/stat.ts';
 import { execute, shells } from '../../tasks/_converge.ts';
-import { tempFolder } from '../../transport/_shells.ts';
+import { tempFolder } from '../../hosts/transport/_shells.ts';
 
 const kind = (secret: boolean): ProbeKind => ({
   name: 'file',

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { batchesOf } from '../../../src/engine/run/batch-sizes.ts';
-import type { Value } from '../../../src/value/value.ts';
+import type { Value } from '../../../src/ansible/value/value.ts';
 import { World } from '../_fake.ts';
 import { runOn } from '../_run.ts';
 

@@ -5,7 +5,7 @@ import type { Rule } from '../_rules.ts';
 import { HOSTS, type Options, type Ran, runOn } from '../_run.ts';
 
 /*
- * The proof of docs/look-ahead.md: a run that looks ahead as far as it can gives the same events and leaves the same world as one that
+ * The proof of docs/concepts/look-ahead.md: a run that looks ahead as far as it can gives the same events and leaves the same world as one that
  * never does, for playbooks made at random of everything that can disturb what was seen. And one that breaks any of the rules does not.
  */
 

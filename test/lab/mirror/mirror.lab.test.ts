@@ -15,7 +15,7 @@ import { labHere, mirror, mirrorCaOf, mirrorUrlOf, sshCommand, stopMirror } from
 import { KUBERNETES } from '../../../src/lab/kubernetes/programs.ts';
 import { hostOf } from '../../../src/lab/lab.ts';
 import { run } from '../../../src/lab/run.ts';
-import { sh } from '../../../src/shell/sh.ts';
+import { sh } from '../../../src/hosts/shell/sh.ts';
 
 const lab = labHere();
 const versions = versionsWith({ kubernetes: '1.34.3', etcd: '3.6.16' });

@@ -2,7 +2,7 @@ import { statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { makeDirectory } from '../../../src/model/files/make-directory.ts';
-import { scratch } from '../../template/_templar.ts';
+import { scratch } from '../../ansible/template/_templar.ts';
 
 test('makes the missing parents with the same mode, and accepts a directory that exists', () => {
   const dir = scratch();

@@ -5,17 +5,20 @@ import { describe, expect, test } from 'vitest';
 import { expandHosts } from '../../../src/inventory/hostname.ts';
 import { KplayError } from '../../../src/model/errors.ts';
 import { type LimitName, LIMITS, limitText } from '../../../src/model/limits/limits.ts';
-import { fromJson } from '../../../src/value/json.ts';
-import type { Value } from '../../../src/value/value.ts';
-import { parseYaml } from '../../../src/yaml/parse.ts';
-import { failure, plainScope, scratch, templar } from '../../template/_templar.ts';
+import { fromJson } from '../../../src/ansible/value/json.ts';
+import type { Value } from '../../../src/ansible/value/value.ts';
+import { parseYaml } from '../../../src/ansible/yaml/parse.ts';
+import { failure, plainScope, scratch, templar } from '../../ansible/template/_templar.ts';
 
 const numRuns = Number(process.env['KPLAY_LIMIT_RUNS'] ?? 300);
 const expectPast = (name: LimitName, run: () => unknown): void => expect(failure(run).message).toContain(`limit of ${limitText(name)}`);
 const rendered = (text: string): Value => templar().resolve(text, plainScope({}));
 
-test('docs/limits.md has a row for each limit, and no other', () => {
-  const rows = [...readFileSync('docs/limits.md', 'utf8').matchAll(/^\| `(\w+)` \| ([^|]+) \|/gm)].map(([, name, text]) => [name, text]);
+test('docs/reference/limits.md has a row for each limit, and no other', () => {
+  const rows = [...readFileSync('docs/reference/limits.md', 'utf8').matchAll(/^\| `(\w+)` \| ([^|]+) \|/gm)].map(([, name, text]) => [
+    name,
+    text,
+  ]);
   expect(rows).toEqual((Object.keys(LIMITS) as LimitName[]).map(name => [name, limitText(name)]));
 });
 

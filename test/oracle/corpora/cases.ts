@@ -1,9 +1,9 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { scalarText } from '../../../src/playbook/fields.ts';
+import { scalarText } from '../../../src/ansible/playbook/fields.ts';
 import type { Plain } from '../../../src/model/module.ts';
-import { toPlain } from '../../../src/value/plain.ts';
-import type { YamlNode } from '../../../src/yaml/node.ts';
+import { toPlain } from '../../../src/ansible/value/plain.ts';
+import type { YamlNode } from '../../../src/ansible/yaml/node.ts';
 import { type Project, isYaml, yamlOf } from './projects.ts';
 
 /** A template: a playbook's string, a condition, or a template file by its path; of a looped task with what it loops over. */

@@ -1,8 +1,8 @@
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { basename, dirname, join, sep } from 'node:path';
 import { KplayError } from '../../../src/model/errors.ts';
-import type { YamlNode } from '../../../src/yaml/node.ts';
-import { parseYaml } from '../../../src/yaml/parse.ts';
+import type { YamlNode } from '../../../src/ansible/yaml/node.ts';
+import { parseYaml } from '../../../src/ansible/yaml/parse.ts';
 
 /** A folder that people work in: with roles, an ansible.cfg, or at least a playbook. */
 export interface Project {

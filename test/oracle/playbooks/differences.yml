@@ -1,4 +1,4 @@
-# What differs on purpose and no other theme has, a task each (docs/ansible-differences.md).
+# What differs on purpose and no other theme has, a task each (docs/reference/ansible-differences.md).
 # differs: ^an owner who does not exist on one
 # differs: ^files: \./owned: ansible .*, kplay nothing
 # differs: ^a fact of which the host said a part on one .*: msg: ansible .*"2".*, kplay .*1 \+ 1

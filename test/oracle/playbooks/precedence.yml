@@ -1,4 +1,4 @@
-# The order of precedence, where test/vars/precedence.test.ts does not go: facts, vars_prompt, vars of several roles, register, parameters of includes.
+# The order of precedence, where test/ansible/vars/precedence.test.ts does not go: facts, vars_prompt, vars of several roles, register, parameters of includes.
 # run: -e everywhere=extra
 - name: A host of the inventory
   hosts: one

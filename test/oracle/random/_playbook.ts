@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { stringify } from 'yaml';
 
 /*
- * Playbooks made at random of all keywords. Left out is what docs/ansible-differences.md tells of, and what Ansible breaks at: every difference is a mistake.
+ * Playbooks made at random of all keywords. Left out is what docs/reference/ansible-differences.md tells of, and what Ansible breaks at: every difference is a mistake.
  */
 
 type Data = Readonly<Record<string, unknown>>;

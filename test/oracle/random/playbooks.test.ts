@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, onTestFinished, test } from 'vitest';
-import { oracleBin } from '../../yaml/_oracle.ts';
+import { oracleBin } from '../../ansible/yaml/_oracle.ts';
 import { Bench } from './_bench.ts';
 import { project } from './_playbook.ts';
 

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import type { Plain } from '../../../src/model/module.ts';
-import type { Container, Inspected } from '../../../src/probes/docker.ts';
+import type { Container, Inspected } from '../../../src/hosts/probes/docker.ts';
 import { differences } from '../../../src/tasks/docker/compare.ts';
 import { parseLine } from '../../../src/tasks/docker/line.ts';
 import { dockerRun } from '../../../src/tasks/docker/docker_run.ts';

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { type Container, container, containerProbe, dig, image } from '../../../src/probes/docker.ts';
+import { type Container, container, containerProbe, dig, image } from '../../../src/hosts/probes/docker.ts';
 import type { ProbeKind } from '../../../src/model/probe.ts';
 import { execute } from '../_converge.ts';
 import { labShell, REGISTRY } from '../_lab.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Fields } from '../../../src/model/module.ts';
-import type { Inspected } from '../../../src/probes/docker.ts';
+import type { Inspected } from '../../../src/hosts/probes/docker.ts';
 import { dockerImage } from '../../../src/tasks/docker/docker_image.ts';
 
 const ID = `sha256:${'0'.repeat(64)}`;

@@ -2,10 +2,10 @@ import { spawnSync } from 'node:child_process';
 import { chmodSync, existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import type { Node } from '../../../src/probes/stat.ts';
+import type { Node } from '../../../src/hosts/probes/stat.ts';
 import { printedNode } from '../../../src/tasks/files/attributes.ts';
 import { atomicWrite } from '../../../src/tasks/files/atomic-write.ts';
-import { tempFolder } from '../../transport/_shells.ts';
+import { tempFolder } from '../../hosts/transport/_shells.ts';
 
 test('a file that others may not read is not in the open before, whatever the old one was', () => {
   const [dir, programs] = [tempFolder(), tempFolder()];

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { attributeChanges, newNode, resolveAttributes, applyAttributes } from '../../../src/tasks/files/attributes.ts';
-import { parseNode } from '../../../src/probes/stat.ts';
+import { parseNode } from '../../../src/hosts/probes/stat.ts';
 
 const TIMES = '1 2020-01-01 00:00:00 +0000 1 2020-01-01 00:00:00 +0000 1 2020-01-01 00:00:00 +0000';
 const node = (context = '') => parseNode(`81a4 0 0 5 12 65024 1 8 512 4096 0 0 ${TIMES}|root|root${context}`);

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import type { Output, Step } from '../../../src/model/module.ts';
 import { resumableWrite } from '../../../src/tasks/files/atomic-write.ts';
-import { tempFolder } from '../../transport/_shells.ts';
+import { tempFolder } from '../../hosts/transport/_shells.ts';
 import { execute, type Shell, shells } from '../_converge.ts';
 
 const BYTES = randomBytes(1 << 21);

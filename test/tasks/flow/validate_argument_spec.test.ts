@@ -3,9 +3,9 @@ import { describe, expect, test } from 'vitest';
 import type { Fields, Plain } from '../../../src/model/module.ts';
 import { complaints } from '../../../src/tasks/arguments/argument-spec.ts';
 import { validateArgumentSpec } from '../../../src/tasks/flow/validate_argument_spec.ts';
-import { fromJson, toJson } from '../../../src/value/json.ts';
-import { type Dict, Float, fromPlain, type Value } from '../../../src/value/value.ts';
-import { askOracle, oracleBin } from '../../yaml/_oracle.ts';
+import { fromJson, toJson } from '../../../src/ansible/value/json.ts';
+import { type Dict, Float, fromPlain, type Value } from '../../../src/ansible/value/value.ts';
+import { askOracle, oracleBin } from '../../ansible/yaml/_oracle.ts';
 import { runAction } from '../_converge.ts';
 
 const validated = (spec: Plain, variables: Record<string, Plain>, provided: Plain = {}): Promise<Fields> =>

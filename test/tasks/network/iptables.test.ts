@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import * as z from 'zod';
 import { ruleArgs, ruleOf } from '../../../src/tasks/network/firewall-rule.ts';
 import { iptables } from '../../../src/tasks/network/iptables.ts';
-import { askOracle, oracleBin } from '../../yaml/_oracle.ts';
+import { askOracle, oracleBin } from '../../ansible/yaml/_oracle.ts';
 
 const NOT_TEXT = ['match', 'ctstate', 'destination_ports', 'tcp_flags', 'syn', 'ip_version', 'log_level', 'match_set_flags'];
 const value = fc.constantFrom('a', '!b', '10.0.0.0/8', 'c d');

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { Package } from '../../../src/probes/apt.ts';
-import { packages, packageSubject } from '../../../src/probes/apt.ts';
+import type { Package } from '../../../src/hosts/probes/apt.ts';
+import { packages, packageSubject } from '../../../src/hosts/probes/apt.ts';
 import { apt, packageModule } from '../../../src/tasks/packages/apt.ts';
 import { busyboxRoot, replaceProgram } from '../system/_accounts.ts';
 import { runOnce } from '../_converge.ts';

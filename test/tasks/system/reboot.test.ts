@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Output } from '../../../src/model/module.ts';
-import { boot, bootScript } from '../../../src/probes/boot.ts';
+import { boot, bootScript } from '../../../src/hosts/probes/boot.ts';
 import { reboot } from '../../../src/tasks/system/reboot.ts';
 import { dashRoot, replaceProgram } from './_accounts.ts';
 import { execute, look, runOnce, shells } from '../_converge.ts';

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { unit } from '../../../src/probes/unit.ts';
+import { unit } from '../../../src/hosts/probes/unit.ts';
 import { service } from '../../../src/tasks/system/service.ts';
 import { systemd } from '../../../src/tasks/system/systemd.ts';
 import { execute, runOnce } from '../_converge.ts';

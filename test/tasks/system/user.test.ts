@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { user as account } from '../../../src/probes/user.ts';
+import { user as account } from '../../../src/hosts/probes/user.ts';
 import { group } from '../../../src/tasks/system/group.ts';
 import { user } from '../../../src/tasks/system/user.ts';
 import { busyboxRoot } from './_accounts.ts';

@@ -1,4 +1,4 @@
-# Applications by name; docs/platform/delivery.md tells what each can say.
+# Applications by name; docs/guides/platform/delivery.md tells what each can say.
 apps: {}
 # What is different about them in this environment, in the same form.
 apps_here: {}

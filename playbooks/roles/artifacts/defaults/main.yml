@@ -1,4 +1,4 @@
-# One URL prefix for all of upstream's hosts, and prefixes for single source hosts, which win (docs/artifacts.md).
+# One URL prefix for all of upstream's hosts, and prefixes for single source hosts, which win (docs/guides/mirrors-and-proxies.md).
 artifact_mirror: ''
 artifact_mirrors: {}
 # A PEM file on the controller, trusted beside the system's CAs.
@@ -7,7 +7,7 @@ artifact_ca: ''
 artifact_logins: {}
 artifact_proxy: ''
 artifact_no_proxy: []
-# A directory on the controller that `kplay bundle` wrote (docs/offline.md).
+# A directory on the controller that `kplay bundle` wrote (docs/guides/offline-installation.md).
 artifact_bundle: ''
 
 # What is locked, checked and bundled.

@@ -1,4 +1,4 @@
-# What the roles of a cluster agree on. docs/variables.md describes each variable.
+# What the roles of a cluster agree on. docs/reference/variables.md describes each variable.
 # A cluster is founded under the name of its inventory's file, and keeps the name that it was founded under (role pki, name.yml).
 kube_cluster: "{{ cluster_founded_as | default(inventory_file | basename) }}"
 # Where the authorities are kept on the controller, keys included: out of git, one folder a cluster. Back it up. Where the inventory is several

@@ -24,7 +24,7 @@
       and (item.key == 'store' or logs_notes[0]['kplay.dev/of'] | int == item.value | length)
     fail_msg: >-
       the {{ item.key }}s' data is on {{ logs_have | join(', ') }}, and [log_{{ item.key }}s] has {{ item.value | join(', ') }}. Nothing was changed.
-      See "Other hosts" in docs/platform/logs.md
+      See "Other hosts" in docs/guides/platform/logs.md
     quiet: true
   vars:
     logs_notes: "{{ logs_volumes.resources | selectattr('spec.storageClassName', 'eq', 'logs-' ~ item.key) | map(attribute='metadata.annotations') | list }}"

@@ -33,7 +33,7 @@
     that: migrate_plain_etcd.status != 200 or kube_etcd_scheme == 'http'
     fail_msg: >-
       etcd on {{ inventory_hostname }} has no TLS, which is on by default with kube_defaults 2 and cannot be turned on member by member. Set etcd_tls=false in
-      [all:vars] for the migration; docs/migrate.md shows how to turn it on afterwards. Nothing was changed
+      [all:vars] for the migration; docs/guides/migrate-to-upstream-images.md shows how to turn it on afterwards. Nothing was changed
     quiet: true
   when: "'etcds' in group_names"
 

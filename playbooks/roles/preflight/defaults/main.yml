@@ -8,7 +8,7 @@ preflight_removed_apis: refuse
 preflight_ports: >-
   {{ [2379, 2380, kube_api_port, 10248, 10249, 10250, 10256, 10257, 10259, kube_vip_port]
   + ([loadbalancer_alive_port | default(8404), loadbalancer_admin_port | default(8405)] if 'masters' in group_names and 'loadbalancer' in kube_layers else []) }}
-# Checks whose errors are only warnings, by the names in docs/requirements.md: [vip-in-use].
+# Checks whose errors are only warnings, by the names in docs/getting-started/requirements.md: [vip-in-use].
 preflight_ignore: []
 # Whether etcd may be founded afterwards; off where hosts join a cluster that runs.
 preflight_founds: true

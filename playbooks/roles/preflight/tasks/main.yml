@@ -1,4 +1,4 @@
-# Checks all that a cluster requires (docs/requirements.md). Nothing is changed, and a problem of one host stops all of them.
+# Checks all that a cluster requires (docs/getting-started/requirements.md). Nothing is changed, and a problem of one host stops all of them.
 - name: Inspect the hosts
   import_tasks: inspect.yml
 

@@ -1,6 +1,6 @@
 import { KplayError } from '../../../model/errors.ts';
 import type { CommandDefinition } from '../../commands/index.ts';
-import type { System } from '../../system.ts';
+import type { System } from '../../../app/system.ts';
 import { SHELLS, type Shell } from '../choices.ts';
 import { commandName } from '../usage.ts';
 import { named, type Offer, offer } from './offer.ts';

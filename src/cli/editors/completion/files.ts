@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileAt, isFolder } from '../../../model/file-at.ts';
-import { expandPath } from '../../options/value-types.ts';
+import { expandPath } from '../../../app/settings/value-types.ts';
 import { type Candidate, type Offer, offer } from './offer.ts';
 
 /** What cannot be read has nothing to offer, and a prompt is no place to say why: the command itself will. Bugs are thrown on. */

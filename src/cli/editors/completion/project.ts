@@ -4,11 +4,11 @@ import { loadInventory } from '../../../inventory/load.ts';
 import { KplayError } from '../../../model/errors.ts';
 import { fileAt } from '../../../model/file-at.ts';
 import { isProgram } from '../../../model/program.ts';
-import { type Config, loadConfig } from '../../options/config.ts';
-import type { Options } from '../../options/definitions/index.ts';
-import { machineInventory, merge } from '../../options/settings.ts';
-import { fromHome } from '../../options/value-types.ts';
-import type { System } from '../../system.ts';
+import { type Config, loadConfig } from '../../../app/settings/config.ts';
+import type { Options } from '../../../app/settings/definitions/index.ts';
+import { machineInventory, merge } from '../../../app/settings/settings.ts';
+import { fromHome } from '../../../app/settings/value-types.ts';
+import type { System } from '../../../app/system.ts';
 import { orNothing } from './files.ts';
 import type { Slot } from './position.ts';
 

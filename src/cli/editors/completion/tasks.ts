@@ -1,17 +1,17 @@
 import { KplayError } from '../../../model/errors.ts';
 import { fileAt } from '../../../model/file-at.ts';
-import { Compilation } from '../../../playbook/compilation.ts';
-import { asText, isTemplate } from '../../../playbook/fields.ts';
-import { importRole, importTasks } from '../../../playbook/imports.ts';
-import { compileInclude } from '../../../playbook/include.ts';
-import { isStatement } from '../../../playbook/modules.ts';
-import { type CompileOptions, diskFiles } from '../../../playbook/options.ts';
-import { findIncludedTasks } from '../../../playbook/paths.ts';
-import { uncheckedPlays } from '../../../playbook/playbook.ts';
-import { everyTask, tasksOf } from '../../../playbook/select.ts';
-import type { Node, Play, Task } from '../../../playbook/types.ts';
+import { Compilation } from '../../../ansible/playbook/compilation.ts';
+import { asText, isTemplate } from '../../../ansible/playbook/fields.ts';
+import { importRole, importTasks } from '../../../ansible/playbook/imports.ts';
+import { compileInclude } from '../../../ansible/playbook/include.ts';
+import { isStatement } from '../../../ansible/playbook/modules.ts';
+import { type CompileOptions, diskFiles } from '../../../ansible/playbook/options.ts';
+import { findIncludedTasks } from '../../../ansible/playbook/paths.ts';
+import { uncheckedPlays } from '../../../ansible/playbook/playbook.ts';
+import { everyTask, tasksOf } from '../../../ansible/playbook/select.ts';
+import type { Node, Play, Task } from '../../../ansible/playbook/types.ts';
 import { catalog } from '../../../tasks/index.ts';
-import { galaxyPaths, merge } from '../../options/settings.ts';
+import { galaxyPaths, merge } from '../../../app/settings/settings.ts';
 import type { Project } from './project.ts';
 
 /** The tasks of playbooks, with those that their includes bring. What only a template can name is left out, and so is what does not compile. */

@@ -1,6 +1,6 @@
 import * as z from 'zod';
 import { defaultOf, textOf } from '../../docs/settings-docs.ts';
-import { configOptions } from '../../options/kplay-config.ts';
+import { configOptions } from '../../../app/settings/kplay-config.ts';
 import { only, type Schema, tolerating, YAML_BOOLEAN } from './values.ts';
 
 /** kplay.config.yaml, from what checks it. */

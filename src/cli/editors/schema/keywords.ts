@@ -1,6 +1,6 @@
-import { guardNames } from '../../../guard/required-permits.ts';
-import { type Holder, KEYWORDS, TEXT_KEYWORDS } from '../../../playbook/keywords.ts';
-import { PROMPT_KEYS, STRATEGIES } from '../../../playbook/play.ts';
+import { guardNames } from '../../../cluster/guard/required-permits.ts';
+import { type Holder, KEYWORDS, TEXT_KEYWORDS } from '../../../ansible/playbook/keywords.ts';
+import { PROMPT_KEYS, STRATEGIES } from '../../../ansible/playbook/play.ts';
 import { described, each, listOf, MAPPING, only, orText, ref, SCALAR, type Schema, type Schemas } from './values.ts';
 
 /** Of those that playbooks and files of tasks hold. */

@@ -1,8 +1,8 @@
 import * as z from 'zod';
 import { metaVerbs } from '../../../engine/host/meta.ts';
 import type { ModuleDefinition } from '../../../model/catalog.ts';
-import { ROLE_ARGS } from '../../../playbook/arguments/include-arguments.ts';
-import { BUILTIN, type STATEMENTS } from '../../../playbook/modules.ts';
+import { ROLE_ARGS } from '../../../ansible/playbook/arguments/include-arguments.ts';
+import { BUILTIN, type STATEMENTS } from '../../../ansible/playbook/modules.ts';
 import { catalog } from '../../../tasks/index.ts';
 import { type ArgumentDocs, argumentDocs, moduleNotes } from '../../docs/module-arguments.ts';
 import { ansibleOnlyArguments, ansibleOnlyChoices } from './ansible-only.ts';

@@ -1,5 +1,5 @@
-import { KEYWORDS, LOOP_STYLES } from '../../../playbook/keywords.ts';
-import { mayBeAnsibleModule } from '../../../playbook/modules.ts';
+import { KEYWORDS, LOOP_STYLES } from '../../../ansible/playbook/keywords.ts';
+import { mayBeAnsibleModule } from '../../../ansible/playbook/modules.ts';
 import { keywordsOf } from './keywords.ts';
 import { type ModuleSchema, moduleSchemas } from './modules.ts';
 import { described, each, listOf, only, oneOfPattern, onlyKeys, ref, type Schema, type Schemas, VALUES } from './values.ts';

@@ -1,8 +1,8 @@
 import { resolve } from 'node:path';
 import { KplayError } from '../../../model/errors.ts';
 import { plainText } from '../../docs/plain-text.ts';
-import type { ValuesOf } from '../../options/option.ts';
-import type { System } from '../../system.ts';
+import type { ValuesOf } from '../../../app/settings/option.ts';
+import type { System } from '../../../app/system.ts';
 import { SCHEMAS, type SchemaName, type schemaView } from '../choices.ts';
 import { configSchema } from './config.ts';
 import { inventorySchema, knownVariables } from './inventory.ts';

@@ -3,9 +3,9 @@ import { type ErrorCode, KplayError } from '../../../model/errors.ts';
 import type { Outcome, Status, TaskInfo } from '../../../model/event.ts';
 import { isFields } from '../../../model/json.ts';
 import type { Changes, Fields, Plain } from '../../../model/module.ts';
-import { toPlain } from '../../../value/plain.ts';
-import type { WithTaint } from '../../../value/scope.ts';
-import type { Value } from '../../../value/value.ts';
+import { toPlain } from '../../../ansible/value/plain.ts';
+import type { WithTaint } from '../../../ansible/value/scope.ts';
+import type { Value } from '../../../ansible/value/value.ts';
 
 /** What one execution of a task on one host came to: Ansible's result fields and the changes behind them. */
 export interface Result {

@@ -1,15 +1,15 @@
 import type { Action, Fields, Plain } from '../../../model/module.ts';
-import type { Task } from '../../../playbook/types.ts';
-import { toPlain } from '../../../value/plain.ts';
-import { fromPlain, type Value } from '../../../value/value.ts';
-import { withVaulted } from '../../../value/vaulted.ts';
-import { merged } from '../../../value/merge.ts';
+import type { Task } from '../../../ansible/playbook/types.ts';
+import { toPlain } from '../../../ansible/value/plain.ts';
+import { fromPlain, type Value } from '../../../ansible/value/value.ts';
+import { withVaulted } from '../../../ansible/value/vaulted.ts';
+import { merged } from '../../../ansible/value/merge.ts';
 import { factsIn } from '../conditions.ts';
 import type { HostState } from '../host-state.ts';
 import { registered, type Result } from './result.ts';
 import type { RunContext } from '../run-context.ts';
 import type { TaskRunner } from '../task-runner.ts';
-import { moduleOf } from '../../../playbook/whose-module.ts';
+import { moduleOf } from '../../../ansible/playbook/whose-module.ts';
 
 /** The fact by which Ansible's `gathering: smart` knows a host whose facts were gathered. */
 export const GATHERED = '_ansible_facts_gathered';

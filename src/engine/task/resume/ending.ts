@@ -1,6 +1,6 @@
 import type { Fields } from '../../../model/module.ts';
-import type { Task } from '../../../playbook/types.ts';
-import { toPlain } from '../../../value/plain.ts';
+import type { Task } from '../../../ansible/playbook/types.ts';
+import { toPlain } from '../../../ansible/value/plain.ts';
 import type { Ending } from '../../journal/entry.ts';
 import type { Secrets } from '../../../model/secrets.ts';
 import { factsIn } from '../conditions.ts';

@@ -1,7 +1,7 @@
 import { isForeign, type ModuleDefinition } from '../../../model/catalog.ts';
 import { KplayError } from '../../../model/errors.ts';
-import { SpeculationRejected } from '../../../template/io.ts';
-import type { LayeredScope } from '../../../vars/layered.ts';
+import { SpeculationRejected } from '../../../ansible/template/io.ts';
+import type { LayeredScope } from '../../../ansible/vars/layered.ts';
 import { containsSecret, digest, titleOf, writtenOf } from '../../journal/digest.ts';
 import type { StepName } from '../../journal/entry.ts';
 import type { Journal } from '../../journal/journal.ts';

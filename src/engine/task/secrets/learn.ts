@@ -1,11 +1,11 @@
 import type { Fields, Plain } from '../../../model/module.ts';
 import type { Secrets } from '../../../model/secrets.ts';
 import { namedValuesIn } from '../../../model/secrets/patterns.ts';
-import type { Task } from '../../../playbook/types.ts';
-import { Bytes, VerbatimText } from '../../../value/kinds.ts';
-import type { Value } from '../../../value/value.ts';
-import { VaultedText } from '../../../value/vaulted.ts';
-import type { Vars } from '../../../vars/layered.ts';
+import type { Task } from '../../../ansible/playbook/types.ts';
+import { Bytes, VerbatimText } from '../../../ansible/value/kinds.ts';
+import type { Value } from '../../../ansible/value/value.ts';
+import { VaultedText } from '../../../ansible/value/vaulted.ts';
+import type { Vars } from '../../../ansible/vars/layered.ts';
 import { factsIn } from '../conditions.ts';
 
 /** Fields that say what was done and where, not what came of it. */

@@ -1,0 +1,89 @@
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { variableSections } from '../src/cluster/variables/schema.ts';
+import type { Variable } from '../src/cluster/variables/types.ts';
+import { fileAt } from '../src/model/file-at.ts';
+import { toJson } from '../src/ansible/value/json.ts';
+import { isText } from '../src/ansible/value/kinds.ts';
+import { str } from '../src/ansible/value/repr.ts';
+import type { Value } from '../src/ansible/value/value.ts';
+import { readVarsFile } from '../src/ansible/vars/files.ts';
+import type { Vars } from '../src/ansible/vars/layered.ts';
+import { Vault } from '../src/ansible/vault/vault.ts';
+import { DEFAULTS } from '../src/app/settings/definitions/index.ts';
+import { Project } from '../src/app/run/project.ts';
+import { shippedDirectory } from '../src/app/variables/shipped.ts';
+
+/** The roles whose variables the schema covers. */
+const CLUSTER_ROLES: readonly string[] =
+  'cluster runtime host artifacts preflight pki etcd masters node flannel loadbalancer coredns smoke backup cordon status'.split(' ');
+
+/** The defaults or the vars of those roles. The role `cluster` comes last, as the others fall back to their own only without it. */
+export const roleVariables = (kind: 'defaults' | 'vars'): Vars =>
+  new Map(
+    CLUSTER_ROLES.toReversed()
+      .map(role => join(shippedDirectory(), 'roles', role, kind))
+      .flatMap(directory => (fileAt(directory) ? readdirSync(directory).map(name => join(directory, name)) : []))
+      .flatMap(file => [...readVarsFile(file)]),
+  );
+
+const INTRODUCTION = `# Cluster variables
+
+Set these in the inventory, in \`group_vars\` or \`host_vars\`, or with \`-e\`. Where two defaults are listed, the first is that of \`kube_defaults=1\` and the
+second that of \`kube_defaults=2\`, which \`kplay init\` writes. The parts of the [platform](../guides/platform/README.md) list their variables on their own pages.
+
+## Validation
+
+A run that uses kplay's runbooks or roles, directly or from your own playbook, checks the variables before it contacts a host. \`--syntax-check\` does too.
+Other playbooks are not affected.
+
+\`\`\`console
+$ kplay run -i inventories/prod site.yaml -e drain_timeout=5m
+ERROR! Invalid cluster variables: kube_pod_cdir, drain_timeout
+  -e: invalid value: drain_timeout is a number of seconds
+  inventories/prod:14: unknown variable kube_pod_cdir (did you mean "kube_pod_cidr"?)
+\`\`\`
+
+- With \`kube_defaults=2\` a mistake ends the run with exit code 4. With 1 it is a warning, except in \`kube_defaults\` and \`kube_pattern\`.
+- Checked are \`-e\` and the variables of the hosts in \`etcds\`, \`masters\` and \`nodes\`. Templates and \`!vault\` strings are not. No value is printed.
+- An unknown name is reported only if it is a typo away from one below. If it is yours, list it in \`kube_custom_variables\`.
+
+Strings are converted to the variable's type for the whole run:
+
+| type | accepted strings |
+| --- | --- |
+| boolean | \`true\`, \`yes\`, \`on\`, \`1\`, \`false\`, \`no\`, \`off\`, \`0\`, in any case |
+| number | \`-e drain_timeout=600\` |
+| list | \`-e kube_layers=proxy,dns\`, or JSON or YAML in brackets |
+| dict | JSON or YAML in braces |
+
+[Editors](../guides/editors-and-shells.md) complete and check the same variables. \`npm run docs\` generates this page.
+`;
+
+/** What the inventory has to set, as the reference spells it. */
+const PLACEHOLDERS = ['registry', 'kube_version', 'etcd_version'];
+
+/** docs/reference/variables.md. Defaults are evaluated from the roles, so that they cannot differ from what a run gets. */
+export const variablesDocs = (): string => {
+  const defaults = roleVariables('defaults');
+  const given = [...defaults, ...roleVariables('vars'), ...PLACEHOLDERS.map((name): [string, Value] => [name, name.toUpperCase()])];
+  const project = new Project({ ...DEFAULTS, inventory: [], collectionsPath: [], semantics: '2.18', vault: new Vault() });
+  const scopes = [1, 2].map(set => project.scope(new Map([...given, ['kube_defaults', set]]), shippedDirectory()));
+  const defaultOf = (name: string): string =>
+    defaults.has(name) ? [...new Set(scopes.map(scope => shown(scope.lookup(name) ?? null)))].join(' / ') : 'none';
+  const row = ([name, { type, description, runbooks, default: inWords }]: readonly [string, Variable]): string => {
+    const of = runbooks === undefined ? '' : `${runbooks.map(runbook => `\`${runbook}\``).join(', ')}: `;
+    return `| \`${name}\` | ${type.expected} | ${inWords ?? defaultOf(name)} | ${of}${description} |\n`;
+  };
+  const sections = Object.entries(variableSections()).map(
+    ([title, variables]) =>
+      `## ${title}\n\n| variable | type | default | description |\n| --- | --- | --- | --- |\n${Object.entries(variables).map(row).join('')}`,
+  );
+  project.close();
+  return [INTRODUCTION, ...sections].join('\n');
+};
+
+const shown = (value: Value): string => {
+  const text = isText(value) ? str(value) : toJson(value);
+  return text === '' || value === null ? 'none' : `\`${text}\``;
+};

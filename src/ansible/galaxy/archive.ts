@@ -1,0 +1,93 @@
+import { Parser, type ReadEntry } from 'tar';
+import { KplayError } from '../../model/errors.ts';
+import { decompress } from './decompress.ts';
+import { type Entry, type Tree, foldersOf, linksOutside } from './tree.ts';
+
+/**
+ * What a tar archive holds, compressed or not. Fails with E_GALAXY where it is none, or where anything in it would leave the folder that
+ * it is unpacked to, or is neither file, folder nor link. `name` is for messages.
+ */
+export const readArchive = async (archive: Uint8Array, name: string): Promise<Tree> => {
+  const refuse = (why: string): KplayError => new KplayError('E_GALAXY', `${name} is not unpacked: ${why}`);
+  const members = await membersOf(await decompress(archive, name)).catch((error: Error) => {
+    throw refuse(`it is no tar archive (${error.message.replace(/^TAR_\w+: /, '')})`);
+  });
+  const entries = new Map<string, Entry>();
+  for (const { header, chunks } of members) {
+    const path = normalPath(header.path);
+    if (path.startsWith('/') || path.split('/').includes('..')) throw refuse(`${header.path} lies outside of it`);
+    const entry = entryOf(header, chunks, entries);
+    if (!entry) throw refuse(`${path} is neither a file, a folder nor a link in it`);
+    if (path !== '') entries.set(path, entry);
+  }
+  const tree = withFolders(entries);
+  const below = [...tree.keys()].find(path => foldersOf(path).some(parent => tree.get(parent)?.kind !== 'folder'));
+  if (below !== undefined) throw refuse(`${below} lies in what is no folder`);
+  return tree;
+};
+
+/** Fails where links lead out of a tree that was unpacked; `name` is for the message. */
+export const refuseLinksOutside = (tree: Tree, name: string): Tree => {
+  const [outside] = linksOutside(tree);
+  if (outside !== undefined) throw new KplayError('E_GALAXY', `${name} is not unpacked: its link ${outside} leads out of it`);
+  return tree;
+};
+
+interface Member {
+  readonly header: ReadEntry;
+  readonly chunks: readonly Buffer[];
+}
+const membersOf = async (archive: Uint8Array): Promise<readonly Member[]> => {
+  const members: Member[] = [];
+  const { promise, resolve, reject } = Promise.withResolvers<void>();
+  const parser = new Parser({
+    strict: true,
+    onReadEntry: header => {
+      const chunks: Buffer[] = [];
+      members.push({ header, chunks });
+      header.on('data', chunk => chunks.push(chunk));
+    },
+  });
+  parser.on('end', resolve);
+  parser.on('error', reject);
+  parser.end(Buffer.from(archive));
+  await promise;
+  return members;
+};
+
+const entryOf = (
+  { type, mode = 0, linkpath = '' }: ReadEntry,
+  chunks: readonly Buffer[],
+  before: ReadonlyMap<string, Entry>,
+): Entry | undefined => {
+  switch (type) {
+    case 'File':
+    case 'OldFile':
+    case 'ContiguousFile':
+      return { kind: 'file', bytes: Buffer.concat(chunks), isExecutable: (mode & 0o100) !== 0 };
+    case 'Directory':
+      return { kind: 'folder' };
+    case 'SymbolicLink':
+      return { kind: 'link', to: linkpath };
+    // A second name of a file that came before.
+    case 'Link':
+      return before.get(normalPath(linkpath));
+    default:
+      return undefined;
+  }
+};
+
+/** Without `.` and doubled or last slashes. */
+const normalPath = (path: string): string => {
+  const parts = path.split('/').filter(part => part !== '' && part !== '.');
+  return (path.startsWith('/') ? '/' : '') + parts.join('/');
+};
+/** With the folders that an archive need not name, before what is in them. */
+const withFolders = (entries: ReadonlyMap<string, Entry>): Tree => {
+  const tree = new Map<string, Entry>();
+  for (const [path, entry] of entries) {
+    for (const parent of foldersOf(path)) if (!tree.has(parent)) tree.set(parent, entries.get(parent) ?? { kind: 'folder' });
+    tree.set(path, entry);
+  }
+  return tree;
+};

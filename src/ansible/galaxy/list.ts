@@ -1,0 +1,35 @@
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { isFolder } from '../../model/file-at.ts';
+import { str } from '../value/repr.ts';
+import { parseYaml } from '../yaml/parse.ts';
+import { collectionInfo } from './collection-files.ts';
+import { INSTALL_INFO } from './roles.ts';
+
+/** A role or collection that is in a folder; what nobody installed may have no version. */
+interface Found {
+  readonly name: string;
+  readonly version: string | undefined;
+}
+
+const foldersIn = (folder: string): readonly string[] =>
+  isFolder(folder) ? readdirSync(folder).toSorted().filter(name => isFolder(join(folder, name))) : []; // prettier-ignore
+
+export const rolesIn = (folder: string): readonly Found[] =>
+  foldersIn(folder)
+    .filter(name => ['main.yml', 'main.yaml'].some(file => existsSync(join(folder, name, 'meta', file))))
+    .map(name => {
+      const info = join(folder, name, INSTALL_INFO);
+      const version = existsSync(info) ? parseYaml(readFileSync(info, 'utf8'), info).get('version')?.value : undefined;
+      return { name, version: version ? str(version) : undefined };
+    });
+
+/** `folder` is one that holds `ansible_collections`. */
+export const collectionsIn = (folder: string): readonly Found[] => {
+  const root = join(folder, 'ansible_collections');
+  return foldersIn(root).flatMap(namespace =>
+    foldersIn(join(root, namespace)).map(name => ({ name: `${namespace}.${name}`, version: versionOf(join(root, namespace, name)) })),
+  );
+};
+const versionOf = (collection: string): string | undefined =>
+  ['MANIFEST.json', 'galaxy.yml'].some(file => existsSync(join(collection, file))) ? collectionInfo(collection).version : undefined;

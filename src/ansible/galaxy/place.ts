@@ -1,0 +1,68 @@
+import { existsSync, mkdirSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
+import { makeDirectory } from '../../model/files/make-directory.ts';
+import { KplayError } from '../../model/errors.ts';
+import type { Tree } from './tree.ts';
+
+/**
+ * Folders that are replaced together: all are written beside those that are there before the first one is moved. If anything fails, everything is as it was.
+ * What a kill leaves half done is put back when the same folder is prepared again.
+ */
+export class Placement implements Disposable {
+  readonly #folders = new Set<string>();
+
+  /** Writes beside the folder what is to be in it. Of an empty tree nothing will be left. Fails with E_FILE. */
+  prepare(folder: string, tree: Tree): void {
+    const { fresh, old } = besides(folder);
+    try {
+      if (existsSync(old) && !existsSync(folder)) renameSync(old, folder);
+      for (const rest of [old, fresh]) rmSync(rest, { recursive: true, force: true });
+      this.#folders.add(folder);
+      if (tree.size > 0) write(tree, fresh);
+    } catch (cause) {
+      throw notWritten(folder, cause);
+    }
+  }
+
+  /** Moves everything into its place. */
+  apply(): void {
+    const undo: (() => void)[] = [];
+    const move = (from: string, to: string): void => {
+      if (!existsSync(from)) return;
+      renameSync(from, to);
+      undo.unshift(() => renameSync(to, from));
+    };
+    for (const folder of this.#folders) {
+      const { fresh, old } = besides(folder);
+      try {
+        move(folder, old);
+        move(fresh, folder);
+      } catch (cause) {
+        for (const step of undo) step();
+        throw notWritten(folder, cause);
+      }
+    }
+    for (const folder of this.#folders) rmSync(besides(folder).old, { recursive: true, force: true });
+  }
+
+  [Symbol.dispose](): void {
+    for (const folder of this.#folders) rmSync(besides(folder).fresh, { recursive: true, force: true });
+  }
+}
+
+const besides = (folder: string): { readonly fresh: string; readonly old: string } => {
+  const beside = join(dirname(folder), `.${basename(folder)}`);
+  return { fresh: `${beside}.kplay-new`, old: `${beside}.kplay-old` };
+};
+const notWritten = (folder: string, cause: unknown): KplayError =>
+  new KplayError('E_FILE', `${folder} cannot be written`, { cause, hint: 'choose another place with --path' });
+
+const write = (tree: Tree, root: string): void => {
+  makeDirectory(root);
+  for (const [path, entry] of tree) {
+    const place = join(root, path);
+    if (entry.kind === 'folder') mkdirSync(place);
+    else if (entry.kind === 'link') symlinkSync(entry.to, place);
+    else writeFileSync(place, entry.bytes, { mode: entry.isExecutable ? 0o755 : 0o644 });
+  }
+};

@@ -1,0 +1,41 @@
+import { firewallCommands } from '../../../cluster/firewall/commands.ts';
+import type { ClusterNetwork } from '../../../cluster/firewall/ports.ts';
+import { getItem } from '../../value/access.ts';
+import { evaluationError, requireDefined } from '../../value/errors.ts';
+import { isDict, typeName } from '../../value/kinds.ts';
+import { str } from '../../value/repr.ts';
+import type { Value } from '../../value/value.ts';
+import { defineFilter } from './define.ts';
+
+const networkOf = (input: Value): ClusterNetwork => {
+  const field = (name: string): Value => requireDefined(getItem(input, name));
+  const text = (name: string): string => str(field(name));
+  const list = (name: string): readonly string[] => {
+    const items = field(name);
+    if (!Array.isArray(items)) throw evaluationError(`${name} must be a list, not ${typeName(items)}`);
+    return items.map(item => str(item));
+  };
+  const addresses = field('addresses');
+  if (!isDict(addresses)) throw evaluationError(`addresses must be a dictionary, not ${typeName(addresses)}`);
+  return {
+    addresses: Object.fromEntries([...addresses].map(([host, address]) => [str(host), str(address)])),
+    etcds: list('etcds'),
+    masters: list('masters'),
+    nodes: list('nodes'),
+    layers: list('layers'),
+    apiPort: text('apiPort'),
+    vipPort: text('vipPort'),
+    kubeletPort: text('kubeletPort'),
+    vxlanPort: text('vxlanPort'),
+    nodePorts: text('nodePorts'),
+    podCidr: text('podCidr'),
+    serviceCidr: text('serviceCidr'),
+  };
+};
+
+/** `report | kplay.cluster.firewall_commands(host, network)`. */
+export const firewallCommandsFilter = defineFilter(
+  ['host', 'network'],
+  (report, [host = null, network = null]) => [...firewallCommands(str(requireDefined(report)), str(host), networkOf(network))],
+  2,
+);

@@ -1,0 +1,41 @@
+import { IMAGE_NAMES, imageOf, versionsWith } from '../../../cluster/artifacts/table.ts';
+import { resolverOf } from '../../../cluster/resolver.ts';
+import { versionMismatch } from '../../../cluster/version-mismatch.ts';
+import { dictOf } from '../../value/dict.ts';
+import { evaluationError, requireDefined } from '../../value/errors.ts';
+import { iterate } from '../../value/iterate.ts';
+import { isDict, typeName } from '../../value/kinds.ts';
+import { str } from '../../value/repr.ts';
+import type { Value } from '../../value/value.ts';
+import { firewallCommandsFilter } from './cluster-firewall.ts';
+import { type Filters, defineFilter } from './define.ts';
+
+const versionsOf = (input: Value): ReturnType<typeof versionsWith> => {
+  const overrides = requireDefined(input);
+  if (!isDict(overrides)) throw evaluationError(`artifact_versions must be a dictionary of versions, not ${typeName(overrides)}`);
+  return versionsWith(Object.fromEntries([...overrides].map(([name, version]) => [str(name), str(requireDefined(version))])));
+};
+
+const textsOf = (input: Value): readonly string[] => iterate(requireDefined(input)).map(item => str(item));
+
+/** How the runbooks call the decisions in src/cluster, as `kplay.cluster.NAME`. */
+export const clusterFilters: Filters = {
+  firewall_commands: firewallCommandsFilter,
+  versions: defineFilter([], input => dictOf(Object.entries(versionsOf(input)))),
+  resolver: defineFilter([], input => {
+    const { path, nameservers } = resolverOf(textsOf(input));
+    return dictOf([
+      ['path', path],
+      ['nameservers', [...nameservers]],
+    ]);
+  }),
+  version_mismatch: defineFilter(
+    ['wanted'],
+    (input, [wanted = '']) => versionMismatch(textsOf(input), str(requireDefined(wanted))) ?? '',
+    1,
+  ),
+  images: defineFilter([], input => {
+    const versions = versionsOf(input);
+    return dictOf(IMAGE_NAMES.map(name => [name, imageOf(name, versions)]));
+  }),
+};

@@ -1,0 +1,99 @@
+import type { Socket } from 'node:net';
+import { finished } from 'node:stream/promises';
+import type { KeeperClient } from './connections/client.ts';
+import { FRAMES } from './connections/protocol.ts';
+import type { CommandRunner } from './connections/server.ts';
+import type { AskPassphrase } from '../../hosts/transport/ssh/credentials.ts';
+import { processUsageSince } from '../../cli/startup/process-usage.ts';
+import type { System } from '../system.ts';
+import { CommandClient } from './command-client.ts';
+import { COMMAND_FRAMES, type CommandEnd, type KeeperCommand, processContext } from './protocol.ts';
+
+/** A keeper that has grown larger than this runs no more commands. Starting them anew is better than keeping what they leave in memory. */
+const MAX_RSS_BYTES = 1 << 29;
+
+/** Thrown when a command has to run in the process that was asked for it. Not a failure. */
+class Declined extends Error {}
+
+/** Runs commands for other processes, one at a time, each with the environment, folder and terminal of its process. */
+export class KeeperCommandRunner implements CommandRunner {
+  readonly #program: Pick<System, 'home' | 'version'>;
+  #isBusy = false;
+  constructor(program: Pick<System, 'home' | 'version'>) {
+    this.#program = program;
+  }
+
+  async prepare(): Promise<void> {
+    await Promise.all([import('../../cli/commands/run.ts'), import('../run/app.ts'), import('../report/plain.ts')]);
+  }
+
+  async run(socket: Socket, message: unknown, createClient: (ask: AskPassphrase | undefined) => KeeperClient): Promise<void> {
+    const command = message as KeeperCommand;
+    const client = new CommandClient(socket);
+    const isDeclined = this.#isBusy || process.memoryUsage.rss() > MAX_RSS_BYTES || command.processContext !== processContext();
+    if (isDeclined || !changeFolder(command.cwd)) return client.end({});
+    this.#isBusy = true;
+    const ownEnv = { ...process.env };
+    const ownUmask = process.umask(command.umask);
+    setEnv(command.env);
+    try {
+      client.end(await this.#execute(command, client, createClient));
+    } finally {
+      process.umask(ownUmask);
+      setEnv(ownEnv);
+      process.chdir('/');
+      this.#isBusy = false;
+    }
+  }
+
+  async #execute(
+    { argv, env, cwd, stdin, ...terminals }: KeeperCommand,
+    client: CommandClient,
+    createClient: (ask: AskPassphrase | undefined) => KeeperClient,
+  ): Promise<CommandEnd> {
+    const stdout = client.outputStream(FRAMES.stdout, terminals.stdout);
+    const stderr = client.outputStream(FRAMES.stderr, terminals.stderr);
+    client.onResize = terminal => void Object.assign(stdout, terminal).emit('resize');
+    const decline = (): never => {
+      throw new Declined();
+    };
+    const system: System = {
+      ...this.#program,
+      env,
+      cwd,
+      stdout,
+      stderr,
+      signals: client,
+      terminal: { stdin, stderr: terminals.stderr.isTTY === true, ask: (...question) => client.ask(...question) },
+      processUsage: processUsageSince(performance.now(), process.cpuUsage()),
+      keeper: { createClient, decline },
+    };
+    client.send(COMMAND_FRAMES.start);
+    try {
+      const { runCli } = await import('../../cli/program.ts');
+      return { code: await runCli(argv, system) };
+    } catch (error) {
+      if (error instanceof Declined) return {};
+      // A bug in kplay. Printed as Node.js would print it.
+      stderr.write(`${(error as Error).stack ?? String(error)}\n`);
+      return { code: 1 };
+    } finally {
+      await Promise.all([stdout, stderr].map(stream => finished(stream.end())));
+    }
+  }
+}
+
+/** Returns whether the folder could be entered. */
+const changeFolder = (folder: string): boolean => {
+  try {
+    process.chdir(folder);
+    return true;
+  } catch {
+    return false;
+  }
+};
+
+const setEnv = (env: KeeperCommand['env']): void => {
+  for (const name of Object.keys(process.env)) if (!(name in env)) delete process.env[name];
+  Object.assign(process.env, env);
+};

@@ -1,0 +1,84 @@
+import { spawn } from 'node:child_process';
+import { lstatSync } from 'node:fs';
+import { lstat, readlink, rm } from 'node:fs/promises';
+import { connect, type Socket } from 'node:net';
+import { basename, join } from 'node:path';
+import { makeDirectory } from '../../../model/files/make-directory.ts';
+import { KplayError } from '../../../model/errors.ts';
+import { sh } from '../../../hosts/shell/sh.ts';
+
+/** Where this user's keepers are, and how to start one. */
+export interface KeeperLocation {
+  /** An absolute path. */
+  readonly folder: string;
+  /** The version of kplay and Node.js. A run uses only keepers of its own version. */
+  readonly version: string;
+  /** Starts a keeper. The folder and the version are added as its last arguments. It prints the name of its socket once it listens. */
+  readonly command: readonly string[];
+  /** Its whole environment. */
+  readonly env: Readonly<Record<string, string>>;
+}
+
+/** The path in sockaddr_un has 108 bytes, of which the last one is zero (unix(7)). */
+const MAX_PATH_BYTES = 107;
+/** Room for `/` and the name of a keeper's socket. */
+const NAME_BYTES = 32;
+
+/** Makes the folder if there is none. Fails with E_USAGE unless it belongs to this user and nobody else can enter it. */
+export const ensurePrivateFolder = (folder: string): void => {
+  if (Buffer.byteLength(folder) + NAME_BYTES > MAX_PATH_BYTES)
+    throw new KplayError('E_USAGE', `The folder for kept connections has too long a name for a socket: ${folder}.`, {
+      hint: 'Set XDG_RUNTIME_DIR to a private folder with a shorter name.',
+    });
+  try {
+    makeDirectory(folder, 0o700);
+  } catch (cause) {
+    throw new KplayError('E_USAGE', `The folder for kept connections cannot be made: ${(cause as Error).message}.`, { cause });
+  }
+  const stat = lstatSync(folder);
+  if (stat.isDirectory() && stat.uid === process.getuid?.() && (stat.mode & 0o077) === 0) return;
+  const message = `Connections are not kept in ${folder}: whoever can enter it could use them.`;
+  throw new KplayError('E_USAGE', message, { hint: `It must be a folder of your own: ${sh`chmod 700 ${folder}`}` });
+};
+
+/** The symbolic link to the socket of a version's current keeper. */
+export const currentLink = (folder: string, version: string): string => join(folder, `current-${version}`);
+
+/** Opens a socket to the current keeper. Resolves with undefined if there is none. */
+export const connectToKeeper = async ({ folder, version }: KeeperLocation): Promise<{ socket: Socket; path: string } | undefined> => {
+  const name = await readlink(currentLink(folder, version)).catch(() => undefined);
+  if (name === undefined) return undefined;
+  const path = join(folder, basename(name));
+  const stat = await lstat(path).catch(() => undefined);
+  if (!stat?.isSocket() || stat.uid !== process.getuid?.()) return undefined;
+  try {
+    return { socket: await openSocket(path), path };
+  } catch {
+    // The keeper was killed and left its socket file.
+    await rm(path, { force: true });
+    return undefined;
+  }
+};
+
+export const openSocket = (path: string): Promise<Socket> =>
+  new Promise((resolve, reject) => {
+    const socket = connect({ path, allowHalfOpen: true });
+    socket.once('error', reject).once('connect', () => {
+      socket.off('error', reject);
+      resolve(socket);
+    });
+  });
+
+/** Starts a keeper, which outlives this process. Resolves when it listens, or when it has failed. */
+export const startKeeper = ({ command, folder, version, env }: KeeperLocation): Promise<void> =>
+  new Promise(resolve => {
+    const [file = '', ...args] = command;
+    const child = spawn(file, [...args, folder, version], { detached: true, stdio: ['ignore', 'pipe', 'ignore'], cwd: '/', env });
+    const finish = (): void => {
+      child.stdout.destroy();
+      child.unref();
+      resolve();
+    };
+    child.stdout.once('data', finish);
+    child.once('error', finish).once('exit', finish);
+  });

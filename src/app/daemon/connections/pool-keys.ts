@@ -1,0 +1,57 @@
+import { hash } from 'node:crypto';
+import { readFile } from 'node:fs/promises';
+import type { ParsedKey } from 'ssh2';
+import type { Ssh2 } from '../../../hosts/transport/ssh/credentials.ts';
+import type { Hop } from '../../../hosts/transport/ssh/hop.ts';
+import type { Route } from '../../../hosts/transport/ssh/route.ts';
+
+/**
+ * Makes the key of a login in the connection pool. It covers everything that a login depends on: the whole route, and the credentials as they are now. A
+ * run with another password, another key in the same file or other keys in the agent gets a new login. Host keys are not part of it, because they are
+ * verified again.
+ */
+export class PoolKeys {
+  readonly #ssh2: Ssh2;
+  /** Reads that have not finished. Most hosts are reached with the same keys and at the same time. */
+  readonly #digests = new Map<string, Promise<string>>();
+  readonly #agentKeys = new Map<string, Promise<readonly string[]>>();
+  constructor(ssh2: Ssh2) {
+    this.#ssh2 = ssh2;
+  }
+
+  async keyOf({ target, jumps }: Route): Promise<string> {
+    const hops = [...jumps, target];
+    const credentials = await Promise.all(hops.map(hop => this.#credentialsOf(hop)));
+    return hash('sha256', JSON.stringify([hops, credentials]), 'base64');
+  }
+
+  async #credentialsOf({ keyFile, keyFiles, agentSocket }: Hop): Promise<readonly string[]> {
+    const files = keyFile === undefined ? keyFiles : [keyFile, ...keyFiles];
+    const digests = await Promise.all(files.map(file => sharePending(this.#digests, file, digestOf)));
+    const agentKeys =
+      agentSocket === undefined ? [] : await sharePending(this.#agentKeys, agentSocket, socket => readAgentKeys(socket, this.#ssh2));
+    return [...digests, ...agentKeys];
+  }
+}
+
+/** Calls `read`, or waits for a call with the same name that has not finished. */
+const sharePending = <T>(pending: Map<string, Promise<T>>, name: string, read: (name: string) => Promise<T>): Promise<T> => {
+  let reading = pending.get(name);
+  if (!reading) pending.set(name, (reading = read(name).finally(() => pending.delete(name))));
+  return reading;
+};
+
+/** The digest of a file's contents, or the code of the error that reading it gives. */
+const digestOf = (file: string): Promise<string> =>
+  readFile(file).then(
+    text => hash('sha256', text, 'base64'),
+    (error: NodeJS.ErrnoException) => String(error.code),
+  );
+
+/** The public keys that an agent offers, or its error. */
+const readAgentKeys = (socket: string, ssh2: Ssh2): Promise<readonly string[]> =>
+  new Promise(resolve => {
+    ssh2.createAgent(socket).getIdentities((error, keys = []) => {
+      resolve(error ? [error.message] : keys.map(key => (key as ParsedKey).getPublicSSH().toString('base64')));
+    });
+  });

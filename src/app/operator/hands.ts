@@ -1,0 +1,137 @@
+import { existsSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { makeDirectory } from '../../model/files/make-directory.ts';
+import { Addresses, becomeOf } from '../../engine/remote/address.ts';
+import { Kubernetes, NODES } from '../../cluster/kubernetes/client.ts';
+import { KplayError } from '../../model/errors.ts';
+import type { Event } from '../../model/event.ts';
+import type { Connection } from '../../model/session.ts';
+import type { Hands } from './cluster-operator.ts';
+import type { Cluster } from './resources.ts';
+import { sh } from '../../hosts/shell/sh.ts';
+import { realClock } from '../clock.ts';
+import type { OperateFlags } from '../../cli/commands/operate.ts';
+import type { Io } from '../io.ts';
+import type { Config } from '../settings/config.ts';
+import { hostSettings, runSettings } from '../settings/settings.ts';
+import { runPlaybooks } from '../run/app.ts';
+import { connectionDefaults, connectorOf } from '../run/connections.ts';
+import { othersAt, withInventoryLock } from '../run/inventory-lock.ts';
+import { Project } from '../run/project.ts';
+import { removeOldLogs, runLog } from '../run/run-logs.ts';
+import type { System } from '../system.ts';
+import { tunnelOver } from './tunnel.ts';
+import { withoutControls } from '../../model/text/controls.ts';
+import { redactText } from '../report/redact.ts';
+
+interface HandsOptions {
+  readonly flags: OperateFlags;
+  readonly config: Config;
+  readonly system: System;
+  readonly io: Io;
+  /** The folder that has one for each cluster. */
+  readonly inventories: string;
+  readonly kubeconfig: string;
+  readonly namespace: string;
+  readonly log: (message: string) => void;
+}
+
+const KUBECONFIG = '/etc/kubernetes/admin.conf';
+const KEPT_LOGS = { ageMs: 30 * 86_400_000 };
+
+/** Reaches clusters over SSH, and runs kplay's runbooks on them, with the inventory that anybody else would use. */
+export const handsOf = (options: HandsOptions): Hands => {
+  const { flags, config, system, io, log } = options;
+  return {
+    async connect(cluster, signal) {
+      const inventory = [inventoryFile(cluster, options)];
+      const settings = await hostSettings({ ...flags, inventory }, config, system, { readsPasswords: false });
+      const project = new Project(settings);
+      const [connector, addresses] = [connectorOf(settings, io), new Addresses(connectionDefaults(settings))];
+      const keyword = (): undefined => undefined;
+      let wrong: unknown = new KplayError('E_INVENTORY', 'the inventory has no masters');
+      try {
+        for (const master of project.inventory.match('masters').hosts) {
+          const scope = project.hostScope(master, dirname(inventory[0]!));
+          const address = addresses.of(master.name, scope, keyword, undefined);
+          const become = becomeOf(scope, keyword, addresses.defaults, address);
+          try {
+            return await apiOver(await connector.connect(address, signal), { host: master.name, become, signal });
+          } catch (error) {
+            wrong = error;
+          }
+        }
+        throw wrong;
+      } finally {
+        project.close();
+      }
+    },
+    busyWith: cluster => othersAt(inventoryFile(cluster, options)),
+    async run(cluster, { runbook, vars }, signal) {
+      const inventory = [inventoryFile(cluster, options)];
+      const logs = join(dirname(inventory[0]!), 'runs');
+      try {
+        const settings = await runSettings([runbook], { ...flags, inventory, extraVars: [JSON.stringify(vars)] }, config, system);
+        const report = runLog(logs, settings, log);
+        const failures = new Failures();
+        try {
+          const emit: Io['emit'] = untimed => {
+            const event = { time: realClock.now().toISOString(), ...untimed } as Event;
+            report.handle(event);
+            failures.handle(event);
+          };
+          const diagnose: Io['diagnose'] = found => found.forEach(({ severity, message }) => severity === 'error' && failures.add(message));
+          const work = (): Promise<number> => runPlaybooks(settings, { ...io, emit, diagnose, signal, resultsUnread: false });
+          const exitCode = await withInventoryLock(settings.inventory, 'run', work);
+          return exitCode === 0 ? undefined : withoutControls(redactText(failures.first ?? `exit code ${exitCode}`, settings.secrets));
+        } finally {
+          await report.close();
+          removeOldLogs(logs, KEPT_LOGS, realClock.now());
+        }
+      } catch (error) {
+        if (error instanceof KplayError) return error.message;
+        throw error;
+      }
+    },
+  };
+};
+
+const apiOver = async (connection: Connection, where: Parameters<typeof tunnelOver>[1]): Promise<Kubernetes> => {
+  const close = (): void => void connection.close().catch(() => undefined);
+  try {
+    const api = await Kubernetes.connect(tunnelOver(connection, where), { kubeconfig: KUBECONFIG });
+    // A master may be there without its API.
+    await api.resource(NODES.apiVersion, NODES.kind);
+    where.signal.addEventListener('abort', () => (api[Symbol.dispose](), close()), { once: true });
+    return api;
+  } catch (error) {
+    close();
+    throw error;
+  }
+};
+
+/** The first thing that went wrong in a run says most. */
+class Failures {
+  first: string | undefined;
+  add(message: string): void {
+    this.first ??= message;
+  }
+  handle(event: Event): void {
+    if (event.type !== 'outcome') return;
+    const { task, host, status, message = status } = event.outcome;
+    if (status === 'failed' || status === 'unreachable') this.add(`${host}: ${task.name}: ${message}`);
+  }
+}
+
+/**
+ * The cluster's inventory: a script that prints its Machines, for everybody who works on the cluster. group_vars, host_vars and its authorities lie beside it. It
+ * is written where there is none.
+ */
+const inventoryFile = ({ metadata: { name } }: Cluster, { inventories, kubeconfig, namespace, system }: HandsOptions): string => {
+  const file = join(inventories, name, 'machines');
+  if (existsSync(file)) return file;
+  makeDirectory(dirname(file), 0o700);
+  const command = sh`exec ${join(system.home, 'bin/kplay')} machines ${name} --namespace ${namespace} --kubeconfig ${kubeconfig} "$@"`;
+  writeFileSync(file, `#!/bin/sh\n${command}\n`, { mode: 0o755, flag: 'wx' });
+  return file;
+};

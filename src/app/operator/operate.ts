@@ -1,0 +1,97 @@
+import type { Kubernetes, Manifest } from '../../cluster/kubernetes/client.ts';
+import { Watched } from '../../cluster/kubernetes/watched.ts';
+import { KplayError } from '../../model/errors.ts';
+import { again } from './again.ts';
+import { ClusterOperator, type Hands } from './cluster-operator.ts';
+import { type LeaseOptions, whileLeading } from './lease.ts';
+import { asCluster, asMachine, type Cluster, CLUSTERS, DEFINITIONS, definitions, type Machine, MACHINES } from './resources.ts';
+import { Teller } from './teller.ts';
+
+export interface OperateOptions {
+  /** The API that has the Clusters and Machines. */
+  readonly api: Kubernetes;
+  readonly namespace: string;
+  readonly lease: LeaseOptions;
+  readonly hands: Hands;
+  readonly log: (message: string) => void;
+}
+
+/** Makes all clusters what their objects declare, until the API's signal is aborted; waits while another process does. */
+export const operate = async (options: OperateOptions): Promise<void> => {
+  const { api, lease, log } = options;
+  const { clock, signal: stopped } = api.tunnel;
+  await again(clock, stopped, log, async () => {
+    for (const definition of definitions) await define(api, definition);
+    await whileLeading(api, lease, async signal => {
+      log(`${lease.identity} operates`);
+      await new Operators({ ...options, api: api.withLimits({ signal }) }).run();
+    });
+  });
+};
+
+const define = (api: Kubernetes, definition: Manifest): Promise<Manifest> => {
+  const { name } = definition['metadata'] as { name: string };
+  return api.apply({ resource: DEFINITIONS, name }, definition, { fieldManager: 'kplay', force: true, dryRun: false });
+};
+
+/** An operator for each Cluster that there is. */
+class Operators {
+  readonly #options: OperateOptions;
+  readonly #clusters: Watched<Cluster>;
+  readonly #machines: Watched<Machine>;
+  readonly #teller: Teller;
+  readonly #operators = new Map<string, { readonly operator: ClusterOperator; readonly gone: AbortController }>();
+  readonly #running = new Set<Promise<void>>();
+  readonly #broken = new AbortController();
+  readonly #signal: AbortSignal;
+
+  constructor(options: OperateOptions) {
+    const { api, namespace } = options;
+    const changed = (): void => this.#changed();
+    this.#options = options;
+    this.#teller = new Teller(api);
+    this.#clusters = new Watched({ resource: CLUSTERS, namespace }, asCluster, changed);
+    this.#machines = new Watched({ resource: MACHINES, namespace }, asMachine, changed);
+    this.#signal = AbortSignal.any([api.tunnel.signal, this.#broken.signal]);
+  }
+
+  /** While the API does not answer nothing is begun, but what runs goes on. */
+  async run(): Promise<void> {
+    const { log } = this.#options;
+    const api = this.#options.api.withLimits({ signal: this.#signal });
+    for (const watched of [this.#clusters, this.#machines])
+      this.#follow(again(api.tunnel.clock, this.#signal, log, () => watched.run(api)));
+    while (this.#running.size > 0) await Promise.all(this.#running);
+    this.#broken.signal.throwIfAborted();
+  }
+
+  #changed(): void {
+    const [clusters, machines] = [this.#clusters.objects, this.#machines.objects];
+    if (this.#signal.aborted || !clusters || !machines) return;
+    for (const [key, { gone }] of this.#operators) {
+      if (clusters.has(key)) continue;
+      gone.abort();
+      this.#operators.delete(key);
+    }
+    for (const key of clusters.keys()) if (!this.#operators.has(key)) this.#start(key);
+    for (const { operator } of this.#operators.values()) operator.bell.ring();
+    const isAlone = ({ metadata, spec }: Machine): boolean => !clusters.has(`${metadata.namespace}/${spec.cluster}`);
+    for (const machine of machines.values()) if (isAlone(machine)) this.#follow(this.#teller.alone(machine));
+  }
+
+  #start(key: string): void {
+    const { hands, log, api } = this.#options;
+    const gone = new AbortController();
+    const declared = { clusters: this.#clusters, machines: this.#machines, teller: this.#teller };
+    const operator = new ClusterOperator(key, { ...declared, hands, clock: api.tunnel.clock, log });
+    this.#operators.set(key, { operator, gone });
+    this.#follow(operator.run(AbortSignal.any([this.#signal, gone.signal])));
+  }
+
+  /** An error that nobody foresaw ends everything. */
+  #follow(work: Promise<void>): void {
+    const tell = (error: unknown): void => (error instanceof KplayError ? this.#options.log(error.message) : this.#broken.abort(error));
+    const done = work.catch(tell).finally(() => this.#running.delete(done));
+    this.#running.add(done);
+  }
+}

@@ -1,0 +1,57 @@
+import type { Event, Outcome } from '../../model/event.ts';
+import { COLOR, escapeControls } from '../../model/text/controls.ts';
+import { lineWidth } from '../../model/text/wrap-text.ts';
+import { CallbackPlugins, type Printed } from '../../ansible/python/callback-plugins.ts';
+import { InstalledAnsible } from '../../ansible/python/installation.ts';
+import { diffFields } from '../report/diff.ts';
+import { warningText } from '../report/event-text.ts';
+import type { Report } from '../report/report.ts';
+import type { Settings } from '../settings/settings.ts';
+import type { System } from '../system.ts';
+import type { PluginUse } from './callbacks.ts';
+
+/** Tells the run to callback plugins. Undefined, with a warning, where there is no ansible-core. */
+export const openPlugins = (
+  settings: Settings,
+  { lines, folders }: PluginUse,
+  { env, stdout, stderr, keeper }: System,
+): Report | undefined => {
+  // What plugins do besides printing is done where kplay was typed.
+  keeper?.decline();
+  const warn = (message: string): void => void stderr.write(`[WARNING]: ${escapeControls(message)}\n`);
+  const { python } = new InstalledAnsible(env, settings.ansiblePython);
+  if (python === undefined) {
+    warn('callback plugins need ansible-core, which is not installed here: they are left out');
+    return undefined;
+  }
+  const plugins = new CallbackPlugins(python, { ...env, ...(settings.color && stdout.isTTY === true && { ANSIBLE_FORCE_COLOR: '1' }) });
+  // A plugin's colours cannot be told from a host's, and are the only controls that pass.
+  const escaped = (text: string): string =>
+    text
+      .split(COLOR)
+      .map((part, at) => (at % 2 === 1 && settings.color ? part : escapeControls(part)))
+      .join('');
+  const print = ({ out, err }: Printed): void => {
+    if (out !== '') stdout.write(escaped(out));
+    if (err !== '') stderr.write(escaped(err));
+  };
+  const { verbosity, check = false, diff, collectionsPath: collections } = settings;
+  print(plugins.start({ check, diff, verbosity, columns: lineWidth(stdout.columns), folders, collections, lines }));
+  return {
+    handle(event: Event): void {
+      if (event.type === 'warning' && lines) warn(warningText(event));
+      print(plugins.tell('outcome' in event ? { ...event, outcome: withDiff(event.outcome, diff) } : event));
+    },
+    close(): Promise<void> {
+      plugins.close();
+      return Promise.resolve();
+    },
+  };
+};
+
+/** Of a change that kplay's own module has made, plugins are told the differences as Ansible's module would return them. */
+const withDiff = (outcome: Outcome, wanted: boolean): Outcome => {
+  const { changes, result, task, status, diff = wanted } = outcome;
+  if (!diff || status !== 'changed' || 'diff' in result || changes.length === 0) return outcome;
+  return { ...outcome, result: { ...result, diff: diffFields(changes, result, task.action) } };
+};

@@ -1,0 +1,35 @@
+import type { ConnectionDefaults } from '../../engine/settings.ts';
+import type { Connector } from '../../model/session.ts';
+import { connector } from '../../hosts/transport/connector.ts';
+import type { HostKeyPolicy } from '../../hosts/transport/ssh/host-keys.ts';
+import { realClock } from '../clock.ts';
+import type { Io } from '../io.ts';
+import { keeperLocation } from '../daemon/location.ts';
+import type { Settings } from '../settings/settings.ts';
+
+/** Connects to hosts as the settings say. */
+export const connectorOf = (settings: Settings, { emit, terminal, keeper }: Pick<Io, 'emit' | 'terminal' | 'keeper'>): Connector =>
+  connector({
+    clock: realClock,
+    hostKeyPolicy: hostKeyPolicy(settings),
+    keepaliveMs: 15_000,
+    tell: (host, command) => emit({ type: 'session', host, command }),
+    keeper: {
+      warn: message => emit({ type: 'warning', message }),
+      ...(settings.keepMs !== undefined && { keepMs: settings.keepMs }),
+      location: () => keeperLocation(process.env),
+      ...(keeper && { createClient: keeper.createClient }),
+    },
+    askPassphrase: async file => (terminal.stderr ? terminal.ask(`Enter passphrase for key '${file}': `, true) : undefined),
+    ...(process.env['SSH_AUTH_SOCK'] && { agentSocket: process.env['SSH_AUTH_SOCK'] }),
+  });
+
+/** ssh's arguments in the order of the variables that override them: ansible_ssh_args, -common_args, -extra_args. */
+export const connectionDefaults = ({ sshArgs, sshCommonArgs, sshExtraArgs, ...settings }: Settings): ConnectionDefaults => {
+  const given = [sshArgs, sshCommonArgs, sshExtraArgs];
+  return { ...settings, ...(given.some(args => args !== undefined) && { sshArgs: given.map(args => args ?? '') }) };
+};
+export const hostKeyPolicy = ({ hostKeyChecking, acceptNew }: Pick<Settings, 'hostKeyChecking' | 'acceptNew'>): HostKeyPolicy => {
+  if (!hostKeyChecking) return 'off';
+  return acceptNew ? 'accept-new' : 'strict';
+};

@@ -1,0 +1,51 @@
+import { existsSync, readdirSync, statSync } from 'node:fs';
+import { basename, dirname, join, resolve } from 'node:path';
+import { KplayError } from '../../model/errors.ts';
+import { didYouMean } from '../../model/text/nearest.ts';
+import { collectionPlaybooks } from '../../ansible/playbook/collection-playbook.ts';
+
+interface Places {
+  readonly cwd: string;
+  /** Folder of the config file in use. */
+  readonly configDir?: string;
+  /** The package's own folder. */
+  readonly home: string;
+  /** Folders that hold `ansible_collections`. */
+  readonly collectionsPath: readonly string[];
+}
+const PLAYBOOK = /\.(ya?ml|json)$/;
+
+/**
+ * Finds a playbook by its name in a collection, by its path, or by a bare name: in the current folder, in playbooks/ beside the config file, or among those that come with kplay. `.yml` and
+ * `.yaml` may be left out. Fails with E_FILE, which names the folders that were searched.
+ */
+export const findPlaybook = (name: string, { cwd, configDir, home, collectionsPath }: Places): string => {
+  const bare = [cwd, ...(configDir === undefined ? [] : [join(configDir, 'playbooks')]), join(home, 'playbooks')];
+  const folders = name.includes('/') ? [cwd] : [...new Set(bare.map(folder => resolve(folder)))];
+  const names = PLAYBOOK.test(name) ? [name] : [name, `${name}.yml`, `${name}.yaml`];
+  const found = [
+    ...collectionPlaybooks(name, collectionsPath),
+    ...folders.flatMap(folder => names.map(each => resolve(folder, each))),
+  ].find(isFile);
+  if (found === undefined) throw missingError(name, folders);
+  return found;
+};
+
+const isFile = (path: string): boolean => existsSync(path) && !statSync(path).isDirectory();
+
+const missingError = (name: string, folders: readonly string[]): KplayError => {
+  const places = folders.map(folder => dirname(resolve(folder, name)));
+  const known = places.flatMap(playbooksIn);
+  const hint =
+    didYouMean(basename(name), known) ??
+    didYouMean(
+      basename(name),
+      known.map(each => each.replace(PLAYBOOK, '')),
+    );
+  return new KplayError('E_FILE', `the playbook: ${name} could not be found`, {
+    detail: `looked in ${places.join(', ')}`,
+    ...(hint !== undefined && { hint }),
+  });
+};
+const playbooksIn = (folder: string): readonly string[] =>
+  existsSync(folder) && statSync(folder).isDirectory() ? readdirSync(folder).filter(name => PLAYBOOK.test(name)) : [];

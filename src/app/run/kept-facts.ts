@@ -1,0 +1,21 @@
+import type { Emit } from '../../model/event.ts';
+import { FactCache } from '../../ansible/vars/fact-cache.ts';
+import { realClock } from '../clock.ts';
+import type { Settings } from '../settings/settings.ts';
+
+type FactSettings = Pick<Settings, 'factCaching' | 'factCacheFolder' | 'factCachePrefix' | 'factCacheMaxAgeMs' | 'secrets'>;
+
+/** Where facts are kept from run to run, if they are. As in Ansible, one that cannot be had is no error. */
+export const openFactCache = (settings: FactSettings, emit: Emit): { readonly factCache?: FactCache } => {
+  const warn = (message: string): void => emit({ type: 'warning', message });
+  const kind = settings.factCaching.replace(/^ansible\.builtin\./, '');
+  if (kind === 'memory') return {};
+  const { factCacheFolder: folder, factCachePrefix: prefix, factCacheMaxAgeMs: maxAgeMs } = settings;
+  if (kind === 'jsonfile' && folder !== undefined)
+    return {
+      factCache: new FactCache({ folder, prefix, maxAgeMs, now: () => realClock.now().getTime(), hasSecret: settings.secrets.isIn, warn }),
+    };
+  const why = kind === 'jsonfile' ? 'fact_caching_connection does not name a folder' : `fact_caching is jsonfile or memory, not ${kind}`;
+  warn(`facts are kept for this run only: ${why}`);
+  return {};
+};

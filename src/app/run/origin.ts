@@ -1,0 +1,28 @@
+import type { Origin } from '../../model/event.ts';
+import { controllerHost, controllerUser } from '../../model/identity.ts';
+import type { Settings } from '../settings/settings.ts';
+
+/** Who runs kplay, and where. */
+export const whoAndWhere = (): Pick<Origin, 'user' | 'controller'> => ({ user: controllerUser(), controller: controllerHost() });
+
+/** Only settings that are named here: none of them holds a secret. Of `-e` that leaves the names. */
+export const originOf = (settings: Settings, extraVars: Iterable<string>): Origin => {
+  const { inventory, limit, tags, skipTags, startAtTask, forks, user, connection, become, becomeUser, overrides, semantics } = settings;
+  const chosen = {
+    inventory,
+    limit,
+    tags,
+    skipTags,
+    startAtTask,
+    extraVars: [...extraVars],
+    forks,
+    user,
+    connection,
+    become,
+    becomeUser,
+    overrides,
+    semantics,
+  };
+  const given = Object.entries(chosen).filter(([, value]) => value !== undefined && value !== false && String(value) !== '');
+  return { ...whoAndWhere(), node: process.versions.node, arguments: Object.fromEntries(given) as Origin['arguments'] };
+};

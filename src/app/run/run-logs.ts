@@ -1,0 +1,100 @@
+import { accessSync, constants, closeSync, readdirSync, rmSync, statSync, writeSync } from 'node:fs';
+import { join } from 'node:path';
+import { makeDirectory } from '../../model/files/make-directory.ts';
+import { KplayError } from '../../model/errors.ts';
+import type { Event } from '../../model/event.ts';
+import type { Secrets } from '../../model/secrets.ts';
+import { escapeControls } from '../../model/text/controls.ts';
+import { jsonReport } from '../report/json.ts';
+import { type PlainOptions, plainReport } from '../report/plain.ts';
+import { redacted } from '../report/redact.ts';
+import type { Report } from '../report/report.ts';
+import type { Retention } from '../settings/value-types.ts';
+import { openPrivately } from '../private-file.ts';
+
+/** `2026-11-21T03-00-00Z-<run>`, so that names sort by time. */
+const NAME = /^(\d{4}-\d\d-\d\dT)(\d\d)-(\d\d)-(\d\dZ)-[0-9a-f]+\.(?:ndjson|log|html)$/;
+export const isLogName = (name: string): boolean => NAME.test(name) && name.endsWith('.ndjson');
+export const nameOf = (time: string, run: string): string => `${time.replace(/\.\d+/, '').replaceAll(':', '-')}-${run}`;
+const startTimeOf = (run: string): number => Date.parse(`${run}.log`.replace(NAME, '$1$2:$3:$4'));
+
+type LogOptions = Pick<PlainOptions, 'verbosity' | 'diff'> & { readonly secrets: Secrets };
+
+/**
+ * Logs all runs of one command: every event in `<name>.ndjson`, and uncoloured lines in `<name>.log`. Only their owner may read them. They are named for the first
+ * run. A full disk ends the log and not the run. Throws E_FILE when the folder cannot be written to.
+ */
+export const runLog = (dir: string, { secrets, ...options }: LogOptions, warn: (message: string) => void): Report => {
+  try {
+    makeDirectory(dir, 0o700);
+    accessSync(dir, constants.W_OK | constants.X_OK);
+  } catch (cause) {
+    throw new KplayError('E_FILE', `the log folder ${dir} cannot be written`, { cause, hint: 'name another one with --log-dir' });
+  }
+  const unwritten: Event[] = [];
+  const files: LogFile[] = [];
+  const reports: Report[] = [];
+  const open = (name: string): void => {
+    const [events, lines] = [logFile(join(dir, `${name}.ndjson`), warn), logFile(join(dir, `${name}.log`), warn)];
+    files.push(events, lines);
+    const text = withHeadAndExitCode(lines.write, plainReport(lines.write, { ...options, color: false }));
+    reports.push(redacted([jsonReport(events.write), text], secrets));
+  };
+  return {
+    handle(event) {
+      unwritten.push(event);
+      if (files.length === 0 && event.type === 'run-start') open(nameOf(event.time, event.run));
+      if (files.length === 0) return;
+      for (const one of unwritten.splice(0)) for (const report of reports) report.handle(one);
+    },
+    async close() {
+      for (const report of reports) await report.close();
+      for (const file of files) file.close();
+    },
+  };
+};
+
+/** Puts a line with the time and the playbooks before the report, and one with the exit code after it. */
+const withHeadAndExitCode = (write: (text: string) => void, report: Report): Report => ({
+  handle(event) {
+    if (event.type === 'run-start') write(`${event.time} ${event.check ? 'check' : 'run'} of ${event.playbooks.join(', ')}\n`);
+    report.handle(event);
+    if (event.type === 'run-end') write(`${event.time} exit code ${event.exitCode}\n`);
+  },
+  close: () => report.close(),
+});
+
+interface LogFile {
+  write(text: string): void;
+  close(): void;
+}
+export const logFile = (path: string, warn: (message: string) => void, flags = 'wx'): LogFile => {
+  let file: number | undefined = openPrivately(path, flags);
+  const close = (): void => {
+    if (file !== undefined) closeSync(file);
+    file = undefined;
+  };
+  return {
+    write(text) {
+      if (file === undefined) return;
+      try {
+        writeSync(file, escapeControls(text));
+      } catch (error) {
+        close();
+        warn(`the log ${path} ends here: ${String(error)}`);
+      }
+    },
+    close,
+  };
+};
+
+/** Removes logs that are too old, or more than are to be kept. Other files in the folder stay. */
+export const removeOldLogs = (dir: string, keep: Retention, now: Date): void => {
+  const logs = readdirSync(dir).filter(name => NAME.test(name));
+  // Names do not tell which of two runs of one second is the later.
+  const writtenAt = (run: string): number => statSync(join(dir, `${run}.ndjson`), { throwIfNoEntry: false })?.mtimeMs ?? 0;
+  const runs = [...new Set(logs.map(withoutExtension))].toSorted((a, b) => startTimeOf(b) - startTimeOf(a) || writtenAt(b) - writtenAt(a));
+  const old = new Set('runs' in keep ? runs.slice(keep.runs) : runs.filter(run => startTimeOf(run) < now.getTime() - keep.ageMs));
+  for (const name of logs) if (old.has(withoutExtension(name))) rmSync(join(dir, name), { force: true });
+};
+const withoutExtension = (name: string): string => name.replace(/\.\w+$/, '');

@@ -1,0 +1,50 @@
+import type { Source } from '../../model/source.ts';
+import { durationText } from '../report/duration.ts';
+import { painter } from '../report/paint.ts';
+import type { Write } from '../report/report.ts';
+
+/** A task that failed, or changed what it should not have. */
+export interface TaskFinding {
+  readonly name: string;
+  readonly at: Source;
+  readonly hosts: readonly string[];
+}
+
+export interface StepResult {
+  readonly exitCode: number;
+  /** Absent where all went well. */
+  readonly problem?: string;
+  readonly tasks: readonly TaskFinding[];
+  /** Command lines that lead to hosts that are still up. */
+  readonly kept?: readonly string[];
+}
+
+export interface ScenarioResult extends StepResult {
+  readonly name: string;
+  readonly durationMs: number;
+}
+
+/** What `kplay test` says around its runs. */
+export interface ScenarioReport {
+  step(scenario: { readonly name: string }, step: string): void;
+  readonly progress: (line: string) => void;
+  summary(results: readonly ScenarioResult[]): void;
+}
+
+export const scenarioReport = (write: Write, { color, cwd }: { readonly color: boolean; readonly cwd: string }): ScenarioReport => {
+  const paint = painter(color);
+  const taskLine = ({ name, at: { file, line }, hosts }: TaskFinding): string =>
+    `        ${file.startsWith(`${cwd}/`) ? file.slice(cwd.length + 1) : file}:${line}: ${name} (${hosts.join(', ')})`;
+  const linesOf = ({ name, durationMs, problem, tasks, kept }: ScenarioResult): readonly string[] => [
+    problem === undefined
+      ? `${paint('ok', 'passed')}  ${name} (${durationText(durationMs)})`
+      : `${paint('failed', 'FAILED')}  ${name} (${durationText(durationMs)}): ${problem}`,
+    ...tasks.map(taskLine),
+    ...(kept ? ['        Its hosts are still up:', ...kept.map(command => `          ${command}`)] : []),
+  ];
+  return {
+    step: ({ name }, step) => write(`\n${paint('strong', `== ${name}: ${step}`)}\n`),
+    progress: line => write(`${line}\n`),
+    summary: results => write(results.length === 0 ? '' : `\n${results.flatMap(linesOf).join('\n')}\n`),
+  };
+};

@@ -1,0 +1,58 @@
+import { mkdir, symlink, writeFile } from 'node:fs/promises';
+import { basename, dirname, join } from 'node:path';
+import type { ConnectionDefaults } from '../../engine/settings.ts';
+import type { Wanted } from '../../lab/index.ts';
+import { hostOf, type Lab } from '../../lab/lab.ts';
+import type { RunSettings, Settings } from '../settings/settings.ts';
+import { fenceAround, inventoryText, yamlText } from './inventory.ts';
+import { isRole, roleNames } from './role.ts';
+import type { Scenario, ScenarioStep } from './scenario.ts';
+
+/** A scenario as it is laid out in the folder of its lab. */
+export interface Stage {
+  readonly hosts: readonly Wanted[];
+  readonly inventory: string;
+  settingsOf(step: ScenarioStep): RunSettings & Pick<ConnectionDefaults, 'fence'>;
+}
+
+/** Writes what the runs of a scenario read. Nothing is written into the project. */
+export const setStage = async (scenario: Scenario, lab: Lab, settings: Settings): Promise<Stage> => {
+  const { project } = scenario;
+  const hosts = scenario.hosts.map(({ name, system }, i) => ({
+    ...hostOf(lab, i + 1),
+    name,
+    docker: system === 'docker',
+    bare: system === 'bare',
+  }));
+  const [folder, roles] = [join(lab.dir, 'scenario'), join(lab.dir, 'roles')];
+  const [inventory, extraVars, rolePlaybook] = [join(folder, 'hosts.yaml'), join(folder, 'extra-vars.yaml'), join(lab.dir, 'role.yaml')];
+  for (const made of [folder, roles]) await mkdir(made, { mode: 0o700 });
+  await writeFile(inventory, inventoryText(scenario, hosts, lab));
+  await writeFile(extraVars, yamlText(scenario.extraVars));
+  for (const [name, target] of scenario.varsFolders) await symlink(target, join(folder, name));
+  if (isRole(project)) {
+    for (const name of roleNames(project)) await symlink(project, join(roles, name));
+    await writeFile(rolePlaybook, JSON.stringify([{ name: basename(project), hosts: 'all', roles: [project] }]));
+  }
+  const siblings = basename(dirname(project)) === 'roles' ? [dirname(project)] : [];
+  const shared = {
+    ...settings,
+    inventory: [inventory],
+    extraVars: [`@${extraVars}`, ...settings.extraVars],
+    // The role under test comes before a copy of it that is installed.
+    rolesPath: [...siblings, roles, join(project, 'roles'), ...scenario.rolesPath, ...settings.rolesPath],
+    fence: fenceAround(hosts, lab),
+    isListing: false,
+  };
+  return {
+    hosts,
+    inventory,
+    settingsOf: ({ playbook = rolePlaybook, check = false, skipTags }) => ({
+      ...shared,
+      playbooks: [playbook],
+      playbookNames: [playbook],
+      check,
+      skipTags,
+    }),
+  };
+};

@@ -1,0 +1,60 @@
+import { dirname } from 'node:path';
+import * as z from 'zod';
+import { KplayError } from '../../model/errors.ts';
+import { didYouMean } from '../../model/text/nearest.ts';
+import { toPlain } from '../../ansible/value/plain.ts';
+import type { YamlNode } from '../../ansible/yaml/node.ts';
+import { parseYaml } from '../../ansible/yaml/parse.ts';
+import { OPTIONS, type Options } from './definitions/index.ts';
+import type { Option } from './option.ts';
+import type { SchemaBuilder } from './value-types.ts';
+
+const BUILDER: SchemaBuilder = {
+  array: z.array,
+  boolean: z.boolean,
+  enum: z.enum,
+  int: z.int,
+  number: z.number,
+  preprocess: z.preprocess,
+  record: z.record,
+  string: z.string,
+  union: z.union,
+};
+
+/** The options that kplay.config.yaml has, each with what checks its value. Paths are relative to `dir`. */
+export const configOptions = (dir: string): readonly { name: string; key: string; option: Option; schema: z.ZodType }[] =>
+  Object.entries<Option>(OPTIONS).flatMap(([name, option]) =>
+    option.config === undefined ? [] : [{ name, key: option.config, option, schema: option.type.schema!(BUILDER, dir) }],
+  );
+
+/** Reads kplay.config.yaml, whose paths are relative to it. Fails with E_YAML or E_USAGE at the place in the file. */
+export const readKplayConfig = (text: string, file: string): Options => {
+  const root = parseYaml(text, file);
+  const options = configOptions(dirname(file));
+  // Unlike ansible.cfg it is kplay's own, so an unknown key is a mistake.
+  const schema = z.strictObject(Object.fromEntries(options.map(option => [option.key, option.schema.optional()])));
+  const read = schema.safeParse(toPlain(root.value) ?? {});
+  if (!read.success) throw refused(read.error.issues[0], Object.keys(schema.shape), root);
+  return Object.fromEntries(options.flatMap(({ name, key }) => (read.data[key] === undefined ? [] : [[name, read.data[key]]])));
+};
+
+const refused = (issue: z.core.$ZodIssue | undefined, known: readonly string[], root: YamlNode): KplayError => {
+  const path = issue?.path ?? [];
+  if (issue?.code === 'unrecognized_keys') {
+    const [key = ''] = issue.keys;
+    return new KplayError('E_USAGE', `there is no setting "${key}"`, {
+      at: root.entries().find(entry => entry.key.value === key)?.key.at,
+      hint: didYouMean(key, known) ?? `there are: ${known.join(', ')}`,
+    });
+  }
+  const node = path.reduce((parent: YamlNode, key) => parent.get(String(key)) ?? parent.items()[Number(key)] ?? parent, root);
+  const given = node.kind === 'scalar' ? String(node.value) : '';
+  const values = issue?.code === 'invalid_value' ? issue.values.map(String) : [];
+  const message =
+    values.length > 0 ? `"${given}" is none of: ${values.join(', ')}` : (issue?.message.replace(/^Invalid input: /, '') ?? 'not a mapping');
+  const hint = didYouMean(given, values);
+  return new KplayError('E_USAGE', path.length === 0 ? message : `${path.join('.')}: ${message}`, {
+    at: node.at,
+    ...(hint !== undefined && { hint }),
+  });
+};

@@ -1,0 +1,132 @@
+import { once } from 'node:events';
+import type { Duplex } from 'node:stream';
+import * as z from 'zod';
+import { type Kubernetes, type Manifest, type ObjectRef, PODS } from '../../cluster/kubernetes/client.ts';
+import { pollUntil } from '../../cluster/kubernetes/poll.ts';
+import { troublesOf } from '../../cluster/kubernetes/troubles.ts';
+import { KplayError } from '../../model/errors.ts';
+import { DOORMAN, PORT, writablePathOf } from './doorman.ts';
+
+export interface JobSpec {
+  readonly name: string;
+  readonly namespace: string;
+  readonly image: string;
+  readonly shards: number;
+  /** Folders that the pods get. */
+  readonly roots: readonly string[];
+}
+
+const JOBS = { apiVersion: 'batch/v1', kind: 'Job', plural: 'jobs', namespaced: true } as const;
+const START_MS = 300_000;
+/** For whoever wants to see why a pod ended. */
+const KEPT_SECONDS = 600;
+const REMOVE_MS = 10_000;
+const NOBODY = 65_534;
+
+/** It holds no secret and no file. https://kubernetes.io/docs/concepts/workloads/controllers/job/#completion-mode */
+const jobOf = ({ name, namespace, image, shards, roots }: JobSpec): Manifest => {
+  const labels = { 'app.kubernetes.io/name': 'kplay', 'app.kubernetes.io/instance': name };
+  const container = {
+    name: 'shard',
+    image,
+    command: ['node', '-e', DOORMAN],
+    volumeMounts: roots.flatMap((root, at) => [
+      { name: `files-${at}`, mountPath: writablePathOf(at) },
+      // What a playbook wrote there would be lost with the pod.
+      { name: `files-${at}`, mountPath: root, readOnly: true },
+    ]),
+    securityContext: { readOnlyRootFilesystem: true, allowPrivilegeEscalation: false, capabilities: { drop: ['ALL'] } },
+  };
+  const spread = { maxSkew: 1, topologyKey: 'kubernetes.io/hostname', whenUnsatisfiable: 'ScheduleAnyway' };
+  const pod = {
+    restartPolicy: 'Never',
+    automountServiceAccountToken: false,
+    enableServiceLinks: false,
+    securityContext: { runAsNonRoot: true, runAsUser: NOBODY, runAsGroup: NOBODY, seccompProfile: { type: 'RuntimeDefault' } },
+    topologySpreadConstraints: [{ ...spread, labelSelector: { matchLabels: labels } }],
+    containers: [container],
+    volumes: roots.map((_, at) => ({ name: `files-${at}`, emptyDir: { medium: 'Memory' } })),
+  };
+  // A pod that fails must not take the others with it in the middle of a task, and is never replaced.
+  const indexed = { completionMode: 'Indexed', completions: shards, parallelism: shards, backoffLimitPerIndex: 0 };
+  return {
+    apiVersion: JOBS.apiVersion,
+    kind: JOBS.kind,
+    metadata: { name, namespace, labels },
+    spec: { ...indexed, ttlSecondsAfterFinished: KEPT_SECONDS, template: { metadata: { labels }, spec: pod } },
+  };
+};
+
+/** Does the work with a stream to each pod of a new Job, by index. The Job is removed, unless a shard was lost. Throws E_TIMEOUT, and what the API says. */
+export const withJob = async <T>(
+  api: Kubernetes,
+  spec: JobSpec,
+  warn: (message: string) => void,
+  work: (streams: readonly Duplex[]) => Promise<T>,
+): Promise<T> => {
+  const ref: ObjectRef = { resource: JOBS, name: spec.name, namespace: spec.namespace };
+  const streams = new Map<number, Duplex>();
+  let isKept = false;
+  const job = await api.apply(ref, jobOf(spec), { fieldManager: 'kplay', force: false, dryRun: false });
+  try {
+    const all = await pollUntil(api, { timeoutMs: START_MS, pauseMs: 500 }, limited => connect(limited, spec, job, streams));
+    if (all === undefined) throw await notStarted(api, spec, job, `within ${START_MS / 1000} s`);
+    return await work(all);
+  } catch (error) {
+    isKept = error instanceof KplayError && error.code === 'E_LINK_LOST';
+    throw error;
+  } finally {
+    for (const stream of streams.values()) stream.destroy();
+    if (!isKept) await remove(api, ref).catch((error: Error) => warn(`${error.message}; the Job ends and goes by itself`));
+  }
+};
+
+/** Also after an interruption. A connection that has been idle for a whole run may be gone, so it is asked again. */
+const remove = async (api: Kubernetes, ref: ObjectRef): Promise<unknown> =>
+  await pollUntil(api.withLimits({ signal: new AbortController().signal }), { timeoutMs: REMOVE_MS, pauseMs: 500 }, async limited => {
+    await limited.remove(ref, { propagationPolicy: 'Background' });
+    return true;
+  });
+
+const podState = z.object({
+  metadata: z.object({ name: z.string(), annotations: z.object({ 'batch.kubernetes.io/job-completion-index': z.coerce.number() }) }),
+  status: z.object({
+    phase: z.string(),
+    containerStatuses: z.array(z.object({ state: z.object({ waiting: z.object({ reason: z.string() }).optional() }) })).default([]),
+  }),
+});
+const HOPELESS = /ImagePullBackOff|InvalidImageName|CreateContainer(?:Config)?Error/;
+
+/** Connects to the pods that run by now; gives all streams once there is one for each. */
+const connect = async (api: Kubernetes, spec: JobSpec, job: Manifest, streams: Map<number, Duplex>): Promise<Duplex[] | undefined> => {
+  const { name, namespace, shards } = spec;
+  const pods = await api.list(PODS, { namespace, labelSelectors: [`app.kubernetes.io/instance=${name}`] });
+  for (const { metadata, status } of pods.map(pod => podState.parse(pod))) {
+    const index = metadata.annotations['batch.kubernetes.io/job-completion-index'];
+    if (status.phase === 'Failed' || status.containerStatuses.some(({ state }) => HOPELESS.test(state.waiting?.reason ?? '')))
+      throw await notStarted(api, spec, job, `with the image ${spec.image}`);
+    if (status.phase !== 'Running' || streams.has(index)) continue;
+    const stream = await api.forward({ resource: PODS, name: metadata.name, namespace }, PORT);
+    if (await greets(stream, api.tunnel.signal)) streams.set(index, stream);
+    else stream.destroy();
+  }
+  return streams.size === shards ? Array.from({ length: shards }, (_, index) => streams.get(index)!) : undefined;
+};
+
+const GREETING_MS = 30_000;
+/** Not where Node.js is still starting. */
+const greets = async (stream: Duplex, signal: AbortSignal): Promise<boolean> => {
+  try {
+    await once(stream, 'readable', { signal: AbortSignal.any([signal, AbortSignal.timeout(GREETING_MS)]) });
+    return stream.read() !== null;
+  } catch {
+    signal.throwIfAborted();
+    return false;
+  }
+};
+
+const notStarted = async (api: Kubernetes, { name, namespace }: JobSpec, job: Manifest, how: string): Promise<KplayError> =>
+  new KplayError('E_TIMEOUT', `the pods of Job ${namespace}/${name} did not start ${how}; no host was touched`, {
+    detail: (await troublesOf(api, job)).join('\n'),
+    hint: 'the image needs `node` 22.18 or later, and the cluster room for all pods at once (kubectl get events)',
+  });

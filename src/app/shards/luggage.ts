@@ -1,0 +1,49 @@
+import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { KplayError } from '../../model/errors.ts';
+
+/** Files that each pod gets, at the paths that they have here. */
+export interface Luggage {
+  /** The outermost folders that they are in. */
+  readonly roots: readonly string[];
+  readonly files: readonly { readonly path: string; readonly mode: number; readonly mtimeMs: number; readonly bytes: Buffer }[];
+}
+
+/** Every pod holds them in its memory. */
+const MOST_BYTES = 128 << 20;
+const LEFT_BEHIND: ReadonlySet<string> = new Set(['.git', 'node_modules']);
+
+/** Of files and folders, with symlinks followed. Throws E_FILE, and E_USAGE where they are too large. */
+export const luggageOf = (paths: readonly string[]): Luggage => {
+  const files = new Map<string, Luggage['files'][number]>();
+  let sizeBytes = 0;
+  const add = (path: string, above: readonly string[]): void => {
+    const about = statSync(path);
+    if (about.isDirectory()) {
+      const real = realpathSync(path);
+      const inside = above.includes(real) ? [] : readdirSync(path).filter(name => !LEFT_BEHIND.has(name) && existsSync(join(path, name)));
+      for (const name of inside) add(join(path, name), [...above, real]);
+    } else if (about.isFile() && !files.has(path)) {
+      if ((sizeBytes += about.size) > MOST_BYTES) throw tooMuch(path);
+      files.set(path, { path, mode: about.mode & 0o777, mtimeMs: about.mtimeMs, bytes: readFileSync(path) });
+    }
+  };
+  try {
+    for (const path of paths) add(path, []);
+  } catch (cause) {
+    throw cause instanceof KplayError ? cause : new KplayError('E_FILE', 'a file that shards need cannot be read', { cause });
+  }
+  const folders = [...new Set(paths.map(path => (files.has(path) ? dirname(path) : path)))];
+  const roots = folders.filter(folder => !folders.some(other => folder.startsWith(`${other}/`)));
+  const hidden = roots.find(root => /^\/(?:(?:usr|etc|bin|lib|dev|proc|sys)(?:\/local)?)?$/.test(root));
+  if (hidden !== undefined)
+    throw new KplayError('E_USAGE', `files of ${hidden} would hide the image's own from shards`, {
+      hint: 'put them into a folder below it',
+    });
+  return { roots, files: [...files.values()] };
+};
+
+const tooMuch = (path: string): KplayError =>
+  new KplayError('E_USAGE', `shards would get more than ${MOST_BYTES >> 20} MiB of files, from ${path} on`, {
+    hint: 'run it in a folder that holds only the project, name fewer collections (collections_path), or have hosts download what is large',
+  });

@@ -1,0 +1,69 @@
+import type { Counts, Emit, Event, TaskInfo, Untimed } from '../../model/event.ts';
+
+type Told = Untimed<Event>;
+
+/** Makes the events of all shards the stream of one run, but for its recap and its end. */
+export class MergedEvents {
+  /** Of the hosts of all shards that have sent their recap. */
+  readonly counts = new Map<string, Counts>();
+  readonly #shards: number;
+  readonly #emit: Emit;
+  /** What all shards tell alike is told when the last one has. None goes on before that: they meet first. */
+  readonly #alike = new Map<string, Told[]>();
+  readonly #warnings = new Set<string>();
+  /** By shard and its own number. */
+  readonly #tasks = new Map<string, TaskInfo>();
+  /** Tasks that were begun since the last meeting, with the shards that take part. */
+  #begun: { readonly key: string; readonly task: TaskInfo; readonly shards: Set<number> }[] = [];
+  #lastId = 0;
+
+  constructor(shards: number, emit: Emit) {
+    this.#shards = shards;
+    this.#emit = emit;
+  }
+
+  met(): void {
+    this.#begun = [];
+  }
+
+  handle(shard: number, event: Told): void {
+    if (event.type === 'recap') for (const [host, counts] of Object.entries(event.hosts)) this.counts.set(host, counts);
+    else if (event.type === 'warning') this.#warn(event);
+    else if (['run-start', 'play-start', 'no-hosts', 'playbook-end'].includes(event.type)) this.#tellAlike(event);
+    else if ('outcome' in event)
+      this.#emit({ ...event, outcome: { ...event.outcome, task: this.#taskOf(shard, event.outcome.task).task } });
+    else if ('task' in event) {
+      const { task, isNew } = this.#taskOf(shard, event.task, event.type === 'task-start' ? event.hosts[0] : undefined);
+      if (isNew || event.type !== 'task-start') this.#emit({ ...event, task });
+    } else if (event.type !== 'run-end') this.#emit(event);
+  }
+
+  #warn(event: Told): void {
+    const key = JSON.stringify(event);
+    if (!this.#warnings.has(key)) this.#emit(event);
+    this.#warnings.add(key);
+  }
+
+  #tellAlike(event: Told): void {
+    const key = `${event.type} ${'play' in event ? event.play : ''}`;
+    const all = [...(this.#alike.get(key) ?? []), event];
+    this.#alike.set(key, all);
+    if (all.length < this.#shards) return;
+    this.#alike.delete(key);
+    const recaps = all.flatMap(one => (one.type === 'playbook-end' ? Object.entries(one.hosts) : []));
+    this.#emit(event.type === 'playbook-end' ? { ...event, hosts: Object.fromEntries(recaps) } : event);
+  }
+
+  /** Between two meetings, what two shards begin at one place of a playbook, and with the same first host, is one task. */
+  #taskOf(shard: number, own: TaskInfo, firstHost?: string): { readonly task: TaskInfo; readonly isNew: boolean } {
+    const known = this.#tasks.get(`${shard} ${own.id}`);
+    if (known) return { task: known, isNew: false };
+    const key = JSON.stringify([own.play, own.at, own.handler, firstHost]);
+    const same = this.#begun.find(begun => begun.key === key && !begun.shards.has(shard));
+    const task = same?.task ?? { ...own, id: (this.#lastId += 1) };
+    if (same) same.shards.add(shard);
+    else this.#begun.push({ key, task, shards: new Set([shard]) });
+    this.#tasks.set(`${shard} ${own.id}`, task);
+    return { task, isNew: same === undefined };
+  }
+}

@@ -1,0 +1,83 @@
+import { createInterface } from 'node:readline';
+import type { Readable, Writable } from 'node:stream';
+import type { Clock } from '../../model/clock.ts';
+import type { ErrorCode, ErrorFacts } from '../../model/errors.ts';
+import type { Event, Untimed } from '../../model/event.ts';
+import { parseJson, parsePlain } from '../../model/json.ts';
+import type { OpenedText } from '../../ansible/vault/vault.ts';
+import type { AddedSecret } from '../../model/secrets.ts';
+
+/** From the controller. `stop`: another shard has ended, so there is no next meeting. */
+export type ToShard =
+  | { readonly type: 'order'; readonly order: object }
+  | { readonly type: 'met'; readonly said: readonly object[] }
+  | { readonly type: 'stop' | 'interrupt' };
+export type FromShard =
+  | { readonly type: 'ready' }
+  | { readonly type: 'event'; readonly event: Untimed<Event> }
+  | { readonly type: 'meet'; readonly said: object }
+  | ({ readonly type: 'secret' } & AddedSecret)
+  | { readonly type: 'decrypted'; readonly opened: OpenedText }
+  | { readonly type: 'end'; readonly exitCode: number; readonly error?: ToldError };
+export interface ToldError extends Pick<ErrorFacts, 'at' | 'detail' | 'hint'> {
+  readonly code: ErrorCode;
+  readonly message: string;
+}
+
+/** To node:readline, Unicode's own separators end a line, too. */
+export const lineOf = (message: object): string =>
+  `${JSON.stringify(message).replaceAll('\u2028', '\\u2028').replaceAll('\u2029', '\\u2029')}\n`;
+
+const BEAT_MS = 10_000;
+/** Templates for thousands of hosts may keep either side from speaking for a while. */
+const MOST_SILENT_BEATS = 12;
+
+/** Messages as lines of JSON. Both sides send an empty line now and then, as a link that breaks does not always say so. */
+export class Wire<Sent extends object, Received extends object> implements Disposable {
+  readonly #output: Writable;
+  readonly #lines: AsyncIterable<string>;
+  readonly #closed = new AbortController();
+  #silentBeats = 0;
+
+  constructor(input: Readable, output: Writable, clock: Clock) {
+    this.#output = output;
+    const lines = createInterface({ input, signal: this.#closed.signal });
+    const iterator = lines[Symbol.asyncIterator]();
+    this.#lines = { [Symbol.asyncIterator]: () => iterator };
+    const close = (): void => this[Symbol.dispose]();
+    output.on('error', close);
+    input.on('close', () => lines.close());
+    lines.on('line', () => (this.#silentBeats = 0));
+    this.#beat(clock).then(close, close);
+  }
+
+  send(message: Sent): void {
+    if (this.#output.writable) this.#output.write(lineOf(message));
+  }
+
+  /** Until the other side is gone, however that came about. */
+  async *messages(): AsyncGenerator<Received> {
+    try {
+      for await (const line of this.#lines) {
+        if (line === '') continue;
+        const message = parseJson(line, parsePlain);
+        // Half a line is the last thing that a broken link gives.
+        if (message === undefined) return;
+        yield message as Received;
+      }
+    } catch (error) {
+      if (typeof (error as NodeJS.ErrnoException).code !== 'string') throw error;
+    }
+  }
+
+  [Symbol.dispose](): void {
+    this.#closed.abort();
+  }
+
+  async #beat(clock: Clock): Promise<void> {
+    while ((this.#silentBeats += 1) <= MOST_SILENT_BEATS) {
+      await clock.wait(BEAT_MS, this.#closed.signal);
+      if (this.#output.writable) this.#output.write('\n');
+    }
+  }
+}

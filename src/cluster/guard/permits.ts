@@ -1,0 +1,274 @@
+import { KplayError } from '../../model/errors.ts';
+import { claim, withdraw } from './claiming.ts';
+import type { GuardClient, Granted, Peers, Refused, FinalVerdict } from './guard.ts';
+import { PermitQueue } from './permit-queue.ts';
+import { type Act, GATE_MS, type HeldPermit, type OwedPermit, PAUSE_MS, type PermitOptions, SETTLE_MS } from './permit-types.ts';
+import { guardNamed, type IntendedAct, keyOf, type Scope, type RequiredPermit, requiredPermits } from './required-permits.ts';
+
+/** Disruption permits of one batch of a play, granted on what the hosts say when an act is due; of an exclusive guard, one at a time. */
+export class Permits {
+  readonly #options: PermitOptions;
+  readonly #held = new Map<string, readonly HeldPermit[]>();
+  readonly #turns: PermitQueue;
+  #failure: unknown;
+
+  constructor(options: PermitOptions) {
+    this.#options = options;
+    this.#turns = new PermitQueue(options.signal);
+  }
+
+  wouldNeed(act: IntendedAct): boolean {
+    return requiredPermits(act, this.#options).length > 0;
+  }
+  /** Must such an act have a permit? Notes the guards that it is under, for the end of the run. */
+  needed(act: IntendedAct, ask: () => GuardClient): boolean {
+    const all = requiredPermits(act, this.#options);
+    for (const { guard, group, on } of all)
+      if (guard.exclusive) this.#options.guardsUsed.set(keyOf({ guard, group }), { guard, group, on, ask });
+    return all.length > 0;
+  }
+
+  /**
+   * Resolves when the act may go on. Whatever the host holds, the guards are asked again for each act: much may have happened since the last one. Throws
+   * E_GUARD when one refuses, and what the run was interrupted with.
+   */
+  async acquire(act: Act): Promise<void> {
+    const taken: HeldPermit[] = [];
+    try {
+      const all = requiredPermits(act, this.#options);
+      for (const required of all) {
+        const held = this.#held.get(act.host)?.find(({ guard, on }) => guard === required.guard && on === required.on);
+        if (!held) await this.#leaveOther(act.host, required);
+        const permit = held ?? (await this.#turn(act, required));
+        if (!held) taken.push(permit);
+        if (await this.#isGrantedBehindOwed(act, permit)) continue;
+        // It is down already: by itself, or by what was done with the permit.
+        if (!held) await this.#free(taken.pop()!);
+      }
+      // Once all have said yes.
+      for (const permit of [...(this.#held.get(act.host) ?? []), ...taken])
+        if (all.some(({ guard, on }) => guard === permit.guard && on === permit.on)) await this.#handOver(act, permit);
+    } catch (error) {
+      for (const permit of taken) await this.#free(permit);
+      throw error;
+    }
+    this.#keep(act.host, [...(this.#held.get(act.host) ?? []), ...taken]);
+    for (const { guard, group, on, granted } of taken)
+      this.#options.ledger?.granted(act.host, { guard: guard.name, group, on, down: granted.down, idle: granted.idle });
+  }
+
+  /** A host of a resumed run goes on alone as it did, and must be healthy at the end. This permits no act: for each one the guard is asked anew. */
+  async retake(host: string, owed: OwedPermit, scope: Scope, ask: GuardClient): Promise<void> {
+    const { required, granted } = fromLedger(owed, scope);
+    const permit = await this.#turn({ ask, waiting: () => undefined }, required);
+    this.#keep(host, [...(this.#held.get(host) ?? []), { ...permit, granted, isRetaken: true }]);
+  }
+
+  /** The place of a permit in the queue, without one. Resolves to the function that gives it up. */
+  reserve(required: RequiredPermit, waiting: () => void): Promise<() => void> {
+    return this.#turns.take(keyOf(required), waiting);
+  }
+  /** A paced action has taken a member down: its host goes on alone, as if it had asked for a permit. */
+  adopt(host: string, permit: Pick<HeldPermit, keyof RequiredPermit | 'ask' | 'granted' | 'free' | 'recovery'>): void {
+    const { guard, group, on, granted } = permit;
+    this.#keep(host, [...(this.#held.get(host) ?? []), { ...permit, ownClaims: { hosts: new Set(), ended: [] }, isRetaken: true }]);
+    this.#options.ledger?.granted(host, { guard: guard.name, group, on, down: granted.down });
+  }
+  /** The members on which the host holds this guard's permit. */
+  heldBy(host: string, { guard }: RequiredPermit): readonly string[] {
+    return (this.#held.get(host) ?? []).filter(held => held.guard === guard).map(({ on }) => on);
+  }
+  /** The error of the last member of this batch that did not come back. */
+  get failure(): unknown {
+    return this.#failure;
+  }
+
+  async #isGrantedBehindOwed(act: Act, held: HeldPermit): Promise<boolean> {
+    if (!(await this.#isGranted(act, held))) return false;
+    return !(await this.awaitOwed(act, held)) || this.#isGranted(act, held);
+  }
+  /** No host goes down while another one that had the permit before the run was cut off may still be. Returns whether there was one. */
+  async awaitOwed({ ask, waiting }: Act, { guard, group, on, scope }: RequiredPermit): Promise<boolean> {
+    const { ledger, overrides } = this.#options;
+    const others = (ledger?.owed() ?? []).filter(owed => owed.guard === guard.name && owed.group === group && owed.on !== on);
+    if (!guard.exclusive || others.length === 0 || overrides.has(`${guard.name}@${on}`)) return false;
+    for (const owed of others) await this.#gate({ guard, group, on: owed.on, ask, granted: fromLedger(owed, scope).granted }, waiting);
+    return true;
+  }
+
+  /** Would the act be permitted as things are? Nothing is held or handed over. Gives the guards' names, or throws E_GUARD. */
+  async wouldAcquire(act: Act): Promise<readonly string[]> {
+    const all = requiredPermits(act, this.#options);
+    for (const required of all) this.#judge(required, await this.#settle(act, required, new Set()));
+    return all.map(({ guard }) => guard.name);
+  }
+
+  /** At the end of what carries the guard: the host must be healthy before the next one may go down. Throws E_GUARD when it is not. */
+  async leave(host: string, scope: Scope, waiting: (reason: string) => void): Promise<void> {
+    for (const held of this.#held.get(host) ?? []) if (held.scope === scope) await this.#end(host, held, waiting);
+  }
+
+  holdsAny(host: string): boolean {
+    return (this.#held.get(host) ?? []).length > 0;
+  }
+  /** Does no host hold one? */
+  get isIdle(): boolean {
+    return this.#held.values().every(permits => permits.length === 0);
+  }
+  /** Does the host hold a permit that nobody else may hold meanwhile? */
+  isAlone(host: string): boolean {
+    return isAlone(this.#held.get(host) ?? []);
+  }
+
+  /** Gives all permits back as things are; the next assessment sees what is down. */
+  async drop(host: string): Promise<void> {
+    for (const held of this.#held.get(host) ?? []) await this.#give(host, held);
+  }
+
+  async #turn({ ask, waiting }: Pick<Act, 'ask' | 'waiting'>, required: RequiredPermit): Promise<HeldPermit> {
+    const { guard } = required;
+    const wait = (): void => waiting(`waits for the ${guard.name} permit`);
+    const free = guard.exclusive ? await this.reserve(required, wait) : (): void => undefined;
+    return { ...required, ask, free, ownClaims: { hosts: new Set(), ended: [] }, granted: { permit: 'granted', down: [] } };
+  }
+
+  /** False where the act needs no permit. */
+  async #isGranted(act: Act, held: HeldPermit): Promise<boolean> {
+    const { guard, ownClaims } = held;
+    const before = ownClaims.hosts.size > 0 ? held.granted : undefined;
+    let verdict = before ?? (await this.#settle(act, held, new Set()));
+    const peers = guard.exclusive && verdict.permit !== 'not needed' ? verdict.peers : undefined;
+    // Whatever another run did before it let go is seen only behind the claim, so the guard is asked again there.
+    if (peers) verdict = await this.#settleAlone(act, held, peers);
+    const granted = this.#judge(held, verdict);
+    // What was in service when the permit was given must be so again at its end, however far down it is by now.
+    if (granted) held.granted = { ...granted, idle: (before ?? (held.isRetaken ? held.granted : granted)).idle };
+    return granted !== undefined;
+  }
+
+  /** The same once no other run is at work. */
+  async #settleAlone(act: Act, held: HeldPermit, peers: Peers): Promise<FinalVerdict> {
+    const { clock, signal } = this.#options;
+    const { ask, waiting } = act;
+    const met = await claim({ permit: held.guard.name, peers, ask, ownClaims: held.ownClaims, clock, signal, waiting });
+    if ('permit' in met) return met;
+    const verdict = await this.#settle(act, held, met.doubted);
+    // While a part is down, it may not say who the others are.
+    const all = verdict.permit === 'not needed' ? undefined : verdict.peers;
+    if (all && [...all.hosts.keys()].some(part => !peers.hosts.has(part))) return this.#settleAlone(act, held, all);
+    // What is down already cannot be taken down: then others only have to be looked for where that can be done.
+    if (met.unseen && verdict.permit === 'granted' && !verdict.idle) return met.unseen;
+    if (verdict.permit !== 'refused' || met.doubted.size === 0) return verdict;
+    const names = [...met.doubted].join(', ');
+    return {
+      ...verdict,
+      hint: `a run that was cut off may still be at work on ${names}: put it into the inventory, so that it can be asked`,
+    };
+  }
+
+  /** What may be passing is asked again until it is settled, or time is up. */
+  async #settle(act: Act, { guard, group, on }: RequiredPermit, doubted: ReadonlySet<string>): Promise<FinalVerdict> {
+    const { clock, signal } = this.#options;
+    const unfit = act.image === undefined ? undefined : await guard.accepts?.(on, group, act.ask, act.image);
+    if (unfit) return unfit;
+    const until = clock.tick() + SETTLE_MS;
+    for (;;) {
+      const verdict = await guard.assess(on, group, act.ask, doubted);
+      if (verdict.permit !== 'unsettled') return verdict;
+      if (clock.tick() > until) return verdict.otherwise;
+      act.waiting(verdict.why);
+      await clock.wait(PAUSE_MS, signal);
+    }
+  }
+  /** Undefined: no permit is needed. Throws E_GUARD when it is refused. */
+  #judge(required: RequiredPermit, verdict: FinalVerdict): Granted | undefined {
+    if (verdict.permit === 'not needed') return undefined;
+    return verdict.permit === 'granted' ? verdict : this.#refuse(required, verdict);
+  }
+  /** The one way past a refusal is to name it on the command line. */
+  #refuse({ guard, on }: RequiredPermit, { why, hint }: Refused): Granted {
+    const name = `${guard.name}@${on}`;
+    if (!this.#options.overrides.has(name))
+      throw new KplayError('E_GUARD', `${guard.name}: ${why}`, { hint: `${hint}; or take it upon yourself: --override ${name}` });
+    this.#options.onOverride(`--override ${name}: ${why}`);
+    return { permit: 'granted', down: [], idle: true };
+  }
+
+  /** An address on its way from one host to another answers nobody for a moment: what is refused for that is tried again for a while. */
+  async #handOver(act: Act, held: HeldPermit): Promise<void> {
+    const { clock, signal } = this.#options;
+    const { guard, group, on } = held;
+    const until = clock.tick() + SETTLE_MS;
+    for (;;) {
+      const kept = await guard.handOver?.(on, group, act.ask);
+      if (!kept) return;
+      if (clock.tick() > until) {
+        if (kept.otherwise !== 'go on') this.#refuse(held, kept.otherwise);
+        return;
+      }
+      act.waiting(kept.why);
+      await clock.wait(PAUSE_MS, signal);
+    }
+  }
+
+  /** A task that goes from host to host, as a loop over delegates, ends with one before it begins with the next. */
+  async #leaveOther(host: string, { guard }: RequiredPermit): Promise<void> {
+    if (!guard.exclusive) return;
+    for (const held of this.#held.get(host) ?? []) if (held.guard === guard) await this.#end(host, held, () => undefined);
+  }
+  async #end(host: string, held: HeldPermit, waiting: (reason: string) => void): Promise<void> {
+    try {
+      await held.recovery?.(waiting);
+      await this.#gate(held, waiting);
+    } catch (error) {
+      this.#failure = error;
+      throw error;
+    } finally {
+      await this.#give(host, held);
+    }
+  }
+  async #gate(
+    { guard, group, on, ask, granted }: Pick<HeldPermit, 'guard' | 'group' | 'on' | 'ask' | 'granted'>,
+    waiting: (reason: string) => void,
+  ): Promise<void> {
+    const { clock, signal } = this.#options;
+    const until = clock.tick() + GATE_MS;
+    for (;;) {
+      const { healthy, why } = await guard.health(on, group, ask, granted);
+      if (healthy) {
+        await guard.takeBack?.(on, group, ask);
+        return this.#options.ledger?.healthy({ guard: guard.name, on });
+      }
+      if (clock.tick() > until)
+        throw new KplayError('E_GUARD', `${guard.name}: ${on} did not come back within ${GATE_MS / 1000} s: ${why}`, {
+          hint: `look at ${on} (docker logs, journalctl); nothing else was taken down`,
+        });
+      waiting(`waits for health: ${why}`);
+      await clock.wait(PAUSE_MS, signal);
+    }
+  }
+
+  async #give(host: string, held: HeldPermit): Promise<void> {
+    this.#keep(
+      host,
+      (this.#held.get(host) ?? []).filter(other => other !== held),
+    );
+    await this.#free(held);
+  }
+  #keep(host: string, permits: readonly HeldPermit[]): void {
+    const before = isAlone(this.#held.get(host) ?? []);
+    this.#held.set(host, permits);
+    if (before !== isAlone(permits)) this.#options.alone[before ? 'attach' : 'detach'](host);
+  }
+  async #free({ guard, ask, ownClaims, free }: HeldPermit): Promise<void> {
+    await withdraw(ownClaims, guard.name, ask);
+    free();
+  }
+}
+
+const fromLedger = ({ guard, group, on, down, idle }: OwedPermit, scope: Scope): { required: RequiredPermit; granted: Granted } => ({
+  required: { guard: guardNamed(guard)!, group, on, scope },
+  granted: { permit: 'granted', down, idle },
+});
+
+const isAlone = (held: readonly HeldPermit[]): boolean => held.some(({ guard }) => guard.exclusive);

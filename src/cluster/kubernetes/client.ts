@@ -1,0 +1,254 @@
+import type { Duplex } from 'node:stream';
+import * as z from 'zod';
+import { KplayError } from '../../model/errors.ts';
+import type { ApiTunnel } from '../../model/api-tunnel.ts';
+import type { Plain } from '../../model/module.ts';
+import { ApiError } from './api-error.ts';
+import { readKubeconfig } from './kubeconfig.ts';
+import { type ApiRequest, Requests, type RequestLimits } from './requests.ts';
+
+/** An object as the API takes and gives it. */
+export type Manifest = { readonly [key: string]: Plain };
+
+/** One kind of object, and where the API serves it. */
+export interface Resource {
+  readonly apiVersion: string;
+  readonly kind: string;
+  readonly plural: string;
+  readonly namespaced: boolean;
+}
+export interface ObjectRef {
+  readonly resource: Resource;
+  readonly name: string;
+  /** Required if the resource is namespaced. */
+  readonly namespace?: string | undefined;
+}
+/** One pod: a later one of the same name has another uid. */
+interface PodName {
+  readonly namespace: string;
+  readonly name: string;
+  readonly uid: string;
+}
+export interface Selection {
+  readonly namespace?: string | undefined;
+  readonly labelSelectors?: readonly string[];
+  readonly fieldSelectors?: readonly string[];
+}
+export interface ApplyOptions {
+  readonly fieldManager: string;
+  /** Takes over fields that another manager has set to something else. */
+  readonly force: boolean;
+  /** The server answers with the result and stores nothing. */
+  readonly dryRun: boolean;
+}
+
+export const NODES: Resource = { apiVersion: 'v1', kind: 'Node', plural: 'nodes', namespaced: false };
+export const PODS: Resource = { apiVersion: 'v1', kind: 'Pod', plural: 'pods', namespaced: true };
+export const DISRUPTION_BUDGETS: Resource = {
+  apiVersion: 'policy/v1',
+  kind: 'PodDisruptionBudget',
+  plural: 'poddisruptionbudgets',
+  namespaced: true,
+};
+
+const PAGE = '500';
+const FOLLOW_SECONDS = 240;
+
+const resourceList = z.object({
+  resources: z.array(
+    z.object({
+      name: z.string(),
+      singularName: z.string().default(''),
+      kind: z.string(),
+      namespaced: z.boolean(),
+      shortNames: z.array(z.string()).default([]),
+    }),
+  ),
+});
+const listPage = z.object({
+  metadata: z.object({ continue: z.string().default(''), resourceVersion: z.string().default('') }).prefault({}),
+  // Go encodes an empty list as null.
+  items: z
+    .array(z.record(z.string(), z.json()))
+    .nullable()
+    .transform(items => items ?? []),
+});
+
+/**
+ * The Kubernetes API behind one task's host. Not @kubernetes/client-node: it brings a class for every kind and two HTTP libraries
+ * into a program that speaks ten requests of JSON over streams of its own. Fails with ApiError.
+ */
+export class Kubernetes implements Disposable {
+  readonly #requests: Requests;
+  readonly #resources: Map<string, z.output<typeof resourceList> | undefined>;
+
+  private constructor(requests: Requests, resources: Map<string, z.output<typeof resourceList> | undefined>) {
+    this.#requests = requests;
+    this.#resources = resources;
+  }
+
+  /** Reads the kubeconfig on the task's host; nothing is asked of the server yet. */
+  static async connect(
+    tunnel: ApiTunnel,
+    { kubeconfig, context }: { kubeconfig: string; context?: string | undefined },
+  ): Promise<Kubernetes> {
+    return new Kubernetes(Requests.connect(tunnel, await readKubeconfig(tunnel, kubeconfig, context)), new Map());
+  }
+
+  get tunnel(): ApiTunnel {
+    return this.#requests.tunnel;
+  }
+
+  /** The same connections with other limits: a deadline, or another signal for what must be cleaned up after the run was interrupted. */
+  withLimits(terms: Partial<RequestLimits>): Kubernetes {
+    return new Kubernetes(this.#requests.withLimits(terms), this.#resources);
+  }
+
+  /** By kind, plural, singular or short name; undefined where the API serves no such thing. */
+  async resource(apiVersion: string, kind: string): Promise<Resource | undefined> {
+    // A resource that was missing may exist by now (a CustomResourceDefinition).
+    if (this.#resources.get(apiVersion) === undefined) {
+      const found = await this.#findOptional({ path: apiPath(apiVersion), what: `look for ${apiVersion}` });
+      this.#resources.set(apiVersion, found === undefined ? undefined : resourceList.parse(found));
+    }
+    const wanted = kind.toLowerCase();
+    const found = this.#resources
+      .get(apiVersion)
+      ?.resources.filter(({ name }) => !name.includes('/'))
+      .find(each => each.kind === kind || [each.name, each.singularName, ...each.shortNames].includes(wanted));
+    if (found === undefined) this.#resources.delete(apiVersion);
+    return found && { apiVersion, kind: found.kind, plural: found.name, namespaced: found.namespaced };
+  }
+
+  get(ref: ObjectRef): Promise<Manifest | undefined> {
+    return this.#findOptional({ path: objectPath(ref), what: `get ${describeObject(ref)}` });
+  }
+
+  /** All objects that match; without a namespace those of all namespaces. */
+  async list(resource: Resource, selection: Selection = {}): Promise<readonly Manifest[]> {
+    return (await this.snapshot(resource, selection)).items;
+  }
+
+  /** The same with their version, after which `changes` goes on. */
+  async snapshot(
+    resource: Resource,
+    { namespace, labelSelectors = [], fieldSelectors = [] }: Selection = {},
+  ): Promise<{ readonly items: readonly Manifest[]; readonly version: string }> {
+    const { apiVersion, kind } = resource;
+    const ask = async (more: Readonly<Record<string, string>>): Promise<z.output<typeof listPage>> => {
+      const query = { ...more, labelSelector: labelSelectors.join(','), fieldSelector: fieldSelectors.join(',') };
+      const what = `list ${resource.plural}`;
+      const { data } = listPage.safeParse(await this.#requests.ask({ path: collectionPath(resource, namespace), query, what }));
+      // An empty list must be one that the server sent.
+      if (data === undefined) throw new KplayError('E_PROBE', `${what}: what comes back is no list`);
+      return data;
+    };
+    const items: Manifest[] = [];
+    let [next, version] = ['', ''];
+    do {
+      const { metadata, items: some } = await ask({ limit: PAGE, continue: next }).catch((error: unknown) => {
+        if (next === '' || !(error instanceof ApiError) || error.status !== 410) throw error;
+        // The server no longer has the version that the pages are of. One request for everything, so that all items are of the same version.
+        items.length = 0;
+        return ask({});
+      });
+      // Items of a list have no apiVersion and kind.
+      for (const item of some) items.push({ apiVersion, kind, ...(item as Manifest) });
+      next = metadata.continue;
+      version = metadata.resourceVersion;
+    } while (next !== '');
+    return { items, version };
+  }
+
+  /**
+   * What becomes of objects after a version, as it happens, until the server ends it after some minutes.
+   * https://kubernetes.io/docs/reference/using-api/api-concepts/#efficient-detection-of-changes
+   */
+  changes(resource: Resource, { namespace }: Pick<Selection, 'namespace'>, resourceVersion: string): AsyncGenerator<Manifest> {
+    return this.#requests.follow(
+      {
+        path: collectionPath(resource, namespace),
+        query: { watch: '1', allowWatchBookmarks: 'true', timeoutSeconds: String(FOLLOW_SECONDS), resourceVersion },
+        what: `watch ${resource.plural}`,
+      },
+      // A connection that broke silently never ends by itself.
+      (FOLLOW_SECONDS + 30) * 1000,
+    );
+  }
+
+  /** Server-side apply: https://kubernetes.io/docs/reference/using-api/server-side-apply/ */
+  apply(ref: ObjectRef, manifest: Manifest, { fieldManager, force, dryRun }: ApplyOptions): Promise<Manifest> {
+    return this.#requests.ask({
+      path: objectPath(ref),
+      query: { fieldManager, ...(force && { force: 'true' }), ...(dryRun && { dryRun: 'All' }) },
+      method: 'PATCH',
+      // JSON is YAML.
+      type: 'application/apply-patch+yaml',
+      body: manifest,
+      what: `apply ${describeObject(ref)}`,
+    });
+  }
+
+  /** JSON merge patch (RFC 7386). With a resourceVersion in it, a conflict (409) where the object has changed meanwhile. */
+  patch(ref: ObjectRef, body: Manifest, fieldManager: string, part: '' | '/status' = ''): Promise<Manifest> {
+    const type = 'application/merge-patch+json';
+    return this.#requests.ask({
+      path: `${objectPath(ref)}${part}`,
+      query: { fieldManager },
+      method: 'PATCH',
+      type,
+      body,
+      what: `change ${describeObject(ref)}`,
+    });
+  }
+
+  /** Returns the API's answer, the object that is being deleted or a Status; undefined if there was no such object. */
+  remove(ref: ObjectRef, options: Manifest = {}): Promise<Manifest | undefined> {
+    const body = { apiVersion: 'v1', kind: 'DeleteOptions', ...options };
+    return this.#findOptional({ path: objectPath(ref), method: 'DELETE', body, what: `delete ${describeObject(ref)}` });
+  }
+
+  /** Requests the eviction once; disruption budgets may refuse it (429). Returns whether the pod existed; 409 if another pod has its name now. */
+  async evict({ namespace, name, uid }: PodName, gracePeriodSeconds: number | undefined): Promise<boolean> {
+    const ref = { resource: PODS, name, namespace };
+    const body = {
+      apiVersion: 'policy/v1',
+      kind: 'Eviction',
+      metadata: { name, namespace },
+      deleteOptions: { preconditions: { uid }, ...(gracePeriodSeconds !== undefined && { gracePeriodSeconds }) },
+    };
+    const request = { path: `${objectPath(ref)}/eviction`, method: 'POST', body, what: `evict ${describeObject(ref)}`, noRetry: true };
+    return (await this.#findOptional(request)) !== undefined;
+  }
+
+  /** A stream to a port on a pod's own loopback, as `kubectl port-forward` has it. */
+  forward(pod: ObjectRef, port: number): Promise<Duplex> {
+    const what = `forward a port of ${describeObject(pod)}`;
+    return this.#requests.forward({ path: `${objectPath(pod)}/portforward`, query: { ports: String(port) }, what });
+  }
+
+  [Symbol.dispose](): void {
+    this.#requests[Symbol.dispose]();
+  }
+
+  /** Undefined if there is no such object. */
+  async #findOptional(request: ApiRequest): Promise<Manifest | undefined> {
+    try {
+      return await this.#requests.ask(request);
+    } catch (error) {
+      if (error instanceof ApiError && error.isMissing) return undefined;
+      throw error;
+    }
+  }
+}
+
+/** `Kind namespace/name`, as messages say it. */
+export const objectTitle = (kind: string, name: string, namespace: string | undefined): string =>
+  `${kind} ${namespace === undefined ? '' : `${namespace}/`}${name}`;
+export const describeObject = ({ resource, name, namespace }: ObjectRef): string => objectTitle(resource.kind, name, namespace);
+
+const apiPath = (apiVersion: string): string => (apiVersion.includes('/') ? `/apis/${apiVersion}` : `/api/${apiVersion}`);
+const collectionPath = ({ apiVersion, plural, namespaced }: Resource, namespace: string | undefined): string =>
+  `${apiPath(apiVersion)}${namespaced && namespace !== undefined ? `/namespaces/${encodeURIComponent(namespace)}` : ''}/${plural}`;
+const objectPath = ({ resource, name, namespace }: ObjectRef): string =>
+  `${collectionPath(resource, namespace)}/${encodeURIComponent(name)}`;

@@ -1,0 +1,86 @@
+import type { Changes } from '../../model/module.ts';
+import { extendError, KplayError } from '../../model/errors.ts';
+import { updateObject, getExisting } from './update.ts';
+import { DISRUPTION_BUDGETS, type Kubernetes, type Manifest, NODES, PODS, type ObjectRef } from './client.ts';
+import { cordonChanges, cordonPatch, isCordonRecorded, restorePatch } from './cordon.ts';
+import { evictAll, type EvictOptions } from './evict.ts';
+import { pollUntil } from './poll.ts';
+import { type Consent, type Evictable, selectEvictable, type Pod, podName, parsePod, requireBudget } from './pods.ts';
+
+export interface Drain {
+  readonly node: string;
+  readonly owner: string;
+  /** Only pods with these labels. */
+  readonly podSelectors: readonly string[];
+  readonly consent: Consent;
+  readonly eviction: EvictOptions;
+}
+interface DrainSeen {
+  readonly node: Manifest;
+  readonly pods: readonly Pod[];
+  readonly budgets: readonly Manifest[];
+}
+export interface Drained {
+  readonly pods: readonly string[];
+  readonly warnings: readonly string[];
+}
+
+/** How long to try to restore a node after a failed drain; less where the run was interrupted, which should end soon. */
+const RESTORE_MS = 60_000;
+const RESTORE_INTERRUPTED_MS = 10_000;
+export const nodeRef = (name: string): ObjectRef => ({ resource: NODES, name });
+
+/** A node, what runs on it, and what must not be disrupted. Fails where the API does not answer: nothing may be drained unseen. */
+export const observeNode = async (api: Kubernetes, { node: name, podSelectors }: Drain): Promise<DrainSeen> => {
+  const node = await getExisting(api, nodeRef(name));
+  const [pods, budgets] = await Promise.all([podsOn(api, name, podSelectors), api.list(DISRUPTION_BUDGETS)]);
+  return { node, pods, budgets };
+};
+const podsOn = async (api: Kubernetes, node: string, labelSelectors: readonly string[]): Promise<readonly Pod[]> =>
+  (await api.list(PODS, { fieldSelectors: [`spec.nodeName=${node}`], labelSelectors })).map(parsePod);
+
+/** Before anything is done: E_STATE where the drain may not be finished. */
+export const preflight = ({ node, consent }: Drain, { pods, budgets }: DrainSeen): Evictable => {
+  const plan = selectEvictable(pods, consent);
+  requireBudget(node, plan.pods, budgets);
+  return plan;
+};
+
+export const drainChanges = (drain: Drain, seen: DrainSeen): Changes => {
+  const { pods } = preflight(drain, seen);
+  // What a killed run has finished is left as it is: its annotations tell who did it.
+  const isDone = pods.length === 0 && isCordonRecorded(seen.node);
+  return [
+    ...cordonChanges(drain.node, seen.node, isDone ? undefined : cordonPatch(seen.node, drain.owner, '')),
+    ...pods.map(pod => ({ path: `Pod ${podName(pod)}`, key: 'state', before: 'present', after: 'evicted' })),
+  ];
+};
+
+/** Cordons the node, then evicts the pods that are on it by then. If that fails, the node becomes as schedulable as before. */
+export const drain = async (api: Kubernetes, task: Drain): Promise<Drained> => {
+  const ref = nodeRef(task.node);
+  await updateObject(api, ref, node => cordonPatch(node, task.owner, api.tunnel.run));
+  try {
+    const { pods, warnings } = selectEvictable(await podsOn(api, task.node, task.podSelectors), task.consent);
+    await evictAll(api, pods, task.eviction);
+    return { pods: pods.map(podName), warnings };
+  } catch (error) {
+    throw await restoreNode(api, ref, error);
+  }
+};
+
+/** Restores the node; gives the error to throw, which says whether that succeeded. */
+const restoreNode = async (api: Kubernetes, ref: ObjectRef, error: unknown): Promise<unknown> => {
+  const node = `Node ${ref.name}`;
+  const timeoutMs = api.tunnel.signal.aborted ? RESTORE_INTERRUPTED_MS : RESTORE_MS;
+  try {
+    const unaborted = api.withLimits({ signal: AbortSignal.timeout(timeoutMs) });
+    await pollUntil(unaborted, { timeoutMs, pauseMs: 1_000 }, limited => updateObject(limited, ref, live => restorePatch(live)));
+    return withState(error, `${node} is as schedulable as before`);
+  } catch (failure) {
+    const why = failure instanceof Error ? failure.message : String(failure);
+    return withState(error, `${node} stays cordoned, it could not be restored (${why}): drain it again, or k8s_uncordon`);
+  }
+};
+const withState = (error: unknown, state: string): unknown =>
+  error instanceof KplayError ? extendError(error, { message: `${error.message}; ${state}` }) : error;

@@ -1,0 +1,81 @@
+import { KplayError } from '../../model/errors.ts';
+import { ApiError, DISRUPTION_BUDGET } from './api-error.ts';
+import { type Kubernetes, PODS } from './client.ts';
+import { type Pod, podName } from './pods.ts';
+import { pollUntil } from './poll.ts';
+
+export interface EvictOptions {
+  /** Instead of each pod's own. */
+  readonly gracePeriodSeconds?: number | undefined;
+  /** For all pods together. */
+  readonly timeoutMs: number;
+  /** Between looks whether a pod is gone. */
+  readonly pauseMs: number;
+}
+
+/** How long kubectl waits before it retries an eviction that a disruption budget has refused. */
+const BUDGET_RETRY_MS = 5_000;
+/** A namespace that is being deleted refuses new objects for this cause, evictions too. */
+const NAMESPACE_ENDS = 'NamespaceTerminating';
+
+/** Evicts pods side by side and waits until they are gone; the first failure ends all waiting and is thrown. */
+export const evictAll = async (api: Kubernetes, pods: readonly Pod[], options: EvictOptions): Promise<void> => {
+  const stop = new AbortController();
+  const end = api.tunnel.clock.tick() + options.timeoutMs;
+  const stoppable = api.withLimits({ signal: AbortSignal.any([api.tunnel.signal, stop.signal]), end });
+  let left = pods.length;
+  const done = await Promise.allSettled(
+    pods.map(async pod => {
+      try {
+        await evict(stoppable, pod, options, end);
+        left -= 1;
+        api.tunnel.waiting(`${podName(pod)} is gone, ${left} of ${pods.length} left`);
+      } catch (error) {
+        stop.abort(error);
+        throw error;
+      }
+    }),
+  );
+  if (done.some(({ status }) => status === 'rejected')) throw stop.signal.reason;
+};
+
+const evict = async (api: Kubernetes, pod: Pod, { gracePeriodSeconds, timeoutMs, pauseMs }: EvictOptions, end: number): Promise<void> => {
+  const { tunnel } = api;
+  const timeoutError = (why: string): KplayError =>
+    new KplayError('E_TIMEOUT', `Pod ${podName(pod)} was not gone after ${timeoutMs / 1000} s: ${why}`);
+  for (;;) {
+    try {
+      if (!(await api.evict(pod.metadata, gracePeriodSeconds))) return;
+      break;
+    } catch (error) {
+      if (!(error instanceof ApiError) || tunnel.signal.aborted) throw error;
+      // The pods are deleted with their namespace.
+      if (error.causes.includes(NAMESPACE_ENDS)) break;
+      if (error.status !== 409 && !error.isTemporary) throw error;
+      const leftMs = end - tunnel.clock.tick();
+      if (leftMs <= 0) throw timeoutError(error.message);
+      tunnel.waiting(`${podName(pod)}: ${error.message}`);
+      await tunnel.clock.wait(Math.min(leftMs, pauseAfter(error)), tunnel.signal);
+    }
+    // The pod may be gone though the answer was lost, and the budget of a new pod of the same name may refuse for ever.
+    if (await isGone(api, pod).catch(assumePresent)) return;
+  }
+  tunnel.waiting(`${podName(pod)} is ending`);
+  const limits = { timeoutMs: end - tunnel.clock.tick(), pauseMs };
+  if ((await pollUntil(api, limits, async limited => ((await isGone(limited, pod)) ? true : undefined))) === undefined)
+    throw timeoutError('it is still ending');
+};
+
+/** An overloaded server says when to retry; what a budget refuses is retried as kubectl does. */
+const pauseAfter = ({ causes, retryAfterMs = BUDGET_RETRY_MS }: ApiError): number =>
+  causes.includes(DISRUPTION_BUDGET) ? BUDGET_RETRY_MS : retryAfterMs;
+
+const assumePresent = (error: unknown): false => {
+  if (error instanceof ApiError && error.isTemporary) return false;
+  throw error;
+};
+/** A new pod may have the same name (in a StatefulSet). */
+const isGone = async (api: Kubernetes, { metadata: { namespace, name, uid } }: Pod): Promise<boolean> => {
+  const found = await api.get({ resource: PODS, name, namespace });
+  return found === undefined || (found['metadata'] as { uid?: string }).uid !== uid;
+};

@@ -1,0 +1,39 @@
+import type { Deviation, Plan, PlannedTask, Proof, Prospect } from '../../model/plan.ts';
+
+/** Where a plan that was made just now is not the one from before: the first place for each host, as the later ones may only follow from it. */
+export const deviationsOf = (planned: Plan, now: Plan): readonly Deviation[] => {
+  const [before, after] = [byId(planned), byId(now)];
+  const rewritten = now.tasks.find(({ id, written }) => (before.get(id)?.written ?? written) !== written);
+  if (rewritten) return [{ task: rewritten, hosts: [], of: 'playbook' }];
+  const told = new Set<string>();
+  return [...now.tasks, ...planned.tasks.filter(({ id }) => !after.has(id))].flatMap(task => {
+    const [was, is] = [byHost(before.get(task.id)), byHost(after.get(task.id))];
+    const found: Deviation[] = [];
+    for (const host of new Set([...is.keys(), ...was.keys()])) {
+      const sides = { planned: was.get(host), found: is.get(host) };
+      const of = told.has(host) ? undefined : difference(host, sides.planned, sides.found);
+      if (of === undefined) continue;
+      told.add(host);
+      found.push({ task, hosts: [host], of, ...sides });
+    }
+    const alike = Map.groupBy(found, one => `${one.of} ${one.planned?.state} ${one.found?.state}`);
+    return [...alike.values()].map(all => ({ ...all[0]!, hosts: all.flatMap(({ hosts }) => hosts) }));
+  });
+};
+
+const byId = ({ tasks }: Plan): ReadonlyMap<string, PlannedTask> => new Map(tasks.map(task => [task.id, task]));
+export const byHost = (task: PlannedTask | undefined): ReadonlyMap<string, Prospect> =>
+  new Map(task?.prospects.flatMap(prospect => prospect.hosts.map(host => [host, prospect] as const)));
+export const proofsOf = (prospect: Prospect | undefined, host: string): readonly Proof[] =>
+  prospect?.proofs && Object.hasOwn(prospect.proofs, host) ? prospect.proofs[host]! : [];
+
+const difference = (host: string, planned: Prospect | undefined, found: Prospect | undefined): Deviation['of'] | undefined => {
+  if (!planned || !found) return 'hosts';
+  return planned.state === found.state ? differenceOf(proofsOf(planned, host), proofsOf(found, host)) : 'state';
+};
+/** What an edit wants follows from what is there, so that is asked first. */
+export const differenceOf = (planned: readonly Proof[], found: readonly Proof[]): Deviation['of'] | undefined => {
+  const differs = (part: number): boolean => planned.some((proof, index) => proof[part] !== found[index]?.[part]);
+  if (planned.length !== found.length || differs(0)) return 'state';
+  return differs(2) ? 'there' : differs(1) ? 'wanted' : undefined;
+};

@@ -1,0 +1,122 @@
+import { posix } from 'node:path';
+import type { Arguments } from '../task/arguments.ts';
+import type { ModuleDefinition } from '../../model/catalog.ts';
+import type { Located, Task } from '../../ansible/playbook/types.ts';
+import { type Stat, stat } from '../../hosts/probes/stat.ts';
+import type { Look, Sight } from './look.ts';
+
+/** What tasks read and write, as paths. What is not known here reads and writes `/`: all of its machine. */
+
+/** `deep`: what is below it counts, too. */
+export interface Read {
+  readonly path: string;
+  readonly deep: boolean;
+}
+/** `leaves`: a `folder` in which nothing changes, or a file that differs only by this text. Left out: anything, there and below. */
+export interface Write {
+  readonly path: string;
+  readonly leaves?: 'folder' | Buffer | undefined;
+}
+export const EVERYTHING = '/';
+
+/** Modules that write their `path` or `dest`, and nothing else. */
+const ONE_PATH: ReadonlySet<string> = new Set([
+  'archive', 'assemble', 'blockinfile', 'copy', 'file', 'get_url', 'git', 'ini_file', 'known_hosts', 'lineinfile', 'pam_limits', 'replace',
+  'template', 'unarchive',
+]); // prettier-ignore
+const ACCOUNTS = ['/etc/passwd', '/etc/shadow', '/etc/group', '/etc/gshadow'];
+const OTHER_PATHS: Readonly<Record<string, (args: Arguments) => readonly unknown[]>> = {
+  cron: () => ['/var/spool/cron', '/etc/crontabs', '/etc/cron.d'],
+  group: () => ACCOUNTS,
+  sysctl: args => ['/proc/sys', args['sysctl_file']],
+  user: ({ name, home }) => [...ACCOUNTS, '/home', '/var/mail', name === 'root' && '/root', home],
+};
+const ONLY_LOOKS = /^(find|getent|ping|setup|slurp|stat|wait_for|\w+_facts|\w+_info)$/;
+
+/** What probes read that have no path for a subject, by the name of their kind. */
+const KINDS: readonly (readonly [RegExp, readonly string[]])[] = [
+  [/^(clock|epoch|ping|http|registry digest)$/, []],
+  [/^(passwd id|group id|groups)$/, ACCOUNTS],
+  [/^user$/, [...ACCOUNTS, '/home']],
+  [/^(unit-system|enabled-system|init-script)$/, ['/etc/systemd', '/run/systemd', '/lib/systemd', '/usr/lib/systemd', '/etc/init.d']],
+  [/^(packages|apt \w+)$/, ['/etc/apt', '/var/lib/apt', '/var/lib/dpkg']],
+  [/^docker /, ['/var/lib/docker']],
+  [/^kernel parameter$/, ['/proc/sys']],
+  [/^crontab$/, ['/var/spool/cron', '/etc/crontabs']],
+  [/^facts$/, ['/etc/hostname', '/etc/hosts', '/etc/resolv.conf']],
+];
+/** Kinds that are asked beside a `stat` of the same path. */
+const WITH_STAT = /^(content|secret|old text|sha\d+|md5|mime type|file flags)$/;
+
+export const writesFiles = ({ kind, name }: ModuleDefinition): boolean => kind === 'module' && ONE_PATH.has(name);
+/** Whether conditions are just `true` or `false`, and which. */
+export const literal = (conditions: readonly Located[] | undefined): boolean | undefined => {
+  const value = conditions?.length === 1 ? conditions[0]!.value : undefined;
+  return typeof value === 'boolean' ? value : undefined;
+};
+/** A command with `changed_when: false` is taken at its word. */
+export const onlyLooks = (module: ModuleDefinition, task: Task, args?: Arguments): boolean => {
+  if (module.kind === 'action') return !['fetch', 'age'].includes(module.name);
+  if (module.name === 'uri' && args && args['dest'] === undefined && /^(GET|HEAD)$/i.test(String(args['method']))) return true;
+  return ONLY_LOOKS.test(module.name) || (isCommand(module) && literal(task.changedWhen) === false);
+};
+export const isCommand = (module: ModuleDefinition): boolean =>
+  module.kind === 'module' && module.checkMode === 'skip' && module.reach === 'world';
+
+const plain = (subject: string): string => posix.normalize(subject.replaceAll('\0', '')).replace(/(?<=.)\/$/, '');
+/** Where a relative path or one with `~` or `$` leads is known on the host alone. */
+const absolute = (subject: string): string => (/^\/[^$]*$/.test(plain(subject)) ? plain(subject) : EVERYTHING);
+export const statOf = ({ kind, seen }: Sight): Stat | undefined => (kind === stat ? (seen as Stat | undefined) : undefined);
+export const pathsOf = ({ path, realPath = path }: Stat): readonly string[] => [...new Set([absolute(path), absolute(realPath)])];
+
+/** The path that a module is about, as the task has it. */
+export const destinationOf = ({ dest, path = dest }: Arguments, { name }: ModuleDefinition): string | undefined => {
+  const named = name === 'archive' ? dest : path;
+  return typeof named === 'string' ? plain(named) : undefined;
+};
+/** What was seen at that path, and below it. */
+export const destinationsIn = (sights: readonly Sight[], destination: string | undefined): readonly Stat[] =>
+  sights.flatMap(sight => (destination !== undefined && `${plain(sight.subject)}/`.startsWith(`${destination}/`) && statOf(sight)) || []);
+
+export const readsOf = (module: ModuleDefinition, args: Arguments, { sights, result }: Look): readonly Read[] => {
+  if (module.kind !== 'module' && module.kind !== 'action') return module.kind === 'api' ? [] : [{ path: EVERYTHING, deep: true }];
+  const deep = module.name === 'stat' || args['state'] === 'absent';
+  // Check mode tries a command's folder. That it is there decides nothing.
+  const deciding = isCommand(module) && result.code === undefined ? sights.filter(({ subject }) => !subject.endsWith('/.')) : sights;
+  const hasStat = sights.some(({ kind }) => kind === stat);
+  return deciding.flatMap((sight): readonly Read[] => {
+    const { kind, subject } = sight;
+    const seen = statOf(sight);
+    // A folder comes to be with what is put into it.
+    if (seen) return pathsOf(seen).map(path => ({ path, deep: deep || seen.target === undefined || path === EVERYTHING }));
+    if (WITH_STAT.test(kind.name) && hasStat) return [];
+    return pathsRead(kind.name, subject).map(path => ({ path: absolute(path), deep: true }));
+  });
+};
+const pathsRead = (kind: string, subject: string): readonly string[] => {
+  if (kind === 'glob') return [subject.replace(/[^/]*[*?[\\][^]*/, '')];
+  if (kind === 'tree') return [subject.slice(subject.indexOf(' ') + 1)];
+  if (['stat', 'empty directory', 'files of a folder', 'local-facts'].includes(kind) || WITH_STAT.test(kind)) return [subject];
+  return KINDS.find(([names]) => names.test(kind))?.[1] ?? [EVERYTHING];
+};
+
+const onlyFetchesLists = ({ state, upgrade = 'no' }: Arguments, { changes }: Look): boolean =>
+  changes.length === 1 && changes[0]!.key === 'update_cache' && state !== 'latest' && upgrade === 'no';
+
+/** What an execution writes if it acts. Without a look, `args` need hold no more than the destination. */
+export const writesOf = (module: ModuleDefinition, args: Arguments, look?: Look): readonly Write[] => {
+  const destination = destinationOf(args, module);
+  if (look && onlyFetchesLists(args, look)) return [{ path: '/var/lib/apt' }];
+  const others = look && module.kind === 'module' ? OTHER_PATHS[module.name]?.(args) : undefined;
+  if (others) return others.flatMap(path => (typeof path === 'string' ? { path: absolute(path) } : []));
+  if (destination === undefined || !(writesFiles(module) || module.kind === 'action')) return [{ path: EVERYTHING }];
+  const seen = destinationsIn(look?.sights ?? [], destination);
+  if (seen.length === 0) return [{ path: absolute(destination) }];
+  const isInto = module.name === 'copy' || module.name === 'template';
+  const isPlain = args['recurse'] !== true && (args['state'] ?? 'directory') === 'directory';
+  return seen.flatMap(one => {
+    const isFolder = one.target?.type === 'directory' || args['state'] === 'directory';
+    const leaves = isFolder && (isInto || (module.name === 'file' && isPlain)) ? 'folder' : look?.leaves;
+    return pathsOf(one).map(path => ({ path, leaves }));
+  });
+};

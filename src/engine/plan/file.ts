@@ -1,0 +1,110 @@
+import { readFileSync } from 'node:fs';
+import { dirname } from 'node:path';
+import * as z from 'zod';
+import { KplayError } from '../../model/errors.ts';
+import { fileAt, isFolder } from '../../model/file-at.ts';
+import { parseJson } from '../../model/json.ts';
+import type { Plan } from '../../model/plan.ts';
+
+const FORMAT = 'kplay plan';
+const VERSION = 1;
+
+const text = z.string();
+const texts = z.array(text);
+const source = z.object({ file: text, line: z.number(), col: z.number() });
+const prospect = z.object({
+  state: z.enum(['changes', 'nothing', 'unknown', 'fails', 'unreachable']),
+  changes: z.array(z.object({ path: text.optional(), key: text, before: z.json().optional(), after: z.json().optional() })),
+  until: z.union([z.object({ task: text, at: source }), z.object({ because: text })]).optional(),
+  opens: z.enum(['host', 'all']).optional(),
+  guard: z.object({ permits: z.boolean(), says: text }).optional(),
+  hosts: texts,
+  proofs: z.record(text, z.array(z.tuple([z.number(), text, text]))).optional(),
+});
+/** The options that a plan keeps, by their names in the table of options. None holds a secret. */
+const options = z
+  .object({
+    inventory: texts,
+    limit: text,
+    tags: texts,
+    skipTags: texts,
+    extraVars: texts,
+    modulePath: texts,
+    overrides: texts,
+    forceHandlers: z.boolean(),
+    semantics: z.enum(['2.18', '2.19']),
+    user: text,
+    privateKeyFile: text,
+    connection: text,
+    become: z.boolean(),
+    becomeUser: text,
+    becomeMethod: text,
+  })
+  .partial();
+const planFile = z.object({
+  format: z.literal(FORMAT),
+  version: z.literal(VERSION),
+  madeAt: text,
+  appliedAt: text.optional(),
+  playbooks: texts.min(1),
+  options,
+  /** How many `-e` had values, which are not kept. */
+  givenVars: z.number(),
+  diff: z.boolean(),
+  runsReadOnly: z.boolean(),
+  salt: text,
+  /** Missing in plans of earlier versions. */
+  inputs: z.record(text, text).optional(),
+  hosts: texts,
+  tasks: z.array(
+    z.object({ id: text, play: text, name: text, handler: z.boolean(), at: source, written: text, prospects: z.array(prospect) }),
+  ),
+});
+
+/** A plan with how it was made. */
+export interface PlanFile extends Plan, Omit<z.output<typeof planFile>, keyof Plan> {}
+export const HEAD = { format: FORMAT, version: VERSION } as const;
+/** Those of the options that a plan keeps. */
+export const keptOptions = (given: object): PlanFile['options'] => options.parse(given);
+
+/** E_FILE for what is no plan of this version. */
+export const readPlan = (path: string): PlanFile => {
+  if (fileAt(path)?.isFile() === false) throw new KplayError('E_FILE', `the plan ${path} is no file`);
+  const found = parseJson(readText(path)) as { format?: unknown; version?: unknown } | null | undefined;
+  const refuse = (why: string, hint = 'make one with: kplay plan PLAYBOOK -o FILE'): never => {
+    throw new KplayError('E_FILE', `${path} ${why}`, { hint });
+  };
+  if (found === undefined) return refuse('is no plan, or not all of one: it is not JSON');
+  if (found?.format !== FORMAT) return refuse('is no plan of kplay');
+  if (typeof found.version === 'number' && found.version > VERSION)
+    return refuse(`is a plan of version ${found.version}, and this kplay reads version ${VERSION}`, 'run it with the kplay that made it');
+  const { data, error } = planFile.safeParse(found);
+  return data ?? refuse(`is damaged, at ${error.issues[0]?.path.join('.')}`);
+};
+const readText = (path: string): string => {
+  try {
+    return readFileSync(path, 'utf8');
+  } catch (cause) {
+    throw new KplayError('E_FILE', `the plan ${path} cannot be read`, { cause });
+  }
+};
+
+/** E_FILE before a plan is made that could not be kept, or would replace something else: `-o site.yml` is soon typed. */
+export const refuseUnwritable = (path: string): void => {
+  const found = fileAt(path);
+  if (found && !(found.isFile() && (found.size === 0 || readText(path).includes(`"${FORMAT}"`))))
+    throw new KplayError('E_FILE', `${path} is there, and is no plan`, { hint: 'give -o another name' });
+  if (!isFolder(dirname(path))) throw new KplayError('E_FILE', `the plan ${path} cannot be written: there is no folder ${dirname(path)}`);
+};
+
+/** What its file holds: no diffs and messages, which may quote anything. */
+export const planJson = (plan: PlanFile): string => {
+  const tasks = plan.tasks.map(task => ({
+    ...task,
+    prospects: task.prospects.map(({ message: _message, ...one }) => ({
+      ...one,
+      changes: one.changes.map(({ diff: _diff, ...change }) => change),
+    })),
+  }));
+  return `${JSON.stringify({ ...plan, tasks })}\n`;
+};

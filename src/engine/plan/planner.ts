@@ -1,0 +1,204 @@
+import { HostFailed } from '../host/control-flow.ts';
+import type { HostState } from '../task/host-state.ts';
+import { isNotYetKnown, type Overseer, type Turn } from '../task/overseer.ts';
+import { isChanged, isFailed, outcomeOf, type Result, statusOf } from '../task/result/result.ts';
+import type { TaskRun } from '../task/task-run.ts';
+import type { TaskRunner } from '../task/task-runner.ts';
+import { KplayError } from '../../model/errors.ts';
+import type { Plan, Until } from '../../model/plan.ts';
+import type { Node, Task } from '../../ansible/playbook/types.ts';
+import { moduleOf } from '../../ansible/playbook/whose-module.ts';
+import type { VariableSources } from '../../ansible/vars/precedence.ts';
+import { Forecast } from './forecast.ts';
+import { Forecasts } from './forecasts.ts';
+import { assumed, foresee, type Foresight } from './foresee.ts';
+import type { Inputs } from './inputs.ts';
+import { Machines } from './machines.ts';
+import { Notices } from './notices.ts';
+import { PossibleReads } from './possible-reads.ts';
+import { Proofs } from './proofs.ts';
+import { metaVerb, TaskIds } from './task-ids.ts';
+import { unevaluated } from './unevaluated.ts';
+import { readsOwnResult, variablesSetBy } from './variables-set.ts';
+import { UnknownValue, untilOf, Veils } from './veils.ts';
+
+export interface PlannerOptions extends Pick<Foresight, 'diff' | 'runsReadOnly'> {
+  readonly salt: string;
+  readonly inputs: Inputs;
+}
+interface Current {
+  readonly turn: Turn;
+  readonly forecast: Forecast;
+  /** It is unknown only because all of its host is. */
+  readonly isInherited: boolean;
+  hasRun: boolean;
+}
+
+/** Tasks that decide which hosts take which tasks. */
+const CONCERNS_ALL: ReadonlySet<string | undefined> = new Set([
+  'add_host',
+  'group_by',
+  'end_play',
+  'end_batch',
+  'clear_host_errors',
+  'refresh_inventory',
+]);
+const NO_RESULT: Result = { fields: {}, changes: [] };
+
+/** Makes a plan of a run in check mode. Nothing is changed on any host; docs/guides/plans.md has the rules. */
+export class Planner implements Overseer {
+  readonly foresees = true;
+  readonly #ids = new TaskIds();
+  readonly #veils = new Veils();
+  readonly #notices = new Notices();
+  readonly #forecasts: Forecasts;
+  readonly #foresight: Foresight;
+  readonly #possibleReads: PossibleReads;
+  /** Lists of tasks that were searched for what runs only after a failure or a notification. */
+  readonly #searched = new Map<HostState, WeakSet<object>>();
+  readonly #current = new Map<HostState, Current>();
+  /** Hosts of which all later tasks are unknown, as tasks may come between that the plan cannot see. */
+  readonly #open = new Map<HostState | 'all', Until>();
+
+  constructor({ salt, inputs, ...options }: PlannerOptions) {
+    this.#possibleReads = new PossibleReads(inputs);
+    const proofs = new Proofs(salt);
+    this.#foresight = { ...options, machines: new Machines(proofs), proofs };
+    this.#forecasts = new Forecasts(proofs);
+  }
+
+  /** After the run. */
+  plan(...of: Parameters<Forecasts['plan']>): Plan {
+    this.#foresight.machines.pass(undefined);
+    return this.#forecasts.plan(...of);
+  }
+
+  async turn<Next>(turn: Turn, take: () => Promise<Next | undefined>): Promise<Next | undefined> {
+    const { batch, host, task } = turn;
+    if (task.implicit) return take();
+    const forecast = this.#forecasts.begin(this.#ids.next(turn), turn);
+    this.#foresight.machines.pass(forecast.moment);
+    const own = this.#notices.doubtOf(turn);
+    forecast.until = own ?? this.#open.get(host) ?? this.#open.get('all');
+    const current = { turn, forecast, isInherited: own === undefined && forecast.until !== undefined, hasRun: false };
+    this.#current.set(host, current);
+    const steers = task.action === 'meta' || task.action.startsWith('include_');
+    if (own && steers) this.#opens(current, own);
+    let next: Next | undefined;
+    try {
+      // A host that may have left before is still there for the plan.
+      return forecast.until && metaVerb(task)?.startsWith('end_') ? this.#opens(current, forecast.until) : (next = await take());
+    } catch (error) {
+      if (error instanceof HostFailed && steers && !current.hasRun && !turn.cursor.rescued)
+        forecast.ends = { state: 'fails', message: error.message };
+      if (!isNotYetKnown(error)) throw error;
+      forecast.proofs = [this.#foresight.proofs.ofUnknown(batch.runner, turn)];
+      return this.#opens(current, (forecast.until = untilOf(error)));
+    } finally {
+      // The tasks of an include that is followed have turns of their own.
+      const isUnknown = forecast.until !== undefined && next === undefined;
+      const isOpaque = moduleOf(task, batch.runner.context.options.catalog)?.kind === 'foreign-action';
+      this.#possibleReads.of(batch.runner, host, [...(isUnknown || isOpaque ? [task] : []), ...this.#withoutTurn(turn)]);
+    }
+  }
+
+  /** Tasks that the run may come to although the plan does not: rescues, gates, rollbacks, and handlers that those or unknown includes notify. */
+  #withoutTurn({ batch, host, cursor }: Turn): readonly Node[] {
+    const searched = this.#searched.get(host) ?? new WeakSet();
+    this.#searched.set(host, searched);
+    const once = (list: readonly Node[] = []): readonly Node[] => (searched.has(list) ? [] : (searched.add(list), list));
+    const { rolling } = batch.runner.variables.play;
+    const nodes = [...once(rolling?.gate), ...once(rolling?.rollback)];
+    for (let around = cursor.remaining; around; around = around.next)
+      nodes.push(...once(around.nodes).flatMap(node => (node.kind === 'block' ? node.rescue : [])));
+    const isOpen = nodes.length > 0 || this.#open.has(host) || this.#open.has('all');
+    return isOpen ? [...nodes, ...batch.handlers.flatMap(once)] : nodes;
+  }
+
+  async run(runner: TaskRunner, taskRun: TaskRun): Promise<Result> {
+    const { host, task, info } = taskRun;
+    const current = this.#current.get(host)!;
+    const { forecast } = current;
+    current.hasRun = true;
+    forecast.heading.name = info.role === undefined ? info.name : `${info.role} : ${info.name}`;
+    let result: Result | undefined;
+    let until: Until | undefined;
+    try {
+      result = await runner.run(taskRun);
+      until = isFailed(result) ? this.#excuse(forecast, result) : undefined;
+    } catch (error) {
+      if (!isNotYetKnown(error)) throw error;
+      until = untilOf(error);
+    }
+    if (until || !result) {
+      forecast.until = until;
+      result = assumed(NO_RESULT, await unevaluated(forecast, runner, taskRun, this.#foresight));
+    }
+    const status = statusOf(result, current.turn.cursor.rescued);
+    if (status === 'failed' || (status === 'unreachable' && result.about?.ignoreUnreachable !== true))
+      forecast.ends = { state: status === 'failed' ? 'fails' : status, message: outcomeOf(info, host.name, result, status).message ?? '' };
+    this.#store(current, task, result, until === undefined);
+    return result;
+  }
+
+  readonly execute: Overseer['execute'] = async (runner, taskRun, scope, module, args, isTainted) => {
+    if (args instanceof KplayError) throw args;
+    const { forecast } = this.#current.get(taskRun.host)!;
+    const execution = { runner, taskRun, scope, module, args, isTainted };
+    const result = await foresee(forecast, execution, this.#foresight);
+    if ((forecast.hides ?? forecast.until) && readsOwnResult(taskRun.task)) throw new UnknownValue(forecast.hasRun);
+    return result;
+  };
+
+  variables(host: HostState, sources: VariableSources): VariableSources {
+    return this.#veils.over(host, sources);
+  }
+
+  async guards(host: HostState, answer: Promise<readonly string[]>): Promise<void> {
+    const { forecast } = this.#current.get(host)!;
+    try {
+      const names = await answer;
+      if (names.length > 0) forecast.guard ??= { permits: true, says: names.join(', ') };
+    } catch (error) {
+      if (!(error instanceof KplayError) || error.code !== 'E_GUARD') throw error;
+      forecast.guard = { permits: false, says: error.message };
+    }
+  }
+
+  /** A failure may be for want of what an earlier task would have done: then, until when that is unknown. */
+  #excuse(forecast: Forecast, { code }: Result): Until | undefined {
+    if (forecast.until) return forecast.until;
+    if (code === 'E_UNDEFINED') return forecast.hides ? forecast.hasRun : this.#open.values().next().value;
+    return code === 'E_FILE' || code === 'E_TEMPLATE' ? this.#foresight.machines.controllerWriter?.hasRun : undefined;
+  }
+
+  /** What the task leaves to later ones: variables, notices, doubts. */
+  #store(current: Current, task: Task, result: Result, isEvaluated: boolean): void {
+    const { turn, forecast, isInherited } = current;
+    const { runner, hosts } = turn.batch;
+    const module = moduleOf(task, runner.context.options.catalog);
+    const { names, setsOthers } = variablesSetBy(task, module, isEvaluated ? result : undefined);
+    const notices = isChanged(result) && task.notify.length > 0 ? runner.notifications(turn.host, task) : [];
+    const isForAll = task.runOnce && forecast.moment === turn.round && runner.keywords(turn.host, task).flag('runOnce');
+    // Where all of a host is unknown anyway, what can be evaluated stays a good guess.
+    const isGuess = isInherited && isEvaluated && module?.kind === 'action' && module.facts !== undefined;
+    const by = isGuess ? new Forecast(forecast.heading, turn) : forecast;
+    // Whether a rescue runs is known only once the task has.
+    const mayBeRescued = turn.cursor.rescued && (forecast.until !== undefined || forecast.mayFail);
+    const opens = !isGuess && (mayBeRescued || (forecast.until !== undefined && setsOthers));
+    for (const host of isForAll ? hosts : [turn.host]) {
+      for (const name of names) this.#veils.store(host, name, by, false);
+      if (task.register !== undefined) this.#veils.store(host, task.register, by, true);
+      if (notices.length > 0) this.#notices.add(host, notices, forecast);
+    }
+    if (opens) this.#opens(current, forecast.hasRun, Boolean(isForAll) || task.delegateFacts !== undefined);
+  }
+
+  #opens({ turn: { host, task }, forecast, isInherited }: Current, until: Until, isForAll = false): undefined {
+    const whom = isForAll || CONCERNS_ALL.has(metaVerb(task) ?? task.action) ? 'all' : host;
+    if (isInherited && whom !== 'all') return undefined;
+    forecast.opens = whom === 'all' ? whom : 'host';
+    if (!this.#open.has(whom)) this.#open.set(whom, until);
+    return undefined;
+  }
+}

@@ -1,0 +1,190 @@
+import { dirname, join } from 'node:path';
+import type { HostState } from '../task/host-state.ts';
+import { itemsOf, itemVars, withNames } from '../task/loop.ts';
+import { isNotYetKnown } from '../task/overseer.ts';
+import type { TaskRunner } from '../task/task-runner.ts';
+import { globSync, reportRead } from '../../model/files/reads.ts';
+import { KplayError } from '../../model/errors.ts';
+import { fileAt } from '../../model/file-at.ts';
+import { compileInclude } from '../../ansible/playbook/include.ts';
+import { findFile, findIncludedTasks } from '../../ansible/playbook/paths.ts';
+import type { Node, RawVars, Task } from '../../ansible/playbook/types.ts';
+import { moduleOf } from '../../ansible/playbook/whose-module.ts';
+import type { Value } from '../../ansible/value/value.ts';
+import type { LayeredScope } from '../../ansible/vars/layered.ts';
+import { type Evaluate, filesMatching, namesOfExpression, namesOfTemplate, referencesIn, stringsIn } from './file-names.ts';
+import type { Inputs } from './inputs.ts';
+import { textOf } from './proofs.ts';
+
+/** Arguments that name a file of the controller, unless the module reads it on the host. */
+const SOURCE_ARGUMENTS = ['src', 'template', 'ca_cert', 'ca_key'];
+const READS_ON_HOST: ReadonlySet<string> = new Set(['fetch', 'file', 'mount', 'slurp']);
+const FILE_LOOKUPS = /^(?:file|fileglob|filetree|first_found|template|ini|csvfile|unvault)$/;
+const MOST_SCANNED_BYTES = 1 << 20;
+
+/** One task, or one item of its loop, as far as it can be evaluated. */
+interface Subject {
+  readonly runner: TaskRunner;
+  readonly host: HostState;
+  readonly task: Task;
+  readonly vars: RawVars;
+  readonly scope: LayeredScope;
+  readonly evaluate: Evaluate;
+  /** Files and variables that were scanned for it. */
+  readonly scanned: Set<string>;
+}
+
+/**
+ * Reads what tasks may read whose outcome a plan cannot foresee, which makes it an input of the plan. Conditions count as true, and an unknown part of a file's
+ * name matches anything. Errors are left to the run, which may never get there.
+ */
+export class PossibleReads {
+  readonly #inputs: Inputs;
+  readonly #included = new WeakMap<Task, Map<string, readonly Node[]>>();
+  readonly #matches = new Map<string, readonly string[]>();
+  /** Includes that are being followed: a file may include itself under a condition. */
+  readonly #following = new Set<string>();
+  constructor(inputs: Inputs) {
+    this.#inputs = inputs;
+  }
+
+  of(runner: TaskRunner, host: HostState, nodes: readonly Node[]): void {
+    for (const node of nodes)
+      if (node.kind === 'block') this.of(runner, host, [...node.block, ...node.rescue, ...node.always]);
+      else if (!node.implicit) ifPossible(() => this.#task(runner, host, node));
+  }
+
+  #task(runner: TaskRunner, host: HostState, task: Task): void {
+    const { pureTemplating: templar } = runner.context;
+    const outer = runner.variables.scope(host, task, templar);
+    const items = ifPossible(() => {
+      const all = task.loop ? itemsOf(task.loop, task.action, outer, templar) : [];
+      return all.map((_item, index) => itemVars(withNames(task.loop!, outer, templar), all, index));
+    });
+    const { args, loop, when, changedWhen = [], failedWhen = [], until = [], environment, moduleDefaults } = task;
+    const texts = [
+      ...[...args.values(), ...environment, ...moduleDefaults, ...(loop ? [loop.items] : [])].flatMap(({ value }) => stringsIn(value)),
+      ...[...when, ...changedWhen, ...failedWhen, ...until].map(({ value }) => `{{ ${String(value)} }}`),
+    ];
+    for (const vars of items?.length ? items : [new Map()]) {
+      const scope = outer.withTopLayer(vars, () => false);
+      const evaluate: Evaluate = template => ifPossible(() => templar.resolve(template, scope));
+      const subject = { runner, host, task, vars, scope, evaluate, scanned: new Set<string>() };
+      for (const text of texts) this.#scan(subject, text);
+      if (!items && loop && FILE_LOOKUPS.test(loop.style)) this.#files(subject, namesIn(subject, loop.items.value), 'files');
+      this.#sources(subject);
+    }
+  }
+
+  #sources(subject: Subject): void {
+    const { runner, task, evaluate } = subject;
+    const named = (...names: readonly string[]): readonly string[] => names.flatMap(name => namesIn(subject, task.args.get(name)?.value));
+    if (task.action === 'include_tasks') return this.#includeTasks(subject, named('_raw_params', 'file'));
+    if (task.action === 'include_role') return this.#includeRole(subject, named('name', 'role'));
+    if (task.action === 'include_vars') return this.#files(subject, named('_raw_params', 'file', 'dir'), 'vars');
+    const program = (line: string): string => /^\s*(?:(["'])(.*?)\1|(\S*))/.exec(line)!.slice(2).join('');
+    if (task.action === 'script') return this.#files(subject, named('_raw_params', 'cmd').map(program), 'files');
+    const isRemote = /^(?:true|yes)$/i.test(String(evaluate(String(task.args.get('remote_src')?.value ?? task.action === 'assemble'))));
+    // Finding a third-party module reads it. Of those, only action plugins see the controller's files.
+    if (moduleOf(task, runner.context.options.catalog)?.kind === 'foreign' || READS_ON_HOST.has(task.action) || isRemote) return;
+    for (const name of SOURCE_ARGUMENTS)
+      this.#files(subject, named(name), [task.action, name].includes('template') ? 'templates' : 'files');
+  }
+
+  /** Follows a template's lookups, includes and variables. `beside`: the directory of a template file. */
+  #scan(subject: Subject, text: string, beside?: string): void {
+    const { runner, host, scope, evaluate, scanned } = subject;
+    const code = text.match(/\{\{.*?\}\}|\{%.*?%\}/gs)?.join('\n') ?? '';
+    for (const { lookup, call, terms } of referencesIn(code)) {
+      if (lookup !== 'env' && !FILE_LOOKUPS.test(lookup)) continue;
+      const found = call === undefined ? undefined : evaluate(`{{ ${call} }}`);
+      const names = (): readonly string[] => terms.flatMap(term => namesOfExpression(term, evaluate));
+      if (lookup === 'env') this.#inputs.addValue(`${call} for ${host.name}`, textOf([found]));
+      else if (found === undefined || lookup === 'template')
+        this.#files(subject, names(), lookup === 'template' ? 'templates' : 'files', beside);
+    }
+    for (const [name] of code.matchAll(/[A-Za-z_]\w*/g)) {
+      if (scanned.has(name) || name === 'hostvars' || name === 'vars') continue;
+      scanned.add(name);
+      const given = runner.context.options.extraVars.get(name);
+      if (given !== undefined) this.#inputs.addValue(`-e ${name}`, textOf(given));
+      for (const inner of ifPossible(() => stringsIn(scope.asWritten().lookup(name) ?? null)) ?? []) this.#scan(subject, inner, beside);
+    }
+  }
+
+  #files(subject: Subject, names: readonly string[], kind: string, beside?: string): void {
+    const { runner, task, scanned } = subject;
+    const { files } = runner.context.options;
+    const directories = beside === undefined ? task.folders : [beside, ...task.folders];
+    const find = (name: string): readonly string[] | string =>
+      name.includes('*')
+        ? this.#matching(name, kind, [...directories, runner.variables.play.folder])
+        : (findFile(name, kind, directories, runner.variables.play.folder, files).path ?? []);
+    for (const path of names.filter(name => name !== '').flatMap(find)) {
+      if (scanned.has(path)) continue;
+      scanned.add(path);
+      reportRead('tree', path);
+      const found = kind === 'files' ? undefined : fileAt(path);
+      if (found?.isFile() && found.size <= MOST_SCANNED_BYTES) ifPossible(() => this.#scan(subject, files.read(path), dirname(path)));
+    }
+  }
+  #matching(...search: Parameters<typeof filesMatching>): readonly string[] {
+    const key = JSON.stringify(search);
+    if (!this.#matches.has(key)) {
+      const { certain, loose } = filesMatching(...search);
+      this.#inputs.addPaths(`the files that match ${search[0]} in ${search[1]} of ${search[2].join(', ')}`, certain);
+      this.#matches.set(key, [...certain, ...loose]);
+    }
+    return this.#matches.get(key)!;
+  }
+
+  #includeTasks(subject: Subject, names: readonly string[]): void {
+    const { runner, task } = subject;
+    const { folder, handlers } = runner.variables.play;
+    const isHandler = handlers.some(list => list.includes(task));
+    const find = (name: string): readonly string[] | string =>
+      name.includes('*')
+        ? this.#matching(name, 'tasks', [...task.folders, folder]).filter(path => /\.(?:ya?ml|json)$/.test(path))
+        : (findIncludedTasks(task, name, isHandler, folder, runner.context.options.files).path ?? []);
+    for (const file of names.flatMap(find)) this.#follow(subject, new Map([['_raw_params', file]]), file);
+  }
+
+  #includeRole(subject: Subject, names: readonly string[]): void {
+    const { runner, task, evaluate } = subject;
+    const roots = [join(runner.variables.play.folder, 'roles'), ...runner.context.options.compile.rolesPath];
+    const parts = [...task.args].filter(([name]) => name.endsWith('_from')).map(([name, { value }]) => [name, evaluate(String(value))]);
+    const known = parts.filter((part): part is [string, string] => typeof part[1] === 'string');
+    for (const role of names.flatMap(name => (name.includes('*') ? globSync(roots.map(root => join(root, name))) : name))) {
+      this.#follow(subject, new Map([['name', role], ...known]));
+      if (known.length < parts.length) for (const root of roots) reportRead('tree', role.startsWith('/') ? role : join(root, role));
+    }
+  }
+
+  #follow({ runner, host, task, vars }: Subject, args: ReadonlyMap<string, Value>, file?: string): void {
+    const target = textOf(args);
+    if (this.#following.has(target)) return;
+    const compiled = this.#included.get(task) ?? new Map<string, readonly Node[]>();
+    this.#included.set(task, compiled);
+    const key = target + textOf(vars);
+    if (!compiled.has(key)) {
+      const include = { task, play: runner.variables.play, handler: false, args, vars, ...(file !== undefined && { file }) };
+      const { nodes = [], handlers = [] } = ifPossible(() => compileInclude(include, runner.context.options.compile)) ?? {};
+      compiled.set(key, [...nodes, ...handlers.flat()]);
+    }
+    this.#following.add(target);
+    this.of(runner, host, compiled.get(key)!);
+    this.#following.delete(target);
+  }
+}
+
+const namesIn = ({ evaluate }: Subject, value: Value | undefined): readonly string[] =>
+  stringsIn(value ?? null).flatMap(template => namesOfTemplate(template, evaluate));
+
+const ifPossible = <T>(work: () => T): T | undefined => {
+  try {
+    return work();
+  } catch (error) {
+    if (isNotYetKnown(error) || error instanceof KplayError) return undefined;
+    throw error;
+  }
+};

@@ -1,0 +1,116 @@
+import { KplayError } from '../../model/errors.ts';
+import { homedir } from 'node:os';
+import { setImmediate } from 'node:timers/promises';
+import { unlessAborted } from '../../model/abort.ts';
+import type { Clock } from '../../model/clock.ts';
+import type { Address, Connection, Connector } from '../../model/session.ts';
+import { type KeeperClient, SocketKeeperClient } from '../../app/daemon/connections/client.ts';
+import type { KeeperLocation } from '../../app/daemon/connections/location.ts';
+import { connectLocal } from './local.ts';
+import { interrupted } from './shell/shell.ts';
+import { parseSshArgs } from './ssh-config/args.ts';
+import { sshConfig } from './ssh-config/config.ts';
+import { controlPersistMs } from './ssh-config/control-persist.ts';
+import { localUser } from './ssh-config/tokens.ts';
+import type { AskPassphrase } from './ssh/credentials.ts';
+import { preconnect } from './ssh/dial.ts';
+import { type HostKeyPolicy, HostKeys } from './ssh/host-keys.ts';
+import { JumpLogins } from './ssh/jumps.ts';
+import { createLoginContext, type LoginContext } from './ssh/login.ts';
+import { connectOpenssh } from './ssh/openssh.ts';
+import { type RouteOptions, routeTo } from './ssh/route.ts';
+import { connectSsh } from './ssh/ssh.ts';
+import { type Tell, told } from './told.ts';
+
+export interface ConnectorOptions {
+  readonly clock: Clock;
+  readonly hostKeyPolicy: HostKeyPolicy;
+  /** Replaces ssh's own known_hosts files. New keys are written to the first one. */
+  readonly knownHostsFiles?: readonly string[];
+  /** Replaces ~/.ssh/config and /etc/ssh/ssh_config. With `none`, no file is read. */
+  readonly sshConfigFile?: string;
+  /** The agent's socket, usually SSH_AUTH_SOCK. */
+  readonly agentSocket?: string;
+  /** The time between keepalives. Three unanswered ones end the connection; 0 sends none. A host's ServerAliveInterval takes precedence. */
+  readonly keepaliveMs: number;
+  readonly askPassphrase?: AskPassphrase;
+  readonly keeper?: KeeperOptions;
+  readonly tell?: Tell;
+  /** What `~` means. */
+  readonly home?: string;
+  /** The controller's environment. SendEnv of ssh_config(5) sends a part of it. */
+  readonly env?: Readonly<Record<string, string | undefined>>;
+}
+
+/** For connections that are kept for the next run, by a process of their own. */
+interface KeeperOptions {
+  readonly location: () => KeeperLocation;
+  /** How long to keep connections after their last use; 0 keeps none. By default, ControlPersist of each address decides. */
+  readonly keepMs?: number;
+  /** Called once if connections cannot be kept. */
+  readonly warn: (message: string) => void;
+  /** Set in the keeper itself, which keeps connections in its own process. */
+  readonly createClient?: (askPassphrase: AskPassphrase | undefined) => KeeperClient;
+}
+
+/** Connects to the hosts of a run, and holds what their connections share: keys, known_hosts, jump hosts. */
+export const connector = (options: ConnectorOptions): Connector => {
+  const { clock, home = homedir(), env = process.env, sshConfigFile, askPassphrase, keeper, tell } = options;
+  const hostKeys = new HostKeys();
+  const jumpLogins = new JumpLogins();
+  let routeOptions: RouteOptions | undefined;
+  let loginContext: Promise<LoginContext> | undefined;
+  const keeperClient: KeeperClient | undefined =
+    keeper &&
+    (keeper.createClient?.(askPassphrase) ?? new SocketKeeperClient({ clock, ...keeper, ...(askPassphrase && { askPassphrase }) }));
+
+  // ssh2 takes long to load. It is never loaded for --help, and only after the TCP connections to the first hosts were started.
+  const loadSsh2 = async (): Promise<LoginContext> => {
+    await setImmediate();
+    const { ssh2 } = await import('./ssh/ssh2.ts');
+    return createLoginContext(ssh2, clock, askPassphrase, hostKeys);
+  };
+
+  const open = async (address: Address, signal: AbortSignal | undefined): Promise<Connection> => {
+    if (address.connection === 'plugin') {
+      const isKnown = ['ssh', 'local'].includes(address.plugin ?? '');
+      throw new KplayError('E_USAGE', `kplay has no ${isKnown ? 'such become_method' : `connection '${address.plugin}'`}`, {
+        hint: `it has ${isKnown ? 'sudo and su' : 'ssh, local and openssh'}; those of Ansible need ansible-core on this machine`,
+      });
+    }
+    if (address.connection === 'local') return connectLocal(address, clock);
+    if (address.connection === 'openssh') return connectOpenssh(address, options);
+    const user = localUser(home, env);
+    routeOptions ??= { ...options, ...user, sentEnv: new Map(), config: sshConfig(user, sshConfigFile) };
+    const route = await routeTo(address, routeOptions);
+    const hops = [...route.jumps, route.target];
+    const needCertificate = await Promise.all(hops.map(hop => hostKeys.needsCertificate(hop.identity)));
+    // ssh2 cannot check host certificates; the system's ssh can.
+    if (needCertificate.includes(true) || hops.some(({ needsSsh }) => needsSsh)) return connectOpenssh(address, options);
+    const keepMs = keeper?.keepMs ?? controlPersistOf(address);
+    // A ProxyCommand may depend on this run's environment, which the keeper does not have.
+    const canKeep = keepMs > 0 && route.proxyCommand === undefined;
+    const kept = canKeep ? await keeperClient?.connect(route, keepMs, signal) : undefined;
+    if (kept) return kept;
+    using early = preconnect(route);
+    return await connectSsh(route, jumpLogins, await (loginContext ??= loadSsh2()), signal, early?.dial);
+  };
+
+  return {
+    async connect(address, signal) {
+      if (signal?.aborted) throw interrupted(address.name);
+      const opening = open(address, signal).then(connection => (tell ? told(connection, address, tell) : connection));
+      return unlessAborted(opening, signal, () => interrupted(address.name)).catch((error: unknown) => {
+        // Nobody waits for the connection any more. If it still opens, it is closed.
+        if (signal?.aborted) opening.then(connection => connection.close()).catch(() => undefined);
+        throw error;
+      });
+    },
+  };
+};
+
+/** What the address's own ssh arguments say of ControlMaster and ControlPersist. Of several values the first counts. */
+const controlPersistOf = (address: Address): number => {
+  const lines = parseSshArgs(address).lines.toReversed();
+  return controlPersistMs(Object.fromEntries(lines.map(({ keyword, words }) => [keyword, words[0]])));
+};

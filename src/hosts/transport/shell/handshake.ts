@@ -1,0 +1,94 @@
+import { randomBytes } from 'node:crypto';
+import type { Clock } from '../../../model/clock.ts';
+import { KplayError } from '../../../model/errors.ts';
+import type { Become } from '../../../model/session.ts';
+import type { Channel } from '../../shell/channel.ts';
+import { findReady, type Ready, remoteShellCommand } from '../../shell/remote-shell.ts';
+import { asksPassword, becomeCommand, becomeFailure, withoutPrompts } from './become.ts';
+
+/** What is needed to start a remote shell. */
+export interface ShellLauncher {
+  /** What messages call the host. */
+  readonly host: string;
+  readonly clock: Clock;
+  readonly timeoutMs: number;
+  readonly start: (command: string) => Promise<Channel>;
+}
+
+/** Starts the remote shell of one user and waits until it is ready. Fails with E_BECOME, or with E_CONNECT for the login user. */
+export const startShell = async (launcher: ShellLauncher, become: Become | undefined): Promise<{ channel: Channel; ready: Ready }> => {
+  const marker = `kplay-${randomBytes(9).toString('hex')}`;
+  const prompt = `[kplay ${randomBytes(9).toString('hex')}] password: `;
+  const channel = await launcher.start(become ? becomeCommand(become, prompt, marker) : remoteShellCommand(marker));
+  try {
+    const ready = await waitUntilReady(launcher, channel, become, { marker, prompt });
+    if (ready.missing.length === 0) return { channel, ready };
+    const message = `${launcher.host} lacks what kplay's shell needs: ${ready.missing.join(', ')}.`;
+    throw new KplayError('E_CONNECT', message, { hint: 'Install coreutils and util-linux, or busybox.' });
+  } catch (error) {
+    channel.close();
+    throw error;
+  }
+};
+
+const NOTHING = Buffer.alloc(0);
+
+/** Reads until the shell announces that it is ready, and answers one password prompt on the way. */
+const waitUntilReady = async (
+  { host, clock, timeoutMs }: ShellLauncher,
+  channel: Channel,
+  become: Become | undefined,
+  { marker, prompt }: { readonly marker: string; readonly prompt: string },
+): Promise<Ready> => {
+  const { promise, resolve, reject } = Promise.withResolvers<Ready>();
+  const stop = new AbortController();
+  const output: Record<'out' | 'err', Buffer> = { out: NOTHING, err: NOTHING };
+  /** Where the output after the answered prompt begins. */
+  const answeredAt = { out: 0, err: 0 };
+  let isAnswered = false;
+  const fail = (reason: string, isPasswordRefused = become?.method === 'su' && isAnswered): void => {
+    const text = withoutPrompts(Buffer.concat([output.err, output.out]).toString(), prompt);
+    reject(startError(host, become, text, reason, isPasswordRefused));
+  };
+  // sudo asks on stderr, and so does su. Only busybox's su asks on stdout.
+  const onData = (stream: 'out' | 'err', chunk: Buffer): void => {
+    output[stream] = Buffer.concat([output[stream], chunk]);
+    const ready = stream === 'out' ? findReady(output.out, marker) : undefined;
+    if (ready) return resolve(ready);
+    if (become?.password === undefined || !asksPassword(become, prompt, output[stream].toString('utf8', answeredAt[stream]))) return;
+    if (isAnswered) return fail('it asked again', true);
+    isAnswered = true;
+    answeredAt[stream] = output[stream].length;
+    channel.stdin.write(`${become.password}\n`);
+  };
+  const onStdout = (chunk: Buffer): void => onData('out', chunk);
+  const onStderr = (chunk: Buffer): void => onData('err', chunk);
+  const onError = (error: Error): void => fail(error.message);
+  channel.stdout.on('data', onStdout);
+  channel.stderr.on('data', onStderr);
+  channel.stdin.on('error', onError);
+  void channel.closed.then(reason => fail(reason));
+  clock.wait(timeoutMs, stop.signal).then(
+    () => fail(`no answer within ${timeoutMs / 1000} s`),
+    () => undefined,
+  );
+  try {
+    return await promise;
+  } finally {
+    // The callback on `channel.closed` above keeps this scope alive as long as the channel: the output, and the error that an abort without a reason makes.
+    stop.abort('answered');
+    output.out = output.err = NOTHING;
+    channel.stdout.pause().off('data', onStdout);
+    channel.stderr.pause().off('data', onStderr);
+    channel.stdin.off('error', onError);
+  }
+};
+
+const startError = (host: string, become: Become | undefined, output: string, reason: string, isPasswordRefused: boolean): KplayError => {
+  if (!become) {
+    const hint = 'The login user needs a POSIX shell at /bin/sh and a login shell that runs commands.';
+    return new KplayError('E_CONNECT', `Logged in to ${host}, but no shell came up (${reason}).`, { detail: output, hint });
+  }
+  const { message, hint } = becomeFailure(become, output || reason, isPasswordRefused);
+  return new KplayError('E_BECOME', message, { detail: output || reason, ...(hint === undefined ? {} : { hint }) });
+};
