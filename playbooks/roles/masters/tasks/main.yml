@@ -15,13 +15,14 @@
 - name: run those that take over from one another
   import_tasks: controllers.yml
 
-- name: see that what did not work does now
+# Also when nothing was repaired: the controllers exit when they lose their leases, as they do while the only etcd member or API server restarts.
+- name: Wait until the control plane is healthy
   include_role:
     name: component
     tasks_from: works
   vars:
     component_asked: "{{ kube_master_proofs }}"
-  when: component_ill | length > 0 and not ansible_check_mode
+  when: not ansible_check_mode
 
 - name: allow what kplay asks for
   import_tasks: rbac.yml
