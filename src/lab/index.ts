@@ -7,7 +7,7 @@ import { raiseBridge, removeBridge, requireBehind } from './bridge.ts';
 import { GUEST_PROGRAMS } from './guest.ts';
 import { type Template, introduce, isMade, prepareHost } from './host.ts';
 import type { ImageSet } from './images/sets.ts';
-import { images as buildImages } from './images/images.ts';
+import { images as buildImages } from './serve-images.ts';
 import { inventoryIni, writeInventory } from './inventory.ts';
 import { makeKey } from './keys.ts';
 import { type Built, buildKind, distributionsService, kindOf, serveRepository } from './kinds/index.ts';

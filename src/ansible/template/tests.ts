@@ -10,7 +10,7 @@ import { VaultedText } from '../value/vaulted.ts';
 import { isVaulted } from '../vault/envelope.ts';
 import { Float, PyObject, Undefined, type Value } from '../value/value.ts';
 import { withCollection, defineTest } from './filters/define.ts';
-import { ipTests } from './ip/tests.ts';
+import { ipTests } from './filters/ip-tests.ts';
 import { splitUrl } from './filters/logic.ts';
 import { pythonRegex } from '../value/text/python-regex.ts';
 import type { Test } from './evaluation.ts';

@@ -3,7 +3,7 @@ import { ExactNumber } from '../../model/exact-number.ts';
 import { isFields } from '../../model/json.ts';
 import type { Plain } from '../../model/module.ts';
 import { nearest } from '../../model/text/nearest.ts';
-import { octal, SYMBOLIC_MODE } from '../files/mode.ts';
+import { octal, SYMBOLIC_MODE } from './mode.ts';
 
 /**
  * Argument types with ansible-core's coercions (module_utils/common/validation.py): YAML and templates give what they give, and a module

@@ -6,7 +6,7 @@ import { escapeGlob, expandedWord } from '../../hosts/shell/expand.ts';
 import { quote } from '../../hosts/shell/sh.ts';
 import { any, bool, list, optional, path, str } from '../arguments/args.ts';
 import { definePrepared, type Definition } from '../arguments/define.ts';
-import { changeDir, FIND_PROGRAM, programStep, parseProgramOutput, shellCommand, outputFields, timingFields } from './program.ts';
+import { changeDir, FIND_PROGRAM, programStep, parseProgramOutput, shellCommand, outputFields, timingFields } from '../program.ts';
 import { shlexJoin, shlexSplit } from '../../ansible/value/text/shlex.ts';
 
 const common = {

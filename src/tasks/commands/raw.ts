@@ -1,6 +1,6 @@
 import { argsOf, optional, str } from '../arguments/args.ts';
 import { defineModule } from '../arguments/define.ts';
-import { programStep, parseProgramOutput, shellCommand, outputFields } from './program.ts';
+import { programStep, parseProgramOutput, shellCommand, outputFields } from '../program.ts';
 
 const args = argsOf(() => ({
   free_form: str.describe('The command line for the login shell of the host, as it is.'),

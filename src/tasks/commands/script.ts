@@ -8,7 +8,7 @@ import { noteHostFolder, TEMP_PREFIX } from '../../hosts/shell/temp-files.ts';
 import { quote, sh } from '../../hosts/shell/sh.ts';
 import { argsOf, bool, optional, path, str } from '../arguments/args.ts';
 import { definePrepared } from '../arguments/define.ts';
-import { programStep, parseProgramOutput, outputFields } from './program.ts';
+import { programStep, parseProgramOutput, outputFields } from '../program.ts';
 import { readDecrypted } from '../files/content-source.ts';
 import { shlexWords } from '../../ansible/value/text/shlex.ts';
 

@@ -10,7 +10,7 @@ import { quote, raw, type Sh, sh } from '../../hosts/shell/sh.ts';
 import { statCommand, printNode, type ResolvedAttributes, applyAttributes } from './attributes.ts';
 import { PartialUpload } from './partial-upload.ts';
 import { lockDirectoryOf, type Precondition, requireUnchanged } from './precondition.ts';
-import { outputFields } from '../commands/program.ts';
+import { outputFields } from '../program.ts';
 import { shlexSplit } from '../../ansible/value/text/shlex.ts';
 
 /** A regular file that replaces whatever is at `path`. */

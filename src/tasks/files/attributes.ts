@@ -6,7 +6,7 @@ import { fileFlags } from '../../hosts/probes/file-flags.ts';
 import { type Node, NODE_FORMAT, parseNode, type Stat } from '../../hosts/probes/stat.ts';
 import { raw, type Sh, sh } from '../../hosts/shell/sh.ts';
 import { bool, mode, optional, str } from '../arguments/args.ts';
-import { octal, permissions } from './mode.ts';
+import { octal, permissions } from '../arguments/mode.ts';
 import { requireUnchanged, stillHasMode } from './precondition.ts';
 
 /** Arguments that all file modules share (ansible-core's FILE_COMMON_ARGUMENTS). */

@@ -11,7 +11,7 @@ import { any, argsOf, bool, mode, optional, path, str } from '../arguments/args.
 import { attributeArgs, type Attributes } from './attributes.ts';
 import { definePrepared } from '../arguments/define.ts';
 import { writesPathIn } from '../arguments/writes.ts';
-import { octal } from './mode.ts';
+import { octal } from '../arguments/mode.ts';
 import {
   copySteps,
   type CopyRequest,

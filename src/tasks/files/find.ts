@@ -12,10 +12,10 @@ import { treeSubject, type Entry, type Tree, tree } from '../../hosts/probes/tre
 import { fnmatch } from '../../ansible/value/text/fnmatch.ts';
 import { linesWithEnds } from '../../ansible/value/text/lines.ts';
 import { pythonRegex } from '../../ansible/value/text/python-regex.ts';
-import { decodeText, knowsEncoding } from '../edit/encoding.ts';
+import { decodeText, knowsEncoding } from '../arguments/encoding.ts';
 import { argsOf, bool, choice, int, list, listOf, mode, optional, path, str } from '../arguments/args.ts';
 import { defineAction } from '../arguments/define.ts';
-import { permissions } from './mode.ts';
+import { permissions } from '../arguments/mode.ts';
 import { statInfo } from './stat-info.ts';
 
 const args = argsOf(() => ({

@@ -7,7 +7,7 @@ import { joinLiteral } from '../../hosts/shell/path.ts';
 import { stat } from '../../hosts/probes/stat.ts';
 import { accountProbes, type Attributes } from './attributes.ts';
 import { type CopyItem, type CopyRequest, type CopyPlan, planCopy } from './copy-plan.ts';
-import { octal } from './mode.ts';
+import { octal } from '../arguments/mode.ts';
 import { observePlacement, type FilePlacement, type PlacementSeen } from './file-placement.ts';
 import { observeTreeCopy, planTreeCopy, type TreeCopySeen, type TreeCopy, type TreePlan } from './remote-tree.ts';
 import { bytesSource } from './content-source.ts';

@@ -9,8 +9,8 @@ import { attributeArgs } from './attributes.ts';
 import { copySteps, type CopyRequest, type CopyPlan, type CopySeen, foreseeCopy, observeCopy, planCopy, copyResult } from './copy-plan.ts';
 import { definePrepared } from '../arguments/define.ts';
 import { writesPathIn } from '../arguments/writes.ts';
-import { encodeText } from '../edit/encoding.ts';
-import { octal } from './mode.ts';
+import { encodeText } from '../arguments/encoding.ts';
+import { octal } from '../arguments/mode.ts';
 import { bytesSource } from './content-source.ts';
 
 const args = argsOf(() => ({

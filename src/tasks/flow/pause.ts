@@ -5,7 +5,7 @@ import type { ActionContext } from '../../model/module.ts';
 import { CTRL_C } from '../../model/question.ts';
 import { argsOf, bool, optional, str } from '../arguments/args.ts';
 import { defineAction } from '../arguments/define.ts';
-import { pythonTime } from '../commands/program.ts';
+import { pythonTime } from '../program.ts';
 
 /** A number without its fraction, as Python's int() reads it. */
 const whole = z.union([z.number(), z.string(), z.boolean(), z.instanceof(ExactNumber)]).transform((value, context): number => {

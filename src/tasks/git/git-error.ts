@@ -1,6 +1,6 @@
 import { KplayError } from '../../model/errors.ts';
 import { reasonIn } from '../../model/text/reason.ts';
-import { outputFields } from '../commands/program.ts';
+import { outputFields } from '../program.ts';
 import { withoutPasswords } from './remote.ts';
 
 /** What git failed at, with its reason: the first line that it calls an error, as advice follows. */

@@ -6,7 +6,7 @@ import { type FirewallAnswer, firewall, firewallSubject } from '../../hosts/prob
 import { sh } from '../../hosts/shell/sh.ts';
 import { argsOf, bool, choice, optional, str } from '../arguments/args.ts';
 import { definePrepared } from '../arguments/define.ts';
-import { outputFields } from '../commands/program.ts';
+import { outputFields } from '../program.ts';
 import { ruleArgs, ruleOf } from './firewall-rule.ts';
 
 const args = argsOf(() => ({

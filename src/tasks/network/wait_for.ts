@@ -8,7 +8,7 @@ import { raw, sh } from '../../hosts/shell/sh.ts';
 import { argsOf, choice, int, list, optional, path, str } from '../arguments/args.ts';
 import { defineModule } from '../arguments/define.ts';
 import { writesNothing } from '../arguments/writes.ts';
-import { octal } from '../files/mode.ts';
+import { octal } from '../arguments/mode.ts';
 
 /** TCP states by the number that /proc/net/tcp has for them. */
 const TCP_STATES: Readonly<Record<string, string>> = {

@@ -2,7 +2,7 @@ import type { Fields, Output } from '../../model/module.ts';
 import { deb as debFile, lists, packages, packageSubject, parseLists, simulation } from '../../hosts/probes/apt.ts';
 import { quote } from '../../hosts/shell/sh.ts';
 import { defineModule, type Definition } from '../arguments/define.ts';
-import { outputFields } from '../commands/program.ts';
+import { outputFields } from '../program.ts';
 import { type AptArgs, args, packageArgs } from './apt-args.ts';
 import { type AptPlan, type AptSeen, debFiles, planApt, releaseOptions, packageSpecs, upgradeVerb, upgradeCommand } from './apt-plan.ts';
 import { aptScript } from './apt-script.ts';

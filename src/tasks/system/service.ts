@@ -6,7 +6,7 @@ import { sh } from '../../hosts/shell/sh.ts';
 import { shlexSplit } from '../../ansible/value/text/shlex.ts';
 import { int, optional, str } from '../arguments/args.ts';
 import { defineModule } from '../arguments/define.ts';
-import { parseProgramOutput, programStep, shellCommand } from '../commands/program.ts';
+import { parseProgramOutput, programStep, shellCommand } from '../program.ts';
 import { missingService, systemdArgs, systemdSettings, type UnitSeen } from './systemd.ts';
 
 /** Of systemd's arguments, those that concern a single service; the others are for hosts without systemd. */

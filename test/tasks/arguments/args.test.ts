@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { z } from 'zod';
 import * as args from '../../../src/tasks/arguments/args.ts';
-import { permissions } from '../../../src/tasks/files/mode.ts';
+import { permissions } from '../../../src/tasks/arguments/mode.ts';
 
 const bad = Symbol('refused');
 const read = (type: z.ZodType, value: unknown): unknown => {

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { command, shell } from '../../../src/tasks/commands/command.ts';
-import { programStep } from '../../../src/tasks/commands/program.ts';
+import { programStep } from '../../../src/tasks/program.ts';
 import { raw } from '../../../src/tasks/commands/raw.ts';
 import { script } from '../../../src/tasks/commands/script.ts';
 import { execute, runOnce, shells } from '../_converge.ts';

@@ -2,7 +2,7 @@ import { readdirSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { sh } from '../../../src/hosts/shell/sh.ts';
 import type { Output } from '../../../src/model/module.ts';
-import { programStep, parseProgramOutput } from '../../../src/tasks/commands/program.ts';
+import { programStep, parseProgramOutput } from '../../../src/tasks/program.ts';
 import { canUnshare, connectBy, tempFolder, shells } from '../../hosts/transport/_shells.ts';
 
 describe.each(shells)("users' programs on $name", ({ argv }) => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { encodeText } from '../../../src/tasks/edit/encoding.ts';
+import { encodeText } from '../../../src/tasks/arguments/encoding.ts';
 
 test.each([
   ['', 'é', [0xc3, 0xa9]],

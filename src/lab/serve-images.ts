@@ -1,24 +1,24 @@
 import { join } from 'node:path';
-import { KplayError } from '../../model/errors.ts';
-import { requireBehind } from '../bridge.ts';
-import { kubeadmRecipes, kubernetesRecipes, kwokRecipes } from '../kubernetes/recipes.ts';
-import type { Lab } from '../lab.ts';
-import { registryOf } from '../lab.ts';
-import { withLock } from '../lock.ts';
-import { requireMachine } from '../machine.ts';
-import { ADDONS } from '../platform/addons.ts';
-import { DELIVERY } from '../platform/delivery.ts';
-import { INGRESS } from '../platform/ingress.ts';
-import { LOGS } from '../platform/logs.ts';
-import { METRICS } from '../platform/metrics.ts';
-import { REGISTRY } from '../platform/registry.ts';
-import { STORAGE } from '../platform/storage.ts';
-import type { ImageSet } from './sets.ts';
-import { pushImage } from './push.ts';
-import type { Recipe } from './recipe.ts';
-import { BUSYBOX, imageOf } from './recipe.ts';
-import { registryService } from './registry.ts';
-import { isServing } from '../service.ts';
+import { KplayError } from '../model/errors.ts';
+import { requireBehind } from './bridge.ts';
+import { kubeadmRecipes, kubernetesRecipes, kwokRecipes } from './kubernetes/recipes.ts';
+import type { Lab } from './lab.ts';
+import { registryOf } from './lab.ts';
+import { withLock } from './lock.ts';
+import { requireMachine } from './machine.ts';
+import { ADDONS } from './platform/addons.ts';
+import { DELIVERY } from './platform/delivery.ts';
+import { INGRESS } from './platform/ingress.ts';
+import { LOGS } from './platform/logs.ts';
+import { METRICS } from './platform/metrics.ts';
+import { REGISTRY } from './platform/registry.ts';
+import { STORAGE } from './platform/storage.ts';
+import type { ImageSet } from './images/sets.ts';
+import { pushImage } from './images/push.ts';
+import type { Recipe } from './images/recipe.ts';
+import { BUSYBOX, imageOf } from './images/recipe.ts';
+import { registryService } from './images/registry.ts';
+import { isServing } from './service.ts';
 
 const etcd = (tag: string, suite: string): Recipe => ({
   repository: 'root/etcd',

@@ -1,13 +1,13 @@
 import { randomBytes } from 'node:crypto';
-import { LIMITS, limitError } from '../../model/limits/limits.ts';
-import { KplayError } from '../../model/errors.ts';
-import type { Fields, Input, Output, Step } from '../../model/module.ts';
-import { IS_PROGRAM } from '../../hosts/probes/program.ts';
-import { cached } from '../../hosts/shell/script-cache.ts';
-import { TEMP_PREFIX } from '../../hosts/shell/temp-files.ts';
-import { EXEC_IN_SESSION, RESTORE_PATH } from '../../hosts/shell/session.ts';
-import { quote } from '../../hosts/shell/sh.ts';
-import { splitLines } from '../../ansible/value/text/methods.ts';
+import { LIMITS, limitError } from '../model/limits/limits.ts';
+import { KplayError } from '../model/errors.ts';
+import type { Fields, Input, Output, Step } from '../model/module.ts';
+import { IS_PROGRAM } from '../hosts/probes/program.ts';
+import { cached } from '../hosts/shell/script-cache.ts';
+import { TEMP_PREFIX } from '../hosts/shell/temp-files.ts';
+import { EXEC_IN_SESSION, RESTORE_PATH } from '../hosts/shell/session.ts';
+import { quote } from '../hosts/shell/sh.ts';
+import { splitLines } from '../ansible/value/text/methods.ts';
 
 /**
  * The user's own programs (command, shell, script, raw). They run in a session of their own, and what they print goes to files that nobody else can

@@ -3,11 +3,11 @@ import { requireDefined, evaluationError } from '../../value/errors.ts';
 import { isList, isText, textOf } from '../../value/kinds.ts';
 import { str } from '../../value/repr.ts';
 import type { Value } from '../../value/value.ts';
-import { defineTest } from '../filters/define.ts';
+import { defineTest } from './define.ts';
 import type { Test } from '../evaluation.ts';
-import { type Address, parseAddress, showAddress, type Version } from './address.ts';
-import { Network } from './network.ts';
-import { isLoopback, isMulticast, within } from './ranges.ts';
+import { type Address, parseAddress, showAddress, type Version } from '../ip/address.ts';
+import { Network } from '../ip/network.ts';
+import { isLoopback, isMulticast, within } from '../ip/ranges.ts';
 
 const given = (input: Value): string => {
   const value = requireDefined(input);
