@@ -20,7 +20,7 @@ if LC_ALL=C grep -n '[^[:print:][:cntrl:]]' "$new/cli/$code" | grep -v '^[0-9]*:
   echo 'It is read as ASCII: what esbuild leaves in a regular expression has to be escaped in its source.' >&2
   exit 1
 fi
-bundle src/cli/main.ts src/cli/keeper.ts --outdir=$new/cli --format=esm --splitting --external:./bundle.ts "--define:BUNDLE=\"$code\""
+bundle src/cli/main.ts src/cli/daemon.ts --outdir=$new/cli --format=esm --splitting --external:./bundle.ts "--define:BUNDLE=\"$code\""
 
 bundle scripts/write-help.ts scripts/write-for-editors.ts --outdir=$new/help --format=esm --splitting --packages=external
 node $new/help/write-help.js $new/cli/help

@@ -11,7 +11,7 @@ import { readVarsFile } from '../src/ansible/vars/files.ts';
 import type { Vars } from '../src/ansible/vars/layered.ts';
 import { Vault } from '../src/ansible/vault/vault.ts';
 import { DEFAULTS } from '../src/app/settings/definitions/index.ts';
-import { Project } from '../src/app/run/project.ts';
+import { Project } from '../src/app/project/project.ts';
 import { shippedDirectory } from '../src/app/variables/shipped.ts';
 
 /** The roles whose variables the schema covers. */

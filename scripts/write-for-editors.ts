@@ -2,7 +2,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { makeDirectory } from '../src/model/files/make-directory.ts';
-import { COMMANDS } from '../src/cli/commands/index.ts';
+import { COMMANDS } from '../src/cli/command-tree/index.ts';
 import { SCHEMAS } from '../src/cli/editors/choices.ts';
 import { schemaText } from '../src/cli/editors/schema/print.ts';
 import { manualPage } from '../src/cli/docs/manual-page.ts';

@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { PassThrough } from 'node:stream';
 import { makeDirectory } from '../src/model/files/make-directory.ts';
-import { COMMANDS, nameOf } from '../src/cli/commands/index.ts';
+import { COMMANDS, nameOf } from '../src/cli/command-tree/index.ts';
 import { runCli } from '../src/cli/program.ts';
 import type { System } from '../src/app/system.ts';
 

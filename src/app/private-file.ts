@@ -1,5 +1,5 @@
 import { closeSync, fchmodSync, fstatSync, openSync, writeFileSync } from 'node:fs';
-import { PRIVATE } from './replace-file.ts';
+import { PRIVATE } from '../model/files/replace-file.ts';
 
 /**
  * Opens a file that may hold a secret. One that exists already is made private too, if it is this user's and no device: a log that

@@ -1,6 +1,6 @@
 import { Command, CommanderError, Option } from 'commander';
 import { escapeControls } from '../model/text/controls.ts';
-import { COMMANDS, type CommandDefinition, nameOf } from './commands/index.ts';
+import { COMMANDS, type CommandDefinition, nameOf } from './command-tree/index.ts';
 import { EXAMPLES, EXIT_CODES, PURPOSE } from './docs/about.ts';
 import { EXIT } from '../app/exit-codes.ts';
 import { addOptions } from './command-line.ts';
@@ -14,7 +14,7 @@ export const runCli = async (argv: readonly string[], system: System): Promise<n
   // What the scripts of `kplay completion` ask. No command: a line that is half typed is not for commander to read.
   if (argv[0] === '__complete') return await (await import('./editors/completion/answer.ts')).printAnswer(argv.slice(1), COMMANDS, system);
   // What a pod of --shards runs. Nobody types it.
-  if (argv[0] === '__shard') return await (await import('../app/shards/shard.ts')).serveAsShard(system);
+  if (argv[0] === '__shard') return await (await import('../app/shards/worker.ts')).serveAsShard(system);
   let exitCode = 0;
   const program = programOf(argv, system, async command => {
     exitCode = await command();
@@ -27,8 +27,8 @@ export const runCli = async (argv: readonly string[], system: System): Promise<n
     if (error instanceof CommanderError) return error.exitCode === 0 ? 0 : EXIT.wrongCommandLine;
     const [{ extendError }, { asKplayError, errorText, exitCodeOf }, { readSource }] = await Promise.all([
       import('../model/errors.ts'),
-      import('../app/known-errors.ts'),
-      import('../app/run/read-source.ts'),
+      import('../app/errors.ts'),
+      import('../app/output/read-source.ts'),
     ]);
     const known = asKplayError(error);
     const dashed = argv.find(word => DASHED.test(word));

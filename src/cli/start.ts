@@ -1,9 +1,9 @@
 import { EXIT } from '../app/exit-codes.ts';
-import { keeperFolder } from '../app/daemon/folder.ts';
+import { keeperFolder } from '../app/daemon/directory.ts';
 import { bundleLoader } from './load-bundle.ts';
 import { packageInfo } from '../app/package-info.ts';
 import type { System } from '../app/system.ts';
-import { processUsageSince } from './startup/process-usage.ts';
+import { processUsageSince } from '../app/process-usage.ts';
 
 // Not imported, for the reason given in main.ts.
 const { existsSync, writeSync } = process.getBuiltinModule('node:fs');

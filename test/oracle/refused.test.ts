@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { Command } from 'commander';
 import { describe, expect, test } from 'vitest';
-import { COMMANDS } from '../../src/cli/commands/index.ts';
+import { COMMANDS } from '../../src/cli/command-tree/index.ts';
 import { addOptions } from '../../src/cli/command-line.ts';
 import { Addresses, becomeOf, type Keyword } from '../../src/engine/remote/address.ts';
 import { KEYWORDS } from '../../src/ansible/playbook/keywords.ts';

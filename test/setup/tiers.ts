@@ -11,9 +11,9 @@ export type Tier = (typeof TIERS)[number];
  * To move a file between the two tiers, add or remove its line.
  */
 export const E2E_ONLY: readonly string[] = [
-  'test/app/run/callbacks.oracle.test.ts', // Faster: the tests of test/app/report.
-  'test/app/run/converge.lab.test.ts', // Waits for cron and timers. Faster: converge.test.ts.
-  'test/app/run/kills.lab.test.ts', // Faster: cli/journal/kills.test.ts, shell/temp-files.test.ts.
+  'test/app/output/callbacks.oracle.test.ts', // Faster: the tests of test/app/report.
+  'test/app/converge/converge.lab.test.ts', // Waits for cron and timers. Faster: converge.test.ts.
+  'test/app/run/kills.lab.test.ts', // Faster: app/run/journal/kills.test.ts, shell/temp-files.test.ts.
   'test/app/scenario/scenarios.lab.test.ts', // Boots labs of its own.
   'test/cluster/preflight/preflight.lab.test.ts', // Faster: preflight.test.ts, inspection.test.ts.
   'test/cluster/traffic.lab.test.ts',

@@ -4,7 +4,7 @@ import type { KeeperClient } from './connections/client.ts';
 import { FRAMES } from './connections/protocol.ts';
 import type { CommandRunner } from './connections/server.ts';
 import type { AskPassphrase } from '../../hosts/transport/ssh/credentials.ts';
-import { processUsageSince } from '../../cli/startup/process-usage.ts';
+import { processUsageSince } from '../process-usage.ts';
 import type { System } from '../system.ts';
 import { CommandClient } from './command-client.ts';
 import { COMMAND_FRAMES, type CommandEnd, type KeeperCommand, processContext } from './protocol.ts';
@@ -24,7 +24,7 @@ export class KeeperCommandRunner implements CommandRunner {
   }
 
   async prepare(): Promise<void> {
-    await Promise.all([import('../../cli/commands/run.ts'), import('../run/app.ts'), import('../report/plain.ts')]);
+    await Promise.all([import('../../cli/commands/run.ts'), import('../run/playbooks.ts'), import('../report/plain.ts')]);
   }
 
   async run(socket: Socket, message: unknown, createClient: (ask: AskPassphrase | undefined) => KeeperClient): Promise<void> {

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { extname, join } from 'node:path';
 import type { KeeperLocation } from './connections/location.ts';
 import type { Env } from '../system.ts';
-import { keeperFolder } from './folder.ts';
+import { keeperFolder } from './directory.ts';
 
 /** The variables that a keeper gets. None of them holds a secret or changes how it logs in. */
 const PASSED_VARIABLES = ['PATH', 'HOME', 'XDG_CACHE_HOME'];
@@ -13,10 +13,10 @@ const SEMI_SPACE_OPTION = '--max-semi-space-size=';
 
 /** Where this user's keeper for this version is, and how to start it. */
 export const keeperLocation = (env: Env): KeeperLocation => {
-  const entry = join(import.meta.dirname, extname(import.meta.filename) === '.ts' ? '../../cli/keeper.ts' : 'keeper.js');
+  const entry = join(import.meta.dirname, extname(import.meta.filename) === '.ts' ? '../../cli/daemon.ts' : 'daemon.js');
   return {
     folder: keeperFolder(env),
-    // The built keeper.js names the files that it loads by their contents, so its digest changes with any of them.
+    // The built daemon.js names the files that it loads by their contents, so its digest changes with any of them.
     version: createHash('sha256').update(process.version).update(readFileSync(entry)).digest('hex').slice(0, 16),
     command: [process.execPath, ...process.execArgv.filter(option => option.startsWith(SEMI_SPACE_OPTION)), entry],
     env: Object.fromEntries(PASSED_VARIABLES.flatMap(name => (env[name] === undefined ? [] : [[name, env[name]]]))),

@@ -7,7 +7,7 @@ import { KplayError } from '../../model/errors.ts';
 import { TaintTracker } from '../../ansible/value/scope.ts';
 import type { Value } from '../../ansible/value/value.ts';
 import { realClock } from '../clock.ts';
-import type { HostLinks } from '../run/host-links.ts';
+import type { HostLinks } from '../connections/host-links.ts';
 import type { Target } from './targets.ts';
 
 const SCRIPT_TIMEOUT_MS = 180_000;

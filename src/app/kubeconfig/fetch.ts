@@ -5,8 +5,8 @@ import { str } from '../../ansible/value/repr.ts';
 import type { Scope } from '../../ansible/value/scope.ts';
 import type { Io } from '../io.ts';
 import type { Settings } from '../settings/settings.ts';
-import { HostLinks } from '../run/host-links.ts';
-import type { Project } from '../run/project.ts';
+import { HostLinks } from '../connections/host-links.ts';
+import type { Project } from '../project/project.ts';
 
 const READ_MS = 30_000;
 const MISSING = 44;

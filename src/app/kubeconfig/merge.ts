@@ -5,7 +5,7 @@ import { makeDirectory } from '../../model/files/make-directory.ts';
 import { type AdminAccess, type Kubeconfig, mergedKubeconfig, parseKubeconfig, refuseCollision } from '../../cluster/kubeconfig.ts';
 import { KplayError } from '../../model/errors.ts';
 import { fileAt } from '../../model/file-at.ts';
-import { PRIVATE, replaceFile } from '../replace-file.ts';
+import { PRIVATE, replaceFile } from '../../model/files/replace-file.ts';
 import type { System } from '../system.ts';
 
 const MOST_LINKS = 40;

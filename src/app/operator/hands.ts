@@ -14,13 +14,13 @@ import type { OperateFlags } from '../../cli/commands/operate.ts';
 import type { Io } from '../io.ts';
 import type { Config } from '../settings/config.ts';
 import { hostSettings, runSettings } from '../settings/settings.ts';
-import { runPlaybooks } from '../run/app.ts';
-import { connectionDefaults, connectorOf } from '../run/connections.ts';
+import { runPlaybooks } from '../run/playbooks.ts';
+import { connectionDefaults, connectorOf } from '../connections/connector.ts';
 import { othersAt, withInventoryLock } from '../run/inventory-lock.ts';
-import { Project } from '../run/project.ts';
-import { removeOldLogs, runLog } from '../run/run-logs.ts';
+import { Project } from '../project/project.ts';
+import { removeOldLogs, runLog } from '../output/run-logs.ts';
 import type { System } from '../system.ts';
-import { tunnelOver } from './tunnel.ts';
+import { tunnelOver } from '../connections/api-tunnel.ts';
 import { withoutControls } from '../../model/text/controls.ts';
 import { redactText } from '../report/redact.ts';
 

@@ -5,7 +5,7 @@ import { fileAt, isFolder } from '../../model/file-at.ts';
 import type { Env } from '../system.ts';
 import { choice, yamlIn } from './fields.ts';
 import { readMolecule } from './molecule.ts';
-import { readOwnFile } from './own-file.ts';
+import { readOwnFile } from './scenario-file.ts';
 import { isRole } from './role.ts';
 import { plainScenario, type Scenario } from './scenario.ts';
 

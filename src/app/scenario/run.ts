@@ -5,7 +5,7 @@ import { sh } from '../../hosts/shell/sh.ts';
 import type { Settings } from '../settings/settings.ts';
 import type { System } from '../system.ts';
 import type { Scenario } from './scenario.ts';
-import { setStage, type Stage } from './stage.ts';
+import { setStage, type Stage } from './workspace.ts';
 import { checkPlaybook, runStep } from './steps.ts';
 
 /** What all scenarios of one command share. */

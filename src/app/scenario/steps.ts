@@ -4,8 +4,8 @@ import { fileAt } from '../../model/file-at.ts';
 import type { StepResult, TaskFinding } from './report.ts';
 import { EXIT } from '../exit-codes.ts';
 import type { RunSettings } from '../settings/settings.ts';
-import { runPlaybooks } from '../run/app.ts';
-import { withReports } from '../run/reports.ts';
+import { runPlaybooks } from '../run/playbooks.ts';
+import { withReports } from '../output/reports.ts';
 import type { System } from '../system.ts';
 import type { ScenarioStep } from './scenario.ts';
 

@@ -5,7 +5,7 @@ import { type Kubernetes, type Manifest, type ObjectRef, PODS } from '../../clus
 import { pollUntil } from '../../cluster/kubernetes/poll.ts';
 import { troublesOf } from '../../cluster/kubernetes/troubles.ts';
 import { KplayError } from '../../model/errors.ts';
-import { DOORMAN, PORT, writablePathOf } from './doorman.ts';
+import { DOORMAN, PORT, writablePathOf } from './pod-bootstrap.ts';
 
 export interface JobSpec {
   readonly name: string;

@@ -12,9 +12,9 @@ import type { Value } from '../../ansible/value/value.ts';
 import { HostVariables } from '../../ansible/vars/host.ts';
 import type { Vars } from '../../ansible/vars/layered.ts';
 import type { Settings } from '../settings/settings.ts';
-import type { Project } from '../run/project.ts';
+import type { Project } from '../project/project.ts';
 import { checkable, coerce } from './coerce.ts';
-import { VariablePlaces } from './places.ts';
+import { VariablePlaces } from './locations.ts';
 import { shippedRunbooks, shippedWords } from './shipped.ts';
 
 const CLUSTER_GROUPS = ['etcds', 'masters', 'nodes'];

@@ -3,7 +3,7 @@ import { accessSync, constants, mkdtempSync, readFileSync, rmSync, writeFileSync
 import { tmpdir } from 'node:os';
 import { extname, join, resolve } from 'node:path';
 import { KplayError } from '../../model/errors.ts';
-import { followed } from '../replace-file.ts';
+import { followed } from '../../model/files/replace-file.ts';
 import { STOP_SIGNALS } from '../signals.ts';
 
 /** Reads a file, or stdin if it is `-`. Fails with E_FILE. */

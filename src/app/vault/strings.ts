@@ -2,7 +2,7 @@ import { KplayError } from '../../model/errors.ts';
 import { encrypt, type Secret } from '../../ansible/vault/vault.ts';
 import type { stringEncryption } from '../settings/definitions/commands.ts';
 import type { ValuesOf } from '../settings/option.ts';
-import { askLine, askPassword } from './password.ts';
+import { askLine, askPassword } from '../input/password.ts';
 import type { System } from '../system.ts';
 import { readInput } from './files.ts';
 

@@ -2,19 +2,19 @@ import { randomInt } from 'node:crypto';
 import { resolve } from 'node:path';
 import { realClock } from '../../app/clock.ts';
 import type { Io } from '../../app/io.ts';
-import { withJournal } from '../../app/journal/settings.ts';
+import { withJournal } from '../../app/run/journal-settings.ts';
 import { loadConfig } from '../../app/settings/config.ts';
 import type { Options } from '../../app/settings/definitions/index.ts';
 import type { jobReports } from '../../app/settings/definitions/reports.ts';
 import type { job } from '../../app/settings/definitions/run.ts';
 import type { ValuesOf } from '../../app/settings/option.ts';
 import { playbookPath, runSettings } from '../../app/settings/settings.ts';
-import { refuseWorldReadable } from '../../app/vault/password.ts';
-import type { ConvergeSettings } from '../../app/run/converge.ts';
-import { withReports } from '../../app/run/reports.ts';
-import type { Listener } from '../../app/share/shared-reports.ts';
+import { refuseWorldReadable } from '../../app/input/password.ts';
+import type { ConvergeSettings } from '../../app/converge/converge.ts';
+import { withReports } from '../../app/output/reports.ts';
+import type { Listener } from '../../app/output/published-reports.ts';
 import type { System } from '../../app/system.ts';
-import { passwordFilesOf, passwordSources } from '../../app/vault/secrets.ts';
+import { passwordFilesOf, passwordSources } from '../../app/settings/vault-passwords.ts';
 
 const DAY_MS = 86_400_000;
 
@@ -23,7 +23,7 @@ type ConvergeFlags = Options & ValuesOf<typeof job.options & typeof jobReports.o
 /** `kplay converge`. */
 export const convergePlaybooks = async (names: readonly string[], flags: ConvergeFlags, system: System): Promise<number> => {
   if ((flags.textfile ?? flags.webhookFile) === undefined) return await runJob(names, flags, system);
-  const { announcingEnd } = await import('../../app/share/announce.ts');
+  const { announcingEnd } = await import('../../app/converge/notify.ts');
   return await announcingEnd(names, flags, system, listener => runJob(names, flags, system, listener));
 };
 
@@ -43,9 +43,9 @@ const runJob = async (names: readonly string[], flags: ConvergeFlags, system: Sy
   };
   const work = async (io: Io, shared?: Listener): Promise<number> => {
     const [{ runPlaybooks }, { converge }, { runLog, removeOldLogs }] = await Promise.all([
-      import('../../app/run/app.ts'),
-      import('../../app/run/converge.ts'),
-      import('../../app/run/run-logs.ts'),
+      import('../../app/run/playbooks.ts'),
+      import('../../app/converge/converge.ts'),
+      import('../../app/output/run-logs.ts'),
     ]);
     const { logDir, keepLogs = { ageMs: 30 * DAY_MS } } = flags;
     const log = logDir === undefined ? undefined : runLog(logDir, run, message => io.emit({ type: 'warning', message }));

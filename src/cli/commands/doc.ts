@@ -3,7 +3,7 @@ import type { ModuleDefinition } from '../../model/catalog.ts';
 import { didYouMean } from '../../model/text/nearest.ts';
 import { catalog } from '../../tasks/index.ts';
 import { type ArgumentDocs, type ModulePage, argumentDocs, moduleNotes } from '../docs/module-arguments.ts';
-import { foreignDocs } from '../docs/foreign-module.ts';
+import { foreignDocs } from '../docs/third-party-module.ts';
 import { loadConfig } from '../../app/settings/config.ts';
 import type { docs } from '../../app/settings/definitions/commands.ts';
 import type { ValuesOf } from '../../app/settings/option.ts';

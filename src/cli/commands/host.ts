@@ -8,11 +8,11 @@ import type { Options } from '../../app/settings/definitions/index.ts';
 import type { adHoc } from '../../app/settings/definitions/run.ts';
 import type { ValuesOf } from '../../app/settings/option.ts';
 import { type Settings, hostSettings } from '../../app/settings/settings.ts';
-import { type OutputStyle, withReports } from '../../app/run/reports.ts';
+import { type OutputStyle, withReports } from '../../app/output/reports.ts';
 import type { System } from '../../app/system.ts';
 import { openingText } from './version.ts';
 
-type App = typeof import('../../app/run/app.ts');
+type App = typeof import('../../app/run/playbooks.ts');
 type Work = (app: App, settings: Settings, io: Io) => Promise<number>;
 
 const withHosts = async (flags: Options, style: OutputStyle, system: System, work: Work): Promise<number> => {
@@ -21,7 +21,7 @@ const withHosts = async (flags: Options, style: OutputStyle, system: System, wor
   return await withReports(settings, style, system, async io => {
     if (style !== 'none' && !settings.json) io.write(openingText('exec', settings.verbosity, config, system));
     for (const message of config.warnings) io.emit({ type: 'warning', message });
-    return await work(await import('../../app/run/app.ts'), settings, io);
+    return await work(await import('../../app/run/playbooks.ts'), settings, io);
   });
 };
 

@@ -10,14 +10,14 @@ import { EXIT } from '../../app/exit-codes.ts';
 import { requireNewFile, writeInventory } from '../../app/init/files.ts';
 import { type Failed, type Reached, Survey } from '../../app/init/survey.ts';
 import { parseTargets } from '../../app/init/targets.ts';
-import { errorText } from '../../app/known-errors.ts';
+import { errorText } from '../../app/errors.ts';
 import { loadConfig } from '../../app/settings/config.ts';
 import type { Options } from '../../app/settings/definitions/index.ts';
 import type { newCluster } from '../../app/settings/definitions/init.ts';
 import type { ValuesOf } from '../../app/settings/option.ts';
 import { hostSettings } from '../../app/settings/settings.ts';
-import { HostLinks } from '../../app/run/host-links.ts';
-import { withReports } from '../../app/run/reports.ts';
+import { HostLinks } from '../../app/connections/host-links.ts';
+import { withReports } from '../../app/output/reports.ts';
 import type { System } from '../../app/system.ts';
 import { escapeControls } from '../../model/text/controls.ts';
 

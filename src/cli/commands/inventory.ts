@@ -4,7 +4,7 @@ import type { inventoryFormat } from '../../app/settings/definitions/commands.ts
 import type { Options } from '../../app/settings/definitions/index.ts';
 import type { ValuesOf } from '../../app/settings/option.ts';
 import { inventorySettings } from '../../app/settings/settings.ts';
-import type { InventoryFormat, InventoryView } from '../../app/run/inventory-text.ts';
+import type { InventoryFormat, InventoryView } from '../../app/project/inventory-text.ts';
 import type { System } from '../../app/system.ts';
 import { openingText } from './version.ts';
 import { writePrivately } from '../../app/private-file.ts';
@@ -17,7 +17,7 @@ export const printInventory = async (group: string | undefined, flags: Inventory
   const config = await loadConfig(system.cwd, system.env);
   const settings = await inventorySettings(flags, config, system);
   const [{ inventoryText }, { Warnings }] = await Promise.all([
-    import('../../app/run/inventory-text.ts'),
+    import('../../app/project/inventory-text.ts'),
     import('../../app/report/warnings.ts'),
   ]);
   const warnings = new Warnings(text => void system.stderr.write(text), { color: false });

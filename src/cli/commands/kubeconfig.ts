@@ -8,8 +8,8 @@ import type { kubeconfigOutput } from '../../app/settings/definitions/commands.t
 import type { Options } from '../../app/settings/definitions/index.ts';
 import type { ValuesOf } from '../../app/settings/option.ts';
 import { hostSettings } from '../../app/settings/settings.ts';
-import { Project } from '../../app/run/project.ts';
-import { withReports } from '../../app/run/reports.ts';
+import { Project } from '../../app/project/project.ts';
+import { withReports } from '../../app/output/reports.ts';
 import type { System } from '../../app/system.ts';
 
 export type KubeconfigFlags = Options & ValuesOf<typeof kubeconfigOutput.options>;

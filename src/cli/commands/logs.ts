@@ -12,9 +12,9 @@ import type { logLines } from '../../app/settings/definitions/commands.ts';
 import type { Options } from '../../app/settings/definitions/index.ts';
 import type { ValuesOf } from '../../app/settings/option.ts';
 import { hostSettings } from '../../app/settings/settings.ts';
-import { HostLinks } from '../../app/run/host-links.ts';
-import { Project } from '../../app/run/project.ts';
-import { withReports } from '../../app/run/reports.ts';
+import { HostLinks } from '../../app/connections/host-links.ts';
+import { Project } from '../../app/project/project.ts';
+import { withReports } from '../../app/output/reports.ts';
 import type { System } from '../../app/system.ts';
 
 type LogFlags = Options & ValuesOf<typeof logLines.options>;

@@ -1,7 +1,7 @@
 import { CLUSTERS, MACHINES, asCluster, asMachine } from '../../app/operator/resources.ts';
 import { inventoryOf, machinesOf } from '../../app/operator/inventory.ts';
 import { KplayError } from '../../model/errors.ts';
-import { type DeclaredFlags, kubeconfigOf, withDeclared } from '../../app/operator/declared.ts';
+import { type DeclaredFlags, kubeconfigOf, withDeclared } from '../../app/connections/local-api.ts';
 import type { System } from '../../app/system.ts';
 
 /** `kplay machines`: an inventory script's answer to --list, with the variables of all hosts, so that nobody asks for those of one. */

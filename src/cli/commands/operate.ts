@@ -2,13 +2,13 @@ import { randomBytes } from 'node:crypto';
 import { hostname } from 'node:os';
 import { resolve } from 'node:path';
 import { realClock } from '../../app/clock.ts';
-import { type DeclaredFlags, kubeconfigOf, withDeclared } from '../../app/operator/declared.ts';
+import { type DeclaredFlags, kubeconfigOf, withDeclared } from '../../app/connections/local-api.ts';
 import { loadConfig } from '../../app/settings/config.ts';
 import type { operating } from '../../app/settings/definitions/commands.ts';
 import type { Options } from '../../app/settings/definitions/index.ts';
 import type { ValuesOf } from '../../app/settings/option.ts';
 import { hostSettings } from '../../app/settings/settings.ts';
-import { withReports } from '../../app/run/reports.ts';
+import { withReports } from '../../app/output/reports.ts';
 import type { System } from '../../app/system.ts';
 import { escapeControls } from '../../model/text/controls.ts';
 

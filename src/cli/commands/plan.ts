@@ -6,16 +6,16 @@ import { HEAD, keptOptions, type PlanFile, readPlan, refuseUnwritable } from '..
 import { Inputs } from '../../engine/plan/inputs.ts';
 import { isRefused, planText } from '../../app/report/plan/text.ts';
 import { EXIT } from '../../app/exit-codes.ts';
-import { withJournal } from '../../app/journal/settings.ts';
+import { withJournal } from '../../app/run/journal-settings.ts';
 import { loadConfig } from '../../app/settings/config.ts';
 import type { Options } from '../../app/settings/definitions/index.ts';
 import type { planning } from '../../app/settings/definitions/plan.ts';
 import type { ValuesOf } from '../../app/settings/option.ts';
 import { playbookPath, runSettings } from '../../app/settings/settings.ts';
 import { withInventoryLock } from '../../app/run/inventory-lock.ts';
-import { refuseApplied, runIdOf, writePlan } from '../../app/run/plan-claim.ts';
-import { followPlan, makePlan } from '../../app/run/plan.ts';
-import { withReports } from '../../app/run/reports.ts';
+import { refuseApplied, runIdOf, writePlan } from '../../app/plan/plan-lock.ts';
+import { followPlan, makePlan } from '../../app/plan/plan.ts';
+import { withReports } from '../../app/output/reports.ts';
 import type { System } from '../../app/system.ts';
 
 /** `kplay plan`. */

@@ -1,10 +1,10 @@
 import { KplayError } from '../../model/errors.ts';
 import { EXIT } from '../../app/exit-codes.ts';
-import { type Resuming, withJournal } from '../../app/journal/settings.ts';
+import { type Resuming, withJournal } from '../../app/run/journal-settings.ts';
 import { type Config, loadConfig } from '../../app/settings/config.ts';
 import type { Options } from '../../app/settings/definitions/index.ts';
 import { withInventoryLock } from '../../app/run/inventory-lock.ts';
-import { withReports } from '../../app/run/reports.ts';
+import { withReports } from '../../app/output/reports.ts';
 import { playbookPath, type RunSettings, runSettings } from '../../app/settings/settings.ts';
 import type { ShardFlags } from '../../app/shards/controller.ts';
 import type { System } from '../../app/system.ts';
@@ -20,7 +20,7 @@ export const runPlaybooks = async (names: readonly string[], flags: RunFlags, sy
   }
   const config = await loadConfig(system.cwd, system.env);
   if (flags.resume !== undefined) {
-    const { resume } = await import('../../app/journal/resume.ts');
+    const { resume } = await import('../../app/run/resume.ts');
     const pathOf = (name: string): string => playbookPath(name, flags, config, system);
     return await resume({ names, flags, pathOf }, system, (...before) => runWith(config, system, ...before));
   }
@@ -41,13 +41,13 @@ const runWith = async (config: Config, system: System, names: readonly string[],
   const exitCode = await withReports(settings, settings.isListing ? 'none' : 'lines', system, async io => {
     if (!settings.json) io.write(openingText('run', settings.verbosity, config, system));
     for (const message of config.warnings) io.emit({ type: 'warning', message });
-    const app = await import('../../app/run/app.ts');
+    const app = await import('../../app/run/playbooks.ts');
     const work = (): Promise<number> => app.runPlaybooks(settings, io);
     return await (settings.check || settings.isListing ? work() : withInventoryLock(settings.inventory, 'run', work));
   });
   // For people only: scripts expect what Ansible prints.
   if (exitCode !== 0 && exitCode !== EXIT.refused && system.terminal.stderr && settings.journalling)
-    (await import('../../app/journal/resume.ts')).tellHowToResume(settings.journalling, system);
+    (await import('../../app/run/resume.ts')).tellHowToResume(settings.journalling, system);
   return exitCode;
 };
 

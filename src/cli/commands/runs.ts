@@ -2,15 +2,15 @@ import { KplayError } from '../../model/errors.ts';
 import type { Event } from '../../model/event.ts';
 import { durationText } from '../../app/report/duration.ts';
 import { EXIT } from '../../app/exit-codes.ts';
-import { eventsIn } from '../../app/journal/events.ts';
-import { isAtWork } from '../../app/journal/lock.ts';
-import { type KeptRun, keptRuns, runNamed, sittingsOf } from '../../app/journal/read.ts';
-import { journalFolder } from '../../app/journal/settings.ts';
+import { eventsIn } from '../../engine/journal/events.ts';
+import { isAtWork } from '../../engine/journal/lock.ts';
+import { type KeptRun, keptRuns, runNamed, sittingsOf } from '../../engine/journal/read.ts';
+import { journalFolder } from '../../app/run/journal-settings.ts';
 import type { Options } from '../../app/settings/definitions/index.ts';
 import type { runsView } from '../../app/settings/definitions/run.ts';
 import type { ValuesOf } from '../../app/settings/option.ts';
 import { viewSettings } from '../../app/settings/settings.ts';
-import { withReports } from '../../app/run/reports.ts';
+import { withReports } from '../../app/output/reports.ts';
 import type { System } from '../../app/system.ts';
 import { escapeControls } from '../../model/text/controls.ts';
 
@@ -99,6 +99,6 @@ export const showRun = async (id: string | undefined, flags: Options & { readonl
     for (const event of eventsIn(lines)) io.emit(event);
     return 0;
   });
-  if (flags.open) await (await import('../../app/journal/browser.ts')).openInBrowser(page!, system);
+  if (flags.open) await (await import('../../app/history/browser.ts')).openInBrowser(page!, system);
   return 0;
 };

@@ -1,7 +1,7 @@
 import { sh } from '../../hosts/shell/sh.ts';
 import { loadConfig } from '../../app/settings/config.ts';
 import type { Options } from '../../app/settings/definitions/index.ts';
-import { withReports } from '../../app/run/reports.ts';
+import { withReports } from '../../app/output/reports.ts';
 import { runSettings } from '../../app/settings/settings.ts';
 import type { System } from '../../app/system.ts';
 
@@ -20,7 +20,7 @@ export const printStatus = async ({ apps, ...flags }: Options & { readonly apps?
   const extraVars = [JSON.stringify({ status_options: options }), ...(flags.extraVars ?? [])];
   const settings = await runSettings([apps ? 'status-apps.yaml' : 'status.yaml'], { ...flags, timeoutMs, extraVars }, config, system);
   return await withReports(settings, 'messages', system, async io => {
-    const { runPlaybooks } = await import('../../app/run/app.ts');
+    const { runPlaybooks } = await import('../../app/run/playbooks.ts');
     return await runPlaybooks(settings, io);
   });
 };

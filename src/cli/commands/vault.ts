@@ -11,9 +11,9 @@ import type { editing, rekeying, vaultOutput } from '../../app/settings/definiti
 import type { Options } from '../../app/settings/definitions/index.ts';
 import type { ValuesOf } from '../../app/settings/option.ts';
 import type { System } from '../../app/system.ts';
-import { PRIVATE, replaceFile } from '../../app/replace-file.ts';
+import { PRIVATE, replaceFile } from '../../model/files/replace-file.ts';
 import { editInEditor, readInput, resolveLinks } from '../../app/vault/files.ts';
-import { ASK_FOR_PASSWORD, readSecrets, passwordSources } from '../../app/vault/secrets.ts';
+import { ASK_FOR_PASSWORD, readSecrets, passwordSources } from '../../app/settings/vault-passwords.ts';
 import { type StringFlags, encryptedStrings } from '../../app/vault/strings.ts';
 
 type OutputFlags = ValuesOf<typeof vaultOutput.options>;

@@ -1,5 +1,5 @@
-import type { CommandDefinition } from '../commands/index.ts';
-import { argumentsOf, commandName, type Flag, flagsOf, type Placeholder } from '../editors/usage.ts';
+import type { CommandDefinition } from '../command-tree/index.ts';
+import { argumentsOf, commandName, type Flag, flagsOf, type Placeholder } from '../usage.ts';
 import { OPTIONS } from '../../app/settings/definitions/index.ts';
 import type { Option } from '../../app/settings/option.ts';
 import type { System } from '../../app/system.ts';

@@ -6,7 +6,7 @@ import { SpeculationRejected } from '../../ansible/template/io.ts';
 import { digest, writtenOf } from '../journal/digest.ts';
 import type { Ending, Notification } from '../journal/entry.ts';
 import type { ActWatcher, Journal } from '../journal/journal.ts';
-import type { PastNotification } from '../journal/past.ts';
+import type { PastNotification } from '../journal/history.ts';
 import type { HostState } from '../task/host-state.ts';
 import type { Result } from '../task/result/result.ts';
 import type { Batch } from './batch.ts';

@@ -2,8 +2,8 @@ import type { OwedPermit, PermitLedger } from '../../cluster/guard/permit-types.
 import type { Task } from '../../ansible/playbook/types.ts';
 import { digest, keyedDigest, writtenOf } from './digest.ts';
 import type { Ending, EntrySink, Notification, Setback, StepName } from './entry.ts';
-import type { Past } from './past.ts';
-import type { Questions } from './questions.ts';
+import type { Past } from './history.ts';
+import type { Questions } from './rerun-prompts.ts';
 import type { Secrets } from '../../model/secrets.ts';
 
 /** What a resumed run has beside its journal. */

@@ -9,7 +9,7 @@ import { ObservationCache } from '../remote/observation-cache.ts';
 import { listenForStats } from './custom-stats.ts';
 import { runPlay } from './play.ts';
 import { startingAt } from './start-at.ts';
-import { Unanswered } from '../journal/questions.ts';
+import { Unanswered } from '../journal/rerun-prompts.ts';
 import { LOOK_AHEAD_POLICY } from '../look-ahead-policy.ts';
 import type { RunOptions } from '../settings.ts';
 import { Targets } from '../remote/targets.ts';

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { canRunSshd, type Sshd, startSshd } from '../../hosts/transport/_sshd.ts';
 import { kplay } from '../../cli/_kplay.ts';
-import { keepers, sshProject } from './_keepers.ts';
+import { keepers, sshProject } from './_daemons.ts';
 
 describe.runIf(canRunSshd)('connections between runs', () => {
   let sshd: Sshd;

@@ -4,12 +4,12 @@ import { join } from 'node:path';
 import { PassThrough } from 'node:stream';
 import { Command } from 'commander';
 import { expect, test } from 'vitest';
-import { COMMANDS } from '../../../src/cli/commands/index.ts';
+import { COMMANDS } from '../../../src/cli/command-tree/index.ts';
 import { addOptions } from '../../../src/cli/command-line.ts';
 import type { Config } from '../../../src/app/settings/config.ts';
 import { type RunSettings, runSettings } from '../../../src/app/settings/settings.ts';
 import type { System } from '../../../src/app/system.ts';
-import { hostKeyPolicy } from '../../../src/app/run/connections.ts';
+import { hostKeyPolicy } from '../../../src/app/connections/connector.ts';
 import { around } from '../../cli/_system.ts';
 
 const cwd = mkdtempSync(join(tmpdir(), 'kplay-settings-'));

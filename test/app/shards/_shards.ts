@@ -3,10 +3,10 @@ import { realClock } from '../../../src/app/clock.ts';
 import { run } from '../../../src/engine/run/run.ts';
 import type { RunOptions } from '../../../src/engine/settings.ts';
 import { KplayError } from '../../../src/model/errors.ts';
-import { conduct } from '../../../src/app/shards/conduct.ts';
-import { Member, type Part } from '../../../src/app/shards/member.ts';
-import { partsOf } from '../../../src/app/shards/parts.ts';
-import { type FromShard, type ToShard, Wire } from '../../../src/app/shards/wire.ts';
+import { conduct } from '../../../src/app/shards/coordinator.ts';
+import { Member, type Part } from '../../../src/app/shards/controller-client.ts';
+import { partsOf } from '../../../src/app/shards/partition.ts';
+import { type FromShard, type ToShard, Wire } from '../../../src/app/shards/protocol.ts';
 
 /** Runs as shards do, each with an engine of its own behind a wire, but in this process. `cut` is handed a way to break each one's link. */
 export const inShards =

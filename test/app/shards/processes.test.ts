@@ -6,10 +6,10 @@ import { expect, onTestFinished, test } from 'vitest';
 import type { Io } from '../../../src/app/io.ts';
 import { loadConfig } from '../../../src/app/settings/config.ts';
 import { type RunSettings, runSettings } from '../../../src/app/settings/settings.ts';
-import { runPlaybooks } from '../../../src/app/run/app.ts';
+import { runPlaybooks } from '../../../src/app/run/playbooks.ts';
 import { conductOver } from '../../../src/app/shards/controller.ts';
 import type { System } from '../../../src/app/system.ts';
-import { partsOf } from '../../../src/app/shards/parts.ts';
+import { partsOf } from '../../../src/app/shards/partition.ts';
 import { encrypt } from '../../../src/ansible/vault/vault.ts';
 import { folder } from '../../cli/_kplay.ts';
 

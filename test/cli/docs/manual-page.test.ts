@@ -1,6 +1,6 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { expect, test } from 'vitest';
-import { COMMANDS, type CommandDefinition, nameOf } from '../../../src/cli/commands/index.ts';
+import { COMMANDS, type CommandDefinition, nameOf } from '../../../src/cli/command-tree/index.ts';
 import { manualPage } from '../../../src/cli/docs/manual-page.ts';
 import { kplayHere } from '../_in-process.ts';
 import { folder, kplay, onTerminal } from '../_kplay.ts';

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { PassThrough } from 'node:stream';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { COMMANDS, type CommandDefinition } from '../../../src/cli/commands/index.ts';
+import { COMMANDS, type CommandDefinition } from '../../../src/cli/command-tree/index.ts';
 import { printAnswer } from '../../../src/cli/editors/completion/answer.ts';
 import { quotedAfter, splitWords } from '../../../src/cli/editors/completion/words.ts';
 import { group } from '../../../src/app/settings/option.ts';

@@ -1,7 +1,7 @@
 import type { Entry } from '../../../src/engine/journal/entry.ts';
 import { Journal } from '../../../src/engine/journal/journal.ts';
-import { Past } from '../../../src/engine/journal/past.ts';
-import { Questions } from '../../../src/engine/journal/questions.ts';
+import { Past } from '../../../src/engine/journal/history.ts';
+import { Questions } from '../../../src/engine/journal/rerun-prompts.ts';
 import { Secrets } from '../../../src/model/secrets.ts';
 
 /** A journal in memory; with `before`, of a run that resumes a killed one. */

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { DEFAULTS } from '../../../src/app/settings/definitions/index.ts';
-import { Project as Kplay } from '../../../src/app/run/project.ts';
+import { Project as Kplay } from '../../../src/app/project/project.ts';
 import type { Host } from '../../../src/inventory/group.ts';
 import type { Inventory } from '../../../src/inventory/inventory.ts';
 import { KplayError } from '../../../src/model/errors.ts';

@@ -1,8 +1,8 @@
 import { KplayError } from '../../../model/errors.ts';
-import type { CommandDefinition } from '../../commands/index.ts';
+import type { CommandDefinition } from '../../command-tree/index.ts';
 import type { System } from '../../../app/system.ts';
 import { SHELLS, type Shell } from '../choices.ts';
-import { commandName } from '../usage.ts';
+import { commandName } from '../../usage.ts';
 import { named, type Offer, offer } from './offer.ts';
 import { type Position, positionOf } from './position.ts';
 import { quotedAfter, splitWords } from './words.ts';

@@ -1,5 +1,5 @@
-import type { CommandDefinition } from '../../commands/index.ts';
-import { argumentsOf, commandName, type Flag, flagsOf, type Placeholder } from '../usage.ts';
+import type { CommandDefinition } from '../../command-tree/index.ts';
+import { argumentsOf, commandName, type Flag, flagsOf, type Placeholder } from '../../usage.ts';
 
 /** A value on the line, or the place for one. */
 export interface Slot {

@@ -6,7 +6,7 @@ import { outputOf } from '../../../hosts/transport/_shells.ts';
 import { addressOf, type Sshd, connectorTo } from '../../../hosts/transport/_sshd.ts';
 
 export const MINUTE_MS = 60_000;
-const ENTRY = join(import.meta.dirname, '../../../../src/cli/keeper.ts');
+const ENTRY = join(import.meta.dirname, '../../../../src/cli/daemon.ts');
 
 export const locationIn = (folder: string): KeeperLocation => ({ folder, version: 'v1', command: [process.execPath, ENTRY], env: {} });
 

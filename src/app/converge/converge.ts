@@ -1,0 +1,153 @@
+import type { Clock } from '../../model/clock.ts';
+import { KplayError } from '../../model/errors.ts';
+import type { Event, Untimed } from '../../model/event.ts';
+import { changesOnly } from '../report/changes-only.ts';
+import type { Report } from '../report/report.ts';
+import { EXIT } from '../exit-codes.ts';
+import { withInventoryLock } from '../run/inventory-lock.ts';
+import type { Io } from '../io.ts';
+import type { RunSettings } from '../settings/settings.ts';
+import type { MaxChanged } from '../settings/value-types.ts';
+
+export interface ConvergeSettings {
+  readonly run: RunSettings;
+  readonly maxChanged: MaxChanged;
+  /** It starts after a random part of this. */
+  readonly jitterMs: number;
+  /** Path of a playbook that is told how it ended. */
+  readonly afterwards?: string;
+}
+
+interface ConvergeDependencies {
+  /** `kplay run`. */
+  readonly run: (settings: RunSettings, io: Io) => Promise<number>;
+  readonly clock: Clock;
+  /** A whole number from 0 up to this one. */
+  readonly random: (max: number) => number;
+  /** Gets every event, including those of the check, which are not shown. */
+  readonly log?: Report;
+  /** Gets them too, and why nothing more was done as a `stopped` event. */
+  readonly shared?: Pick<Report, 'handle'>;
+}
+
+/**
+ * `kplay converge`: checks what has drifted, and repairs it unless more hosts would change than may at once. A check that finds nothing prints nothing. After
+ * one that fails, nothing is changed.
+ */
+export const converge = async (settings: ConvergeSettings, io: Io, dependencies: ConvergeDependencies): Promise<number> => {
+  await dependencies.clock.wait(dependencies.random(settings.jitterMs), io.signal);
+  return await withInventoryLock(settings.run.inventory, 'converge', async () => {
+    const exitCode = await repairDrift(settings, io, dependencies);
+    await runAfterwards(settings, exitCode, io, dependencies);
+    return exitCode;
+  });
+};
+
+const repairDrift = async (settings: ConvergeSettings, io: Io, dependencies: ConvergeDependencies): Promise<number> => {
+  const checked = await checkForDrift(settings, io, dependencies);
+  if (checked.exitCode !== 0 || checked.changed.size === 0) return checked.exitCode;
+  const repair = await runOnce(settings.run, io, dependencies, io.emit);
+  if (repair.exitCode === EXIT.refused) warn('a guard stopped the repair', io, dependencies);
+  return repair.exitCode === 0 && repair.changed.size > 0 ? EXIT.repaired : repair.exitCode;
+};
+
+/** What it changes is no drift: it is shown only if it fails, and has no say in the exit code, with which the log ends. */
+const runAfterwards = async (
+  { run, afterwards }: ConvergeSettings,
+  exitCode: number,
+  io: Io,
+  { log: _log, shared: _shared, ...dependencies }: ConvergeDependencies,
+): Promise<void> => {
+  if (afterwards === undefined || io.signal.aborted) return;
+  const { limit: _limit, ...unlimited } = run;
+  const extraVars = [...run.extraVars, JSON.stringify({ converge_exit_code: exitCode })];
+  const settings = { ...unlimited, playbooks: [afterwards], playbookNames: [afterwards], tags: [], skipTags: [], extraVars };
+  const events: Event[] = [];
+  const ran = await runOnce(
+    settings,
+    withoutWarnings(io),
+    dependencies,
+    changesOnly(event => events.push(event)),
+  );
+  if (ran.exitCode === 0) return;
+  events.forEach(io.emit);
+  warn(`--afterwards ${afterwards} failed`, io, dependencies);
+};
+
+const withoutWarnings = (io: Io): Io => ({
+  ...io,
+  diagnose: found => found.some(({ severity }) => severity === 'error') && io.diagnose(found),
+});
+
+/** Runs a check. Its output is shown only if nothing follows it, because it failed or too much has drifted. */
+const checkForDrift = async ({ run, maxChanged }: ConvergeSettings, io: Io, dependencies: ConvergeDependencies): Promise<RunSummary> => {
+  const checkEvents: Event[] = [];
+  const show = (): void => checkEvents.forEach(io.emit);
+  const keep = changesOnly(event => checkEvents.push(event));
+  const checked = await runOnce({ ...run, check: true, asksGuards: true }, withoutWarnings(io), dependencies, keep).catch(
+    (error: unknown) => {
+      show();
+      throw error;
+    },
+  );
+  // Without an inventory, only plays for localhost make sense. Any other job would succeed for ever and check nothing.
+  if (checked.exitCode === 0 && checked.hosts.size === 0 && run.inventory.length === 0)
+    throw new KplayError('E_INVENTORY', 'there is no inventory, so no host was checked', { hint: 'name one with -i, or in ansible.cfg' });
+  const reason = checked.exitCode === 0 ? tooManyChanges(checked, maxChanged) : REASONS[checked.exitCode];
+  if (checked.exitCode === 0 && reason === undefined) return checked;
+  show();
+  // There are no hosts when a playbook does not parse, and that has been reported.
+  if (reason !== undefined && checked.hosts.size > 0) warn(`${reason}: nothing was changed`, io, dependencies);
+  return { ...checked, exitCode: checked.exitCode === 0 ? EXIT.refused : checked.exitCode };
+};
+const REASONS: Readonly<Record<number, string>> = {
+  [EXIT.hostFailed]: 'the check failed, maybe only for want of what an earlier task would have done (docs/guides/repair-drift.md)',
+  [EXIT.unreachable]: 'a host was unreachable',
+  [EXIT.refused]: 'a guard would refuse',
+};
+
+const tooManyChanges = ({ changed, hosts }: RunSummary, max: MaxChanged): string | undefined => {
+  const allowed = 'hosts' in max ? max.hosts : max.percent === 0 ? 0 : Math.max(1, Math.floor((hosts.size * max.percent) / 100));
+  if (changed.size <= allowed) return undefined;
+  const limit = 'hosts' in max ? `${max.hosts}` : `${max.percent}%`;
+  return `${changed.size} of ${hosts.size} hosts would change, and at most ${allowed} may (--max-changed-hosts ${limit})`;
+};
+
+interface RunSummary {
+  /** The run's, or 6 if guards refused and nothing else failed. */
+  readonly exitCode: number;
+  /** All hosts of the plays. */
+  readonly hosts: ReadonlySet<string>;
+  readonly changed: ReadonlySet<string>;
+}
+const runOnce = async (
+  settings: RunSettings,
+  io: Io,
+  { run, clock, log, shared }: ConvergeDependencies,
+  show: (event: Event) => void,
+): Promise<RunSummary> => {
+  const [hosts, changed] = [new Set<string>(), new Set<string>()];
+  const failures = { guarded: 0, others: 0 };
+  const emit = (untimed: Untimed<Event>): void => {
+    const event = { time: clock.now().toISOString(), ...untimed } as Event;
+    log?.handle(event);
+    shared?.handle(event);
+    show(event);
+    if (event.type === 'play-start') for (const host of event.hosts) hosts.add(host);
+    if (event.type !== 'outcome') return;
+    const { task, host, delegate, status, code } = event.outcome;
+    if (status === 'changed') changed.add(delegate ?? host);
+    // When a guard's host does not become healthy after the change, that is a failure and not a refusal.
+    if (status === 'failed') failures[code === 'E_GUARD' && task.action !== 'guard' ? 'guarded' : 'others']++;
+  };
+  const exitCode = await run(settings, { ...io, emit });
+  const refused = exitCode === EXIT.hostFailed && failures.guarded > 0 && failures.others === 0;
+  return { exitCode: refused ? EXIT.refused : exitCode, hosts, changed };
+};
+
+const warn = (message: string, io: Io, { log, shared, clock }: ConvergeDependencies): void => {
+  io.emit({ type: 'warning', message });
+  const time = clock.now().toISOString();
+  log?.handle({ type: 'warning', time, message });
+  shared?.handle({ type: 'stopped', time, message, detail: '', hint: '' });
+};

@@ -1,0 +1,40 @@
+import { basicLogin } from '../../ansible/galaxy/download.ts';
+import { KplayError } from '../../model/errors.ts';
+import { readPassword, refuseWorldReadable } from '../input/password.ts';
+
+const TIMEOUT_MS = 10_000;
+
+/** The URL is a secret, and is kept as passwords are. No error holds it. Fails with E_FILE or E_USAGE. */
+export const readWebhookUrl = (file: string): URL => {
+  if (/\/https?:\//.test(file))
+    throw new KplayError('E_USAGE', '--webhook-file takes a file, not a URL', {
+      hint: 'everybody sees command lines: write the URL into a file',
+    });
+  refuseWorldReadable(file);
+  const text = readPassword(file).trim();
+  const url = /\s/.test(text) ? null : URL.parse(text);
+  if (url && ['http:', 'https:'].includes(url.protocol)) return url;
+  throw new KplayError('E_USAGE', `the webhook file ${file} holds no URL`, { hint: 'write one line into it: https://…' });
+};
+
+/** Posts once, as a second try might tell it twice. Gives the reason if that failed, without any part of the URL. */
+export const postJson = async (url: URL, body: object, signal = AbortSignal.timeout(TIMEOUT_MS)): Promise<string | undefined> => {
+  const { username, password } = url;
+  const { unescape } = process.getBuiltinModule('node:querystring');
+  const login = username + password === '' ? {} : { authorization: basicLogin(unescape(username), unescape(password)) };
+  try {
+    const response = await fetch(url.origin + url.pathname + url.search, {
+      method: 'POST',
+      headers: { 'content-type': 'application/json', 'user-agent': 'kplay', ...login },
+      body: JSON.stringify(body),
+      // Another server is not told, and most redirects would make a GET of it.
+      redirect: 'manual',
+      signal,
+    });
+    await response.body?.cancel();
+    return response.ok ? undefined : `it answers with ${response.status}`;
+  } catch (error) {
+    if (signal.aborted) return `it does not answer within ${TIMEOUT_MS / 1000} s`;
+    return `it cannot be reached (${((error as Error).cause as NodeJS.ErrnoException | undefined)?.code ?? 'no connection'})`;
+  }
+};

@@ -1,0 +1,128 @@
+import { dirname, join } from 'node:path';
+import { makeDirectory } from '../../model/files/make-directory.ts';
+import { controllerUser } from '../../model/identity.ts';
+import type { Status } from '../../model/event.ts';
+import { escapeControls } from '../../model/text/controls.ts';
+import { lineWidth } from '../../model/text/wrap-text.ts';
+import { hostLogsReport } from '../report/callbacks/host-logs.ts';
+import { junitReport } from '../report/callbacks/junit.ts';
+import { logReport } from '../report/callbacks/log.ts';
+import { retryReport } from '../report/callbacks/retry-file.ts';
+import { profileRolesReport, profileTasksReport, timerReport } from '../report/callbacks/timing.ts';
+import type { PlainOptions } from '../report/plain.ts';
+import { terminalWriter } from '../report/paint.ts';
+import { redacted } from '../report/redact.ts';
+import type { Report } from '../report/report.ts';
+import { asHeadedYaml, asJson, asYaml, type ResultFormat, withStreamsBelow, type WriteYaml } from '../report/callbacks/result-format.ts';
+import { toYaml } from '../../ansible/template/yaml/emitter.ts';
+import { str } from '../../ansible/value/repr.ts';
+import { fromPlain } from '../../ansible/value/value.ts';
+import type { Settings } from '../settings/settings.ts';
+import { fromHome, yesNo } from '../settings/value-types.ts';
+import { writePrivately } from '../private-file.ts';
+import type { System } from '../system.ts';
+import { holdsPlugins } from '../project/plugin-directory.ts';
+import { logFile } from './run-logs.ts';
+
+const writeYaml: WriteYaml = (value, layout) =>
+  toYaml(fromPlain(value), { ...layout, sortKeys: true, flow: 'none', explicitStart: false, explicitEnd: false });
+
+const formatOf = ({ stdoutCallback, resultFormat, prettyResults }: Settings): ResultFormat => {
+  if (stdoutCallback === 'yaml') return asHeadedYaml(writeYaml);
+  if (stdoutCallback === 'debug') return withStreamsBelow(value => str(fromPlain(value)));
+  return resultFormat === 'yaml' ? asYaml(writeYaml, prettyResults) : asJson(prettyResults);
+};
+
+/** The callbacks that kplay has itself: those that print a run's lines, and those that tell something besides. */
+const OWN_LINES: readonly string[] = ['default', 'yaml', 'debug', 'skippy', 'default_without_diff', 'minimal', 'oneline', 'json', 'null'];
+const OWN: readonly string[] = ['timer', 'profile_tasks', 'profile_roles', 'junit', 'log_plays'];
+
+/** Where Ansible looks for others, if it is told nothing else. */
+const PLUGINS: readonly string[] = [fromHome('~/.ansible/plugins/callback'), '/usr/share/ansible/plugins/callback'];
+
+export interface PluginUse {
+  /** A plugin prints the run's lines. */
+  readonly lines: boolean;
+  /** Folders of playbooks, which may have some. */
+  readonly folders: readonly string[];
+}
+
+/** Which callbacks need Ansible's own Python; undefined where none does. `isRun`: not an ad-hoc command. */
+export const pluginUse = (settings: Settings & { readonly playbooks?: readonly string[] }, isRun: boolean): PluginUse | undefined => {
+  const { stdoutCallback, callbacksEnabled, callbackPlugins = PLUGINS, loadsCallbacks, json, playbooks = [] } = settings;
+  if (!isRun && !loadsCallbacks) return undefined;
+  const folders = [...new Set(playbooks.map(file => dirname(file)))];
+  const additional =
+    callbacksEnabled.some(name => !OWN.includes(name)) ||
+    [...callbackPlugins, ...folders.map(folder => join(folder, 'callback_plugins'))].some(holdsPlugins);
+  const lines = !json && !OWN_LINES.includes(stdoutCallback);
+  return lines || additional ? { lines, folders } : undefined;
+};
+
+/** What Ansible's settings say of the lines of a run. */
+export const lineOptions = (settings: Settings): Omit<PlainOptions, 'verbosity' | 'diff' | 'color'> => {
+  const hidden: readonly (Status | false)[] = [
+    (!settings.displaySkippedHosts || settings.stdoutCallback === 'skippy') && 'skipped',
+    !settings.displayOkHosts && 'ok',
+  ];
+  return {
+    format: formatOf(settings),
+    hidden: hidden.filter(status => status !== false),
+    hidesHeadings: !settings.displaySkippedHosts || !settings.displayOkHosts,
+    failuresApart: settings.displayFailedStderr,
+    showsFailedPath: settings.showTaskPathOnFailure,
+    marksChecks: settings.checkModeMarkers,
+  };
+};
+
+/** The reports that Ansible's settings ask for besides the lines themselves: callbacks, a log, a file of hosts to try again. `isRun`: not an ad-hoc command. `tells`: no plugin does what callbacks do. */
+export const openCallbacks = (settings: Settings, isRun: boolean, tells: boolean, system: System): readonly Report[] => {
+  const { callbacksEnabled, json, logPath, logVerbosity, retryFilesEnabled, retryFilesFolder: folder, verbosity, diff, secrets } = settings;
+  const { stdout, stderr } = system;
+  const write = terminalWriter(json ? stderr : stdout, false);
+  // As in Ansible, what cannot be written is no error.
+  const attempt = <T>(what: string, work: () => T): T | undefined => {
+    try {
+      return work();
+    } catch (error) {
+      stderr.write(`[WARNING]: ${what} cannot be written: ${error instanceof Error ? error.message : String(error)}\n`);
+      return undefined;
+    }
+  };
+  const save = (path: string, text: string, flag = 'w'): void =>
+    attempt(path, () => {
+      makeDirectory(dirname(path));
+      writePrivately(path, escapeControls(text), flag);
+    });
+  const open: Readonly<Record<string, () => Report>> = {
+    junit: () => redacted([junit(system, save)], secrets),
+    log_plays: () =>
+      redacted([hostLogsReport((host, text) => save(join(settings.hostLogFolder, host.replaceAll('/', '_')), text, 'a'))], secrets),
+    profile_roles: () => profileRolesReport(write),
+    profile_tasks: () => profileTasksReport(write, lineWidth(stdout.columns)),
+    timer: () => timerReport(write),
+  };
+  const log =
+    logPath === undefined
+      ? undefined
+      : attempt(logPath, () => logFile(logPath, message => void stderr.write(`[WARNING]: ${message}\n`), 'a'));
+  const logOptions = { verbosity: Math.max(verbosity, logVerbosity), diff, user: controllerUser(), pid: process.pid };
+  return [
+    ...(isRun && tells ? callbacksEnabled.flatMap(name => open[name]?.() ?? []) : []),
+    ...(log ? [redacted([logReport(log, logOptions)], secrets)] : []),
+    ...(isRun && retryFilesEnabled ? [retryReport(write, { writeFile: save, ...(folder !== undefined && { folder }) })] : []),
+  ];
+};
+
+/** Its settings are variables of the environment only. */
+const junit = ({ env }: System, save: (path: string, text: string) => void): Report => {
+  const flag = (name: string, otherwise = 'no'): boolean => yesNo.fromText!(env[name] ?? otherwise, '', name);
+  const folder = env['JUNIT_OUTPUT_DIR'] ?? fromHome('~/.ansible.log');
+  return junitReport({
+    writeFile: (name, text) => save(join(folder, name), text),
+    failsOnChange: flag('JUNIT_FAIL_ON_CHANGE'),
+    failsOnIgnored: flag('JUNIT_FAIL_ON_IGNORE'),
+    leavesFactsOut: !flag('JUNIT_INCLUDE_SETUP_TASKS_IN_REPORT', 'yes'),
+    prefix: env['JUNIT_TEST_CASE_PREFIX'] ?? '',
+  });
+};

@@ -1,0 +1,34 @@
+import { accessSync, constants, existsSync, realpathSync, statSync } from 'node:fs';
+import { dirname } from 'node:path';
+import { KplayError } from '../../model/errors.ts';
+import type { Write } from '../report/report.ts';
+import { PRIVATE, replaceFile } from '../../model/files/replace-file.ts';
+
+/**
+ * Replaces the file in one step, so that no reader gets half of it. Fails at once with E_FILE if it cannot be written; a disk that is full by the end of the
+ * run is only warned of.
+ */
+export const atomicFileWriter = (name: string, warn: (message: string) => void, mode = PRIVATE): Write => {
+  const file = writableFile(name);
+  return text => {
+    try {
+      replaceFile(file, text, mode);
+    } catch (error) {
+      warn(`the report ${name} cannot be written: ${((error as KplayError).cause as Error).message}`);
+    }
+  };
+};
+
+/** A link is followed, and no device is replaced by a file. */
+const writableFile = (name: string): string => {
+  const message = `the report ${name} cannot be written`;
+  const exists = existsSync(name);
+  if (exists && !statSync(name).isFile()) throw new KplayError('E_FILE', message, { hint: 'name a file: this is a folder or a device' });
+  const file = exists ? realpathSync(name) : name;
+  try {
+    accessSync(`${dirname(file)}/`, constants.W_OK);
+  } catch (cause) {
+    throw new KplayError('E_FILE', message, { cause, hint: `is ${dirname(file)} a folder you may write to?` });
+  }
+  return file;
+};

@@ -1,0 +1,104 @@
+import { isNotYetKnown, type OverseenOptions } from '../../engine/task/overseer.ts';
+import { withReadListener } from '../../model/files/reads.ts';
+import { KplayError } from '../../model/errors.ts';
+import type { Deviation, Plan } from '../../model/plan.ts';
+import { deviationsOf } from '../../engine/plan/deviations.ts';
+import type { PlanFile } from '../../engine/plan/file.ts';
+import { Follower } from '../../engine/plan/follower.ts';
+import type { Inputs } from '../../engine/plan/inputs.ts';
+import { Planner, type PlannerOptions } from '../../engine/plan/planner.ts';
+import { showUnseen } from '../../model/unseen.ts';
+import { deviationLines } from '../report/plan/text.ts';
+import { EXIT } from '../exit-codes.ts';
+import type { Io } from '../io.ts';
+import type { RunSettings } from '../settings/settings.ts';
+import { runPlaybooks } from '../run/playbooks.ts';
+import { claimPlan } from './plan-lock.ts';
+
+const MOST_DEVIATIONS = 5;
+
+/** Runs playbooks in check mode for a plan; there is none if they do not parse, or the user has stopped it. Only warnings are reported. */
+export const makePlan = async (
+  { journalling: _journalling, ...settings }: RunSettings,
+  options: PlannerOptions,
+  io: Io,
+): Promise<{ readonly exitCode: number; readonly plan?: Plan; readonly shown?: Plan }> => {
+  const planner = new Planner(options);
+  const { redactShort: hide } = settings.secrets;
+  let hosts: readonly string[] | undefined;
+  const emit: Io['emit'] = event => {
+    if (event.type === 'recap') hosts = Object.keys(event.hosts);
+    if (event.type === 'warning') io.emit({ ...event, message: hide(event.message) });
+  };
+  const oversee = ({ ask: _ask, factCache, ...given }: OverseenOptions): OverseenOptions => ({
+    ...given,
+    overseer: planner,
+    // Facts that the plan kept would be there for the run, which then gathers none.
+    ...(factCache && { factCache: { read: host => factCache.read(host), write: () => undefined, remove: () => undefined } }),
+  });
+  const checking = { ...settings, check: true, diff: options.diff, profile: false, oversee };
+  const planning = options.inputs.record(() => runPlaybooks(checking, { ...io, emit, resultsUnread: true }));
+  const exitCode = await planning.catch((error: unknown) => {
+    if (!isNotYetKnown(error)) throw error;
+    throw new KplayError('E_TEMPLATE', `a play's own keywords need what only a run knows: ${error.message}`, {
+      hint: 'give the value with -e, or plan the playbooks one after the other',
+    });
+  });
+  if (hosts === undefined || exitCode === EXIT.interrupted) return { exitCode };
+  // The screen may show a version that `-e` gave; the file has no value of `-e`.
+  return { exitCode, plan: planner.plan(hosts, settings.secrets.redactAll), shown: planner.plan(hosts, hide) };
+};
+
+/** `kplay run --plan`: plans once more, and only if that gives the same plan does it run, task by task held to it. */
+export const followPlan = async (
+  path: string,
+  plan: PlanFile,
+  inputs: Inputs,
+  settings: RunSettings,
+  io: Io,
+  cwd: string,
+): Promise<number> => {
+  // What vars_prompt asks is answered once, for the look and for the run.
+  const answers: string[] = [];
+  const noting: Io['terminal']['ask'] = async (...question) => answers[answers.push(await io.terminal.ask(...question)) - 1]!;
+  const repeating: Io['terminal']['ask'] = async (...question) => answers.shift() ?? io.terminal.ask(...question);
+  const diagnose: Io['diagnose'] = found => found.some(({ severity }) => severity === 'error') && io.diagnose(found);
+  const now = await makePlan(
+    settings,
+    { ...plan, inputs },
+    { ...io, diagnose, emit: () => undefined, terminal: { ...io.terminal, ask: noting } },
+  );
+  if (!now.plan) return now.exitCode;
+  const deviations = deviationsOf(plan, now.plan);
+  const { redactShort: hide } = settings.secrets;
+  const changed = inputs.changedSince(plan.inputs ?? {}).map(hide);
+  if (deviations.length > 0 || changed.length > 0) throw refusal(path, deviations, changed, cwd);
+  claimPlan(path, plan, settings.journalling?.folder);
+  if (!plan.inputs) io.emit({ type: 'warning', message: `${path} was made by an earlier kplay, which did not record all input files` });
+  const explain = (deviation: Deviation): KplayError =>
+    new KplayError('E_PLAN', hide(`not as planned: ${deviationLines(deviation, cwd).join('\n')}`), {
+      hint: 'this was not done: see what is left with kplay plan',
+    });
+  const overseer = new Follower(plan, { ...plan, inputs, explain });
+  const emit: Io['emit'] = event => {
+    overseer.notice(event);
+    io.emit(event);
+  };
+  const run = (): Promise<number> =>
+    runPlaybooks(
+      { ...settings, oversee: options => ({ ...options, overseer }) },
+      { ...io, emit, terminal: { ...io.terminal, ask: repeating } },
+    );
+  return await (plan.inputs ? withReadListener(inputs.refusingUnforeseen(plan.inputs, plan.madeAt), run) : run());
+};
+
+const refusal = (path: string, deviations: readonly Deviation[], changed: readonly string[], cwd: string): KplayError => {
+  const inputs = changed.slice(0, MOST_DEVIATIONS).map(name => `changed on the controller: ${showUnseen(name)}`);
+  if (changed.length > inputs.length) inputs.push(`and ${changed.length - inputs.length} more inputs`);
+  const left = deviations.slice(MOST_DEVIATIONS).flatMap(({ hosts }) => hosts).length;
+  const lines = deviations.slice(0, MOST_DEVIATIONS).flatMap(deviation => deviationLines(deviation, cwd));
+  return new KplayError('E_PLAN', `things are not as they were when ${path} was made; nothing was changed`, {
+    detail: [...lines, ...(left > 0 ? [`and ${left} more hosts`] : []), ...inputs].join('\n'),
+    hint: 'make the plan anew with kplay plan; --limit leaves hosts out of it',
+  });
+};

@@ -1,0 +1,17 @@
+import { join } from 'node:path';
+import type { AnsibleCore } from '../../ansible/python/ansible-core.ts';
+import type { VarsPlugins } from '../../ansible/vars/host.ts';
+import { fromHome } from '../settings/value-types.ts';
+import { holdsPlugins } from './plugin-directory.ts';
+
+interface VarsSettings {
+  readonly varsPlugins: readonly string[];
+  readonly varsPluginsEnabled: readonly string[];
+}
+
+/** Vars plugins for playbooks of a folder; undefined where there are none but host_group_vars, which kplay has itself. */
+export const varsPlugins = (core: AnsibleCore, settings: VarsSettings, folder: string): VarsPlugins | undefined => {
+  const folders = [join(folder, 'vars_plugins'), ...settings.varsPlugins.map(fromHome)];
+  const isEnabled = settings.varsPluginsEnabled.some(name => !/^(?:ansible\.builtin\.)?host_group_vars$/.test(name));
+  return folders.some(holdsPlugins) || isEnabled ? (...asked) => core.variables(...asked) : undefined;
+};

@@ -1,0 +1,76 @@
+import { randomBytes } from 'node:crypto';
+import { homedir } from 'node:os';
+import { isAbsolute, join } from 'node:path';
+import { KplayError } from '../../model/errors.ts';
+import type { Options } from '../settings/definitions/index.ts';
+import type { RunSettings } from '../settings/settings.ts';
+import type { Env, System } from '../system.ts';
+import type { Head } from '../../engine/journal/format.ts';
+import type { KeptRun, SittingLines } from '../../engine/journal/read.ts';
+
+/** A run that is gone on with. */
+export interface Resuming extends Pick<KeptRun, 'path'> {
+  readonly sittings: readonly SittingLines[];
+}
+
+/** What a run needs to write its journal. */
+export interface JournalSettings extends Pick<Head, 'run' | 'command' | 'cwd' | 'flags'> {
+  readonly folder: string;
+  readonly resuming?: Resuming;
+}
+
+/** https://specifications.freedesktop.org/basedir-spec/latest/ */
+export const journalFolder = ({ XDG_STATE_HOME: state = '', HOME: home }: Env): string =>
+  join(isAbsolute(state) ? state : join(home || homedir(), '.local/state'), 'kplay/runs');
+
+/** The same settings for a run that writes a journal, unless none are kept. */
+export const withJournal = (
+  settings: RunSettings,
+  command: Head['command'],
+  flags: Options,
+  system: System,
+  resuming?: Resuming,
+): RunSettings => {
+  if (settings.isListing || (!resuming && 'runs' in settings.keepRuns && settings.keepRuns.runs === 0)) return settings;
+  const run = resuming?.sittings[0]?.head.run ?? randomBytes(6).toString('hex');
+  return {
+    ...settings,
+    journalling: { run, command, flags, cwd: system.cwd, folder: journalFolder(system.env), ...(resuming && { resuming }) },
+  };
+};
+
+/** Options for one sitting alone: what is shown, and what somebody takes upon themselves. */
+const NOT_KEPT: ReadonlySet<string> = new Set([
+  'resume',
+  'runAgain',
+  'takeAsDone',
+  'overrides',
+  'step',
+  'flushCache',
+  'json',
+  'report',
+  'junit',
+  'profile',
+  'verbosity',
+  'color',
+  'diff',
+  'extraVars',
+] satisfies (keyof Options)[]);
+
+/** Whether all of `-e` is files that can be read again. Anything else may be a secret, and is not written. */
+export const isInFiles = ({ extraVars = [] }: Pick<Options, 'extraVars'>): boolean =>
+  extraVars.every(given => /^@(?!\/dev\/(?!shm)|\/proc\/)/.test(given));
+
+export const keptFlags = (flags: Options): Options => ({
+  ...Object.fromEntries(Object.entries(flags).filter(([name, value]) => !NOT_KEPT.has(name) && !/sshpass/.test(String(value)))),
+  ...(flags.extraVars && isInFiles(flags) && { extraVars: flags.extraVars }),
+});
+
+/** Throws E_USAGE where a resumed run lacks what `-e` gave it before. */
+export const requireExtraVars = ({ run, resuming }: JournalSettings, given: ReadonlyMap<string, unknown>): void => {
+  const missing = resuming?.sittings.at(-1)?.head.extraNames.filter(name => !given.has(name)) ?? [];
+  if (missing.length > 0)
+    throw new KplayError('E_USAGE', `run ${run} had ${missing.join(', ')} from -e, which may be secret and is not in its journal`, {
+      hint: 'give -e again as it was',
+    });
+};

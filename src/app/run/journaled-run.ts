@@ -1,0 +1,102 @@
+import { hostname, uptime } from 'node:os';
+import { join } from 'node:path';
+import type { Entry } from '../../engine/journal/entry.ts';
+import { Journal, type Resumed } from '../../engine/journal/journal.ts';
+import { Past, type Sitting } from '../../engine/journal/history.ts';
+import { Questions } from '../../engine/journal/rerun-prompts.ts';
+import type { RunOptions } from '../../engine/settings.ts';
+import { KplayError } from '../../model/errors.ts';
+import type { Counts, Emit } from '../../model/event.ts';
+import { EXIT } from '../exit-codes.ts';
+import { exitCodeOf } from '../errors.ts';
+import type { RunSettings } from '../settings/settings.ts';
+import { userName } from './inventory-lock.ts';
+import { nameOf, removeOldLogs } from '../output/run-logs.ts';
+import { eventLines } from '../../engine/journal/events.ts';
+import { JournalFile } from '../../engine/journal/file.ts';
+import { type End, FORMAT, type Head } from '../../engine/journal/format.ts';
+import { journalKey } from '../../engine/journal/key.ts';
+import { withRunLock } from '../../engine/journal/lock.ts';
+import type { SittingLines } from '../../engine/journal/read.ts';
+import { isInFiles, type JournalSettings, keptFlags, type Resuming } from './journal-settings.ts';
+
+type Journalled = RunSettings & { readonly journalling: JournalSettings };
+type Run = (options: RunOptions) => Promise<number>;
+
+/** Runs playbooks and writes their journal. A new run goes on without one where it cannot be written; a resumed one does not begin. */
+export const runJournalled = async (settings: Journalled, given: RunOptions, run: Run): Promise<number> => {
+  const { run: id, resuming, folder } = settings.journalling;
+  const options = { ...given, run: id };
+  const warn = (message: string): void => given.emit({ type: 'warning', message });
+  const resumed = resuming && resumedOf(resuming, settings, options);
+  const head = headOf(settings, options);
+  let file: JournalFile;
+  try {
+    file = new JournalFile(resuming?.path ?? join(folder, `${nameOf(head.time, id)}.ndjson`), !resuming, warn);
+  } catch (cause) {
+    if (resuming) throw new KplayError('E_FILE', `the journal ${resuming.path} cannot be written`, { cause });
+    warn(`this run has no journal, and cannot be resumed: ${(cause as Error).message} (XDG_STATE_HOME names another place)`);
+    return await run(options);
+  }
+  if (resuming) warn(`going on with run ${id}, begun ${resuming.sittings[0]!.head.time}: what it had done is told again, not done again`);
+  const journal = new Journal(file, given.secrets, resumed, journalKey(folder, warn));
+  const work = (): Promise<number> => writing(file, head, { ...options, journal }, run);
+  // Who resumes has the lock since before reading.
+  const exitCode = await (resuming ? work() : withRunLock(id, work));
+  try {
+    if (!resuming) removeOldLogs(folder, settings.keepRuns, new Date());
+  } catch (error) {
+    warn(`old journals stay: ${(error as Error).message}`);
+  }
+  return exitCode;
+};
+
+const writing = async (file: JournalFile, head: Head, options: RunOptions & { readonly journal: Journal }, run: Run): Promise<number> => {
+  const lineOf = eventLines(options.journal.secrets, options.resultsUnread !== true);
+  const began = options.clock.tick();
+  let counts: readonly Counts[] = [];
+  const emit: Emit = event => {
+    const line = lineOf(event);
+    if (line) file.write(line);
+    if (event.type === 'recap') counts = Object.values(event.hosts);
+    options.emit(event);
+  };
+  let exitCode: number = EXIT.error;
+  file.write(head);
+  file.flush();
+  try {
+    return (exitCode = await run({ ...options, emit }));
+  } catch (error) {
+    if (error instanceof KplayError) exitCode = exitCodeOf(error);
+    throw error;
+  } finally {
+    file.write({
+      type: 'end',
+      exitCode,
+      durationMs: Math.round(options.clock.tick() - began),
+      hosts: counts.length,
+      changed: counts.filter(({ changed }) => changed > 0).length,
+      failed: counts.filter(({ failed, unreachable }) => failed + unreachable > 0).length,
+    } satisfies End);
+    file.close();
+  }
+};
+
+const headOf = ({ journalling, playbookNames, playbooks, check }: Journalled, { version, extraVars }: RunOptions): Head => {
+  const { run, command, cwd, flags } = journalling;
+  const about = { run, time: new Date().toISOString(), version, command, user: userName(), controller: hostname(), cwd };
+  const extraNames = isInFiles(flags) ? [] : [...extraVars.keys()];
+  return { type: 'journal', format: FORMAT, ...about, playbookNames, playbooks, check, flags: keptFlags(flags), extraNames };
+};
+
+const resumedOf = ({ sittings }: Resuming, { runAgain, takeAsDone }: RunSettings, { run, ask }: RunOptions): Resumed => ({
+  past: new Past(sittings.map(pastOf)),
+  questions: new Questions({ run, answers: { again: runAgain, done: takeAsDone }, ask: ask && (question => ask(question, true)) }),
+});
+
+const UNFINISHED: readonly (number | undefined)[] = [undefined, EXIT.interrupted, EXIT.refused];
+const pastOf = ({ head, lines, end }: SittingLines): Sitting => ({
+  entries: lines.filter((line): line is Entry => !('time' in line)),
+  isFinished: !UNFINISHED.includes(end?.exitCode),
+  mayLackEnd: !end && (head.controller !== hostname() || Date.parse(head.time) < Date.now() - uptime() * 1000),
+});

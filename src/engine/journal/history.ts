@@ -1,0 +1,168 @@
+import type { OwedPermit } from '../../cluster/guard/permit-types.ts';
+import type { Ending, Entry, Notification, Setback, StepName } from './entry.ts';
+import { PastEdits } from './edit-history.ts';
+
+/** One go at a run: its first, or one by `--resume`. */
+export interface Sitting {
+  readonly entries: Iterable<Entry>;
+  /** It came to its end, so what failed in it is tried again. Otherwise it is first finished as it was going. */
+  readonly isFinished: boolean;
+  /** Its machine went down since, and with it what was not on the disk yet. */
+  readonly mayLackEnd: boolean;
+}
+
+/** What is known of a step. */
+export interface PastStep {
+  readonly command: string | undefined;
+  ended?: Ending | undefined;
+  /** `failed`: it is to be tried again. `stale`: what it did or saw may hold no more. */
+  redo?: 'failed' | 'stale' | undefined;
+  /** An act of it was sent, and no answer is known. */
+  isOpen: boolean;
+  /** It has changed something, or may have. */
+  hasChanged: boolean;
+  /** How many attempts under `until` have ended, where it has not. */
+  attempts: number;
+  /** In which sitting it last acted, and last ended; counted from 1, 0 is never. */
+  actedIn: number;
+  endedIn: number;
+  /** The number of the entry with which it last ended. */
+  endedAt?: number;
+}
+
+/** `at`: the number of its entry. */
+export type PastNotification = Notification & { readonly at: number };
+
+/** What a run had done when it is resumed. Steps are taken from it as hosts come to them. */
+export class Past {
+  readonly edits = new PastEdits();
+  /** Those whose handlers have yet to run, by id. */
+  readonly notifications = new Map<number, PastNotification>();
+  /** The highest id of a notification. */
+  lastId = 0;
+  #entries = 0;
+  /** By host, or `ONCE`, then by key. */
+  readonly #steps = new Map<string, Map<string, PastStep[]>>();
+  readonly #changedIn = new Map<string, number>();
+  /** Commands that the user has recognised in a task with other arguments. */
+  readonly #namesakes = new Set<PastStep>();
+  readonly #ahead = new Set<string>();
+  readonly #owed = new Map<string, { readonly host: string; readonly step: PastStep; readonly permit: OwedPermit }>();
+
+  constructor(sittings: readonly Sitting[]) {
+    for (const [index, sitting] of sittings.entries()) this.#read(sitting, index + 1);
+  }
+
+  #read({ entries, isFinished, mayLackEnd }: Sitting, number: number): void {
+    const met = new Map<PastStep[], number>();
+    const inOrder = new Map<string, PastStep[]>();
+    const unsure = new Set<PastStep>();
+    for (const entry of entries) {
+      const at = (this.#entries += 1);
+      if (entry.type === 'ahead') this.#ahead.add(`${entry.task} ${entry.host}`);
+      else if (entry.type === 'edit') this.edits.sent(entry.on, entry.edit, entry.after);
+      else if (entry.type === 'notify') this.notifications.set((this.lastId = entry.id), { ...entry, at });
+      else if (entry.type === 'handled') for (const id of entry.ids) this.notifications.delete(id);
+      else if (entry.type === 'healthy') this.settle(entry);
+      else if (entry.type === 'setback') {
+        if (isFinished) setBack(inOrder.get(entry.host) ?? [], entry);
+      } else {
+        const equal = this.#equalTo(entry);
+        const index = met.get(equal) ?? 0;
+        const step = (equal[index] ??= { command: entry.command, isOpen: false, hasChanged: false, attempts: 0, actedIn: 0, endedIn: 0 });
+        if (entry.type === 'permit') this.#owed.set(nameOf(entry.permit), { host: entry.host, step, permit: entry.permit });
+        else if (entry.type === 'intent') unsure.add(step);
+        else if (entry.type === 'act') sent(step, number);
+        else if (entry.type === 'retry') Object.assign(step, { isOpen: false, attempts: step.attempts + 1 });
+        else {
+          unsure.delete(step);
+          met.set(equal, index + 1);
+          if (entry.ended) {
+            ended(step, entry.ended, number, at);
+            this.edits.ended(entry, entry.ended);
+          }
+          if (!inOrder.get(entry.host)?.push(step)) inOrder.set(entry.host, [step]);
+        }
+      }
+    }
+    this.edits.endSitting();
+    if (mayLackEnd) for (const step of unsure) sent(step, number);
+  }
+  #equalTo(name: StepName): PastStep[] {
+    const ofHost = this.#steps.get(ownerOf(name)) ?? new Map<string, PastStep[]>();
+    const equal = ofHost.get(name.key) ?? [];
+    this.#steps.set(ownerOf(name), ofHost.set(name.key, equal));
+    return equal;
+  }
+
+  has(name: StepName): boolean {
+    return this.#steps.get(ownerOf(name))?.has(name.key) === true;
+  }
+  take(name: StepName): PastStep | undefined {
+    const ofHost = this.#steps.get(ownerOf(name));
+    const equal = ofHost?.get(name.key);
+    if (equal?.length === 1) ofHost!.delete(name.key);
+    const step = equal?.shift();
+    if (step?.hasChanged) this.#changedIn.set(name.host, Math.max(step.actedIn, this.changedIn(name.host)));
+    return step;
+  }
+  /** The last sitting that made one of the changes which the host has come by. */
+  changedIn(host: string): number {
+    return this.#changedIn.get(host) ?? 0;
+  }
+  /** Has the task of this command sent another one, to which the host has not come? Then this may be the same with other arguments. */
+  hasNamesake(name: StepName): boolean {
+    return this.#namesakeOf(name) !== undefined;
+  }
+  /** The command was taken as done, so its namesake is accounted for. If it runs, it may be a new one, and the namesake may yet come. */
+  takeNamesake(name: StepName): void {
+    const namesake = this.#namesakeOf(name);
+    if (namesake) this.#namesakes.add(namesake);
+  }
+  #namesakeOf(name: StepName): PastStep | undefined {
+    const isIt = (step: PastStep): boolean => step.command === name.command && step.actedIn > 0 && !step.redo && !this.#namesakes.has(step);
+    return this.#left(ownerOf(name)).find(isIt);
+  }
+  /** Is something left that the host has done? */
+  hasMore(host: string): boolean {
+    return this.#left(host).some(step => step.ended && !step.redo);
+  }
+  #left(owner: string): readonly PastStep[] {
+    return [...(this.#steps.get(owner)?.values() ?? [])].flat();
+  }
+  hasSentAhead(host: string, task: string): boolean {
+    return this.#ahead.has(`${task} ${host}`);
+  }
+
+  /** Permits whose hosts were not seen healthy afterwards: all, or those that a host or one of its steps got. */
+  owed(by?: string | PastStep): readonly OwedPermit[] {
+    return [...this.#owed.values()].filter(({ host, step }) => by === undefined || by === host || by === step).map(({ permit }) => permit);
+  }
+  settle(permit: Pick<OwedPermit, 'guard' | 'on'>): void {
+    this.#owed.delete(nameOf(permit));
+  }
+}
+
+/** No host has this name. */
+const ONCE = '';
+const ownerOf = ({ host, once }: StepName): string => (once ? ONCE : host);
+const nameOf = ({ guard, on }: Pick<OwedPermit, 'guard' | 'on'>): string => `${guard}@${on}`;
+
+const sent = (step: PastStep, actedIn: number): void =>
+  void Object.assign(step, { ended: undefined, redo: undefined, isOpen: true, hasChanged: true, actedIn });
+const ended = (step: PastStep, ending: Ending, endedIn: number, endedAt: number): void => {
+  // An act that failed may have done a part of its work.
+  const hasChanged = ending.changed === true || (ending.failed === true && step.hasChanged);
+  Object.assign(step, { ended: ending, redo: undefined, isOpen: false, hasChanged, attempts: 0, endedIn, endedAt });
+};
+
+/** Marks what a host has to do again. What it did behind the failure, it did because of it. */
+const setBack = (steps: readonly PastStep[], { from, to, undone = to }: Setback): void => {
+  const failed = steps.slice(from, to).filter(step => step.ended?.failed);
+  for (const step of failed) step.redo = 'failed';
+  for (const step of steps.slice(undone)) step.redo ??= 'stale';
+  if (from < to || undone < to) return;
+  // An assertion would fail for ever on what was seen before it.
+  const before = steps.slice(0, from);
+  for (const step of before.slice(before.findLastIndex(({ hasChanged }) => hasChanged) + 1)) if (step.ended?.result) step.redo ??= 'stale';
+};
