@@ -1,6 +1,6 @@
 import { type Member, status } from '../etcd/answers.ts';
 import { quorumOf } from '../etcd/quorum.ts';
-import { versionIn, whyNotGo } from '../../model/versions.ts';
+import { versionIn, whyNotGo } from '../versions/upgrade-policy.ts';
 import { type Cluster, look, registeredFor } from './etcd-cluster.ts';
 import { etcdComponent } from './etcd-component.ts';
 import { first, isGone, isStopped, registeredBy, type MemberHost, memberHostOf, titles, versionOf } from './etcd-members.ts';

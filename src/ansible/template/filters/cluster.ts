@@ -1,6 +1,6 @@
 import { IMAGE_NAMES, imageOf, versionsWith } from '../../../cluster/artifacts/table.ts';
 import { resolverOf } from '../../../cluster/resolver.ts';
-import { versionMismatch } from '../../../cluster/version-mismatch.ts';
+import { versionMismatch } from '../../../cluster/versions/mismatch.ts';
 import { dictOf } from '../../value/dict.ts';
 import { evaluationError, requireDefined } from '../../value/errors.ts';
 import { iterate } from '../../value/iterate.ts';

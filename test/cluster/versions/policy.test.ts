@@ -2,11 +2,11 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { Plain } from '../../src/model/module.ts';
-import { versionIn, whyNotGo } from '../../src/model/versions.ts';
-import { plainScope, templar } from '../ansible/template/_templar.ts';
+import type { Plain } from '../../../src/model/module.ts';
+import { versionIn, whyNotGo } from '../../../src/cluster/versions/upgrade-policy.ts';
+import { plainScope, templar } from '../../ansible/template/_templar.ts';
 
-const ROLE = join(import.meta.dirname, '../../playbooks/roles/versions');
+const ROLE = join(import.meta.dirname, '../../../playbooks/roles/versions');
 const DATA = JSON.parse(readFileSync(join(ROLE, 'vars/main.json'), 'utf8')) as Record<string, Plain>;
 const engine = templar();
 

@@ -1,4 +1,4 @@
-import data from '../../playbooks/roles/versions/vars/main.json' with { type: 'json' };
+import data from '../../../playbooks/roles/versions/vars/main.json' with { type: 'json' };
 
 export interface Refusal {
   readonly why: string;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { versionMismatch } from '../../src/cluster/version-mismatch.ts';
+import { versionMismatch } from '../../../src/cluster/versions/mismatch.ts';
 
 test("hosts may join API servers that all run the inventory's version", () => {
   expect(versionMismatch(['1.34.3', '1.34.3'], '1.34.3')).toBeUndefined();
