@@ -1,4 +1,6 @@
 import { IMAGE_NAMES, imageOf, versionsWith } from '../../../cluster/artifacts/table.ts';
+import { quorumOf } from '../../../cluster/etcd/quorum.ts';
+import { supports } from '../../../cluster/features.ts';
 import { resolverOf } from '../../../cluster/resolver.ts';
 import { versionMismatch } from '../../../cluster/versions/mismatch.ts';
 import { dictOf } from '../../value/dict.ts';
@@ -18,9 +20,17 @@ const versionsOf = (input: Value): ReturnType<typeof versionsWith> => {
 
 const textsOf = (input: Value): readonly string[] => iterate(requireDefined(input)).map(item => str(item));
 
+const votersOf = (input: Value): number => {
+  const text = str(requireDefined(input));
+  if (!/^\d+$/.test(text)) throw evaluationError(`quorum needs the number of voting members, not ${text}`);
+  return Number(text);
+};
+
 /** How the runbooks call the decisions in src/cluster, as `kplay.cluster.NAME`. */
 export const clusterFilters: Filters = {
   firewall_commands: firewallCommandsFilter,
+  quorum: defineFilter([], input => quorumOf(votersOf(input))),
+  supports: defineFilter(['feature'], (input, [feature = '']) => supports(str(requireDefined(input)), str(requireDefined(feature))), 1),
   versions: defineFilter([], input => dictOf(Object.entries(versionsOf(input)))),
   resolver: defineFilter([], input => {
     const { path, nameservers } = resolverOf(textsOf(input));

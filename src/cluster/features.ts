@@ -1,0 +1,24 @@
+import { isBefore, versionIn } from './versions/upgrade-policy.ts';
+
+interface Feature {
+  readonly component: string;
+  /** The first version that has the feature. `3.6` includes the pre-releases of 3.6.0. */
+  readonly since: string;
+}
+
+/** What depends on a component's version. Runbooks ask by name: `VERSION | kplay.cluster.supports('etcdutl')`. */
+const FEATURES: Readonly<Record<string, Feature>> = {
+  // Snapshots are inspected and restored with etcdutl: etcdctl no longer can.
+  etcdutl: { component: 'etcd', since: '3.6' },
+};
+
+const MINOR_ONLY = /^v?(\d+\.\d+)$/;
+
+/** Whether this version of a component has the feature. Throws on an unknown feature and on text that contains no version. */
+export const supports = (version: string, feature: string): boolean => {
+  const known = Object.hasOwn(FEATURES, feature) ? FEATURES[feature] : undefined;
+  if (known === undefined) throw new RangeError(`unknown feature '${feature}'. Known features: ${Object.keys(FEATURES).join(', ')}`);
+  const actual = versionIn(version.replace(MINOR_ONLY, '$1.0'));
+  if (actual === undefined) throw new RangeError(`'${version}' is not a version of ${known.component}: expected MAJOR.MINOR.PATCH`);
+  return !isBefore(actual, known.since.replace(MINOR_ONLY, '$1.0-alpha.0'));
+};
