@@ -1,12 +1,12 @@
 import { type Kubernetes, NODES } from '../../cluster/kubernetes/client.ts';
 import { Watched } from '../../cluster/kubernetes/watched.ts';
 import type { Clock } from '../../model/clock.ts';
-import { again, PAUSE_MS } from './again.ts';
-import { Bell } from './bell.ts';
+import { again, PAUSE_MS } from './retry-loop.ts';
+import { Bell } from './wakeup.ts';
 import { digestOf, machinesOf, rolesDigestOf } from './inventory.ts';
 import { aboutOf, asNode, failureOf, type Node, nodeNameOf, type Plan, planFor, type Replacement, type Run, unkept } from './plan.ts';
 import { BROKEN, type Cluster, FINALIZER, GROUP_LABEL, type Machine, REPLACES } from './resources.ts';
-import type { Teller } from './teller.ts';
+import type { Teller } from './status-writer.ts';
 
 /** How clusters are reached, and what is done to them. */
 export interface Hands {

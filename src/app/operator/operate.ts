@@ -1,11 +1,11 @@
 import type { Kubernetes, Manifest } from '../../cluster/kubernetes/client.ts';
 import { Watched } from '../../cluster/kubernetes/watched.ts';
 import { KplayError } from '../../model/errors.ts';
-import { again } from './again.ts';
+import { again } from './retry-loop.ts';
 import { ClusterOperator, type Hands } from './cluster-operator.ts';
 import { type LeaseOptions, whileLeading } from './lease.ts';
 import { asCluster, asMachine, type Cluster, CLUSTERS, DEFINITIONS, definitions, type Machine, MACHINES } from './resources.ts';
-import { Teller } from './teller.ts';
+import { Teller } from './status-writer.ts';
 
 export interface OperateOptions {
   /** The API that has the Clusters and Machines. */

@@ -21,7 +21,7 @@ export const operateClusters = async (flags: OperateFlags, system: System): Prom
   const { namespace, inventories = resolve(system.cwd, 'inventories') } = flags;
   const kubeconfig = kubeconfigOf(flags, system.env);
   return await withReports(settings, 'none', system, async io => {
-    const [{ operate }, { handsOf }] = await Promise.all([import('../../app/operator/operate.ts'), import('../../app/operator/hands.ts')]);
+    const [{ operate }, { handsOf }] = await Promise.all([import('../../app/operator/operate.ts'), import('../../app/operator/ssh-driver.ts')]);
     const log = (message: string): void => io.write(`${realClock.now().toISOString()} ${escapeControls(message)}\n`);
     const hands = handsOf({ flags, config, system, io, inventories, kubeconfig, namespace, log });
     const identity = `${hostname()}-${process.pid}-${randomBytes(3).toString('hex')}`;

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { digestOf } from '../../../src/app/operator/inventory.ts';
 import { failureOf, type Plan, planFor, type Seen, unkept } from '../../../src/app/operator/plan.ts';
 import type { Machine } from '../../../src/app/operator/resources.ts';
-import { cluster, LEAVING, machine, NOW, nodes } from './_declared.ts';
+import { cluster, LEAVING, machine, NOW, nodes } from './_fixtures.ts';
 
 const MASTER = machine('h1', ['etcds', 'masters']);
 const H2 = machine('h2');
