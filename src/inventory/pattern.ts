@@ -4,9 +4,15 @@ import { fileAt } from '../model/file-at.ts';
 import { nearest } from '../model/text/nearest.ts';
 import { decodeText } from '../model/text/decode-text.ts';
 import { fnmatch } from '../ansible/value/text/fnmatch.ts';
-import type { Host } from './group.ts';
+import type { Group, Host } from './group.ts';
 import { parseAddress } from './hostname.ts';
-import type { Inventory } from './inventory.ts';
+
+interface HostsAndGroups {
+  readonly hosts: ReadonlyMap<string, Host>;
+  readonly groups: ReadonlyMap<string, Group>;
+  host(name: string): Host | undefined;
+  hostsOf(group: Group): readonly Host[];
+}
 
 export interface HostSelection {
   readonly hosts: readonly Host[];
@@ -53,7 +59,7 @@ const inOrder = (parts: readonly string[]): string[] => {
   ];
 };
 
-export const selectHosts = (inventory: Inventory, pattern: string | readonly string[], limit: readonly string[]): HostSelection => {
+export const selectHosts = (inventory: HostsAndGroups, pattern: string | readonly string[], limit: readonly string[]): HostSelection => {
   const matching = new PatternMatcher(inventory);
   const parts = typeof pattern === 'string' ? splitPattern(pattern) : pattern.flatMap(splitPattern);
   const hosts = matching.all(parts);
@@ -63,8 +69,8 @@ export const selectHosts = (inventory: Inventory, pattern: string | readonly str
 
 class PatternMatcher {
   readonly warnings = new Set<string>();
-  readonly #inventory: Inventory;
-  constructor(inventory: Inventory) {
+  readonly #inventory: HostsAndGroups;
+  constructor(inventory: HostsAndGroups) {
     this.#inventory = inventory;
   }
 

@@ -1,7 +1,7 @@
 import { withoutLogin } from './address.ts';
 import type { CollectionFiles } from './collection-files.ts';
 import { type InstalledCollection, fetchCollections, fetchPublished, installedCollection, originNote } from './collections.ts';
-import type { Installation } from './install.ts';
+import type { Installation } from './installation.ts';
 import { type LockEntry, wantedKey } from './lock.ts';
 import type { CollectionRequirement } from './requirements.ts';
 import type { Candidate, Wanted } from './resolve.ts';

@@ -1,7 +1,7 @@
 import { KplayError } from '../../model/errors.ts';
 import { CollectionChoices } from './collection-choices.ts';
 import { folderOf, noteFolder, noteFolders } from './collections.ts';
-import type { Installation } from './install.ts';
+import type { Installation } from './installation.ts';
 import { type Entries, type LockEntry, refuseOther } from './lock.ts';
 import type { Placement } from './place.ts';
 import type { CollectionRequirement } from './requirements.ts';

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { KplayError } from '../../model/errors.ts';
 import { withoutLogin } from './address.ts';
-import type { Installation } from './install.ts';
+import type { Installation } from './installation.ts';
 import { type Entries, type LockEntry, refuseOther, wantedKey } from './lock.ts';
 import type { Placement } from './place.ts';
 import type { RoleRequirement } from './requirements.ts';

@@ -9,15 +9,8 @@ import { parsePairs, splitArguments } from './arguments/split-arguments.ts';
 import type { Compilation } from './compilation.ts';
 import { unknownKeyword } from './inherit.ts';
 import type { Located } from './types.ts';
+import type { Action } from './types.ts';
 
-export interface Action {
-  /** As the user wrote it. */
-  readonly asWritten: string;
-  /** Without collection. */
-  readonly name: string;
-  readonly at: Source;
-  readonly args: ReadonlyMap<string, Located>;
-}
 type Args = Map<string, Located>;
 
 const COMMANDS = ['command', 'raw', 'script', 'shell', 'win_command', 'win_shell'];

@@ -6,7 +6,7 @@ import type { Source } from '../../model/source.ts';
 import type { Value } from '../value/value.ts';
 import { parseYaml } from '../yaml/parse.ts';
 import type { YamlNode } from '../yaml/node.ts';
-import type { Action } from './action.ts';
+import type { Action } from './types.ts';
 import { asText, type Fields, isTemplate, locatedList, scalarText } from './fields.ts';
 import { DiagnosticCollector } from './diagnostics.ts';
 import { isKnownModule, isStatement, mayBeAnsibleModule, shortName } from './modules.ts';

@@ -1,6 +1,6 @@
 import { dirname } from 'node:path';
 import type { Source } from '../../model/source.ts';
-import type { Action } from './action.ts';
+import type { Action } from './types.ts';
 import { evaluateEarly, evaluateTextEarly } from './compilation.ts';
 import type { TaskContext } from './compilation.ts';
 import { type Fields, toBoolean } from './fields.ts';

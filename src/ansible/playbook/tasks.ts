@@ -4,7 +4,7 @@ import { str } from '../value/repr.ts';
 import type { YamlNode } from '../yaml/node.ts';
 import { pythonClass } from '../yaml/python-class.ts';
 import { readAction } from './action.ts';
-import type { Action } from './action.ts';
+import type { Action } from './types.ts';
 import { lineageOf } from './compilation.ts';
 import type { Compilation, TaskContext } from './compilation.ts';
 import { Fields, asText, locatedList, scalarText } from './fields.ts';

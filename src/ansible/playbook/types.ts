@@ -221,3 +221,12 @@ export interface Playbook {
   readonly file: string;
   readonly plays: readonly Play[];
 }
+
+export interface Action {
+  /** As the user wrote it. */
+  readonly asWritten: string;
+  /** Without collection. */
+  readonly name: string;
+  readonly at: Source;
+  readonly args: ReadonlyMap<string, Located>;
+}

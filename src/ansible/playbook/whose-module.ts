@@ -5,7 +5,7 @@ import { type Catalog, isForeign, type ModuleDefinition as Definition } from '..
 import { toPlain } from '../value/plain.ts';
 import { str } from '../value/repr.ts';
 import type { Value } from '../value/value.ts';
-import type { Action } from './action.ts';
+import type { Action } from './types.ts';
 import { holdsTemplate } from './fields.ts';
 import type { Task } from './types.ts';
 

@@ -1,20 +1,8 @@
 import type { Value } from '../value/value.ts';
 import type { Statement } from './language/ast.ts';
 import type { ExpressionCompilation } from './compile/expression.ts';
-import type { Block, Frame } from './evaluation.ts';
+import type { Block, Execute, Frame } from './evaluation.ts';
 
-/** A compiled template: what it does, and the blocks a parent may place. */
-export interface Template {
-  readonly file: string | undefined;
-  readonly body: Body;
-  readonly blocks: ReadonlyMap<string, Block>;
-  /** It calls a method that changes lists or dicts. */
-  readonly mutates: boolean;
-}
-/** A compiled statement: appends its pieces to `out`. */
-export type Execute = (frame: Frame, out: Value[]) => void;
-/** A compiled body. */
-type Body = readonly Execute[];
 export type Assign = (frame: Frame, value: Value) => void;
 
 /** What the compilers of statements share while one template is compiled. */
@@ -23,7 +11,7 @@ export interface TemplateCompilation extends ExpressionCompilation {
   /** Collected on the way. */
   readonly blocks: Map<string, Block>;
   /** Compiles the statements inside another one. */
-  body(statements: readonly Statement[]): Body;
+  body(statements: readonly Statement[]): readonly Execute[];
 }
 
 /** Once a page has named the layout it extends, its top prints nothing more: it only sets names. */

@@ -5,14 +5,15 @@ import { Undefined, type Value } from '../value/value.ts';
 import { Budget } from './budget.ts';
 import { SpeculationRejected, type TemplateIo } from './io.ts';
 import type { OnDifference } from './difference.ts';
-import type { Lookup } from './lookups/define.ts';
 import type { TemplateOptions } from '../../model/module.ts';
-import type { Template } from './compiled-template.ts';
 import type { Semantics } from './semantics.ts';
 import type { Syntax } from './language/syntax.ts';
+import type { JoinPieces } from './result.ts';
 
 export type Filter = (input: Value, args: readonly Value[], named: NamedArguments, context: EvaluationContext) => Value;
 export type Test = (input: Value, args: readonly Value[], named: NamedArguments, context: EvaluationContext) => boolean;
+/** One answer for each term, or several; never changes anything but what its kind is for (password). */
+export type Lookup = (terms: readonly Value[], named: NamedArguments, context: EvaluationContext) => readonly Value[];
 
 /** What the Templar does for its evaluations. */
 export interface TemplateServices {
@@ -42,9 +43,6 @@ export interface FileUse {
   /** What comes out is no text, but what it would be in a playbook. */
   readonly keepsTypes: boolean;
 }
-
-/** How a template's pieces become its result. */
-export type JoinPieces = (pieces: readonly Value[]) => Value;
 
 /** What one evaluation of a template sees and can reach. */
 export class EvaluationContext {
@@ -103,6 +101,16 @@ const deepCopy = (value: Value): Value => {
   return Array.isArray(value) && value.constructor === Array ? value.map(deepCopy) : value;
 };
 
+/** A compiled template: what it does, and the blocks a parent may place. */
+export interface Template {
+  readonly file: string | undefined;
+  readonly body: readonly Execute[];
+  readonly blocks: ReadonlyMap<string, Block>;
+  /** It calls a method that changes lists or dicts. */
+  readonly mutates: boolean;
+}
+/** A compiled statement: appends its pieces to `out`. */
+export type Execute = (frame: Frame, out: Value[]) => void;
 export type Block = (frame: Frame, out: Value[]) => void;
 
 /** One template in an evaluation: the page itself, a file that it includes, or one that it imports. */

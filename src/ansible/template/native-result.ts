@@ -6,7 +6,7 @@ import { isMapping, pairsOf, RangeOrView, VerbatimText, typeName } from '../valu
 import { OMIT } from '../value/omit.ts';
 import { str } from '../value/repr.ts';
 import { Float, Tuple, Undefined, type Value } from '../value/value.ts';
-import type { JoinPieces } from './evaluation.ts';
+import type { JoinPieces } from './result.ts';
 
 /** Results as ansible-core 2.19 makes them (ansible/_internal/_templating/_jinja_bits.py). */
 

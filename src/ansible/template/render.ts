@@ -1,7 +1,7 @@
 import { checkLimit } from '../../model/limits/limits.ts';
 import { evaluationError } from '../value/errors.ts';
 import { PyObject, type Value } from '../value/value.ts';
-import type { Template } from './compiled-template.ts';
+import type { Template } from './evaluation.ts';
 import { Frame, type Instance } from './evaluation.ts';
 
 /** Runs the block's definition number `at`; `super()` runs the next one. */

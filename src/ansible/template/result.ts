@@ -5,7 +5,9 @@ import { str } from '../value/repr.ts';
 import { markUnsafe, UnsafeText } from '../value/unsafe.ts';
 import { VaultedText } from '../value/vaulted.ts';
 import { Float, Tuple, Undefined, type Value } from '../value/value.ts';
-import type { JoinPieces } from './evaluation.ts';
+
+/** How a template's pieces become its result. */
+export type JoinPieces = (pieces: readonly Value[]) => Value;
 
 /** Printing an undefined value is an error, at any depth. What an inline `if` without `else` gives is not. */
 export const requireAllDefined = (value: Value): Value => {

@@ -5,7 +5,7 @@ import { str } from '../value/repr.ts';
 import type { Value } from '../value/value.ts';
 import { nativeResult, toStorable } from './native-result.ts';
 import { unwrapTexts, playbookResult, textResult, typedResult, typedTextResult } from './result.ts';
-import type { JoinPieces } from './evaluation.ts';
+import type { JoinPieces } from './result.ts';
 import { NATIVE_PLAYBOOK_SYNTAX, PLAYBOOK_SYNTAX, type Syntax } from './language/syntax.ts';
 
 /**

@@ -12,7 +12,7 @@ import { type Scope, withTaint } from '../value/scope.ts';
 import type { Value } from '../value/value.ts';
 import { decodeTemplate } from '../../model/text/decode-text.ts';
 import { resultDifference, type OnDifference, conditionDifference } from './difference.ts';
-import type { Template } from './compiled-template.ts';
+import type { Template } from './evaluation.ts';
 import { FilterPlugins } from './plugins/filter-plugins.ts';
 import { filterNames, findFilter } from './filters/index.ts';
 import { makeGlobal } from './globals.ts';

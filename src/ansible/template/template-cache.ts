@@ -1,7 +1,7 @@
 import { KplayError } from '../../model/errors.ts';
 import type { Statement } from './language/ast.ts';
 import { compileTemplate } from './compile/template.ts';
-import type { Template } from './compiled-template.ts';
+import type { Template } from './evaluation.ts';
 import { CONDITION } from './language/names.ts';
 import { Lexer } from './language/lexer.ts';
 import type { KnownPlugins } from './language/parse-operand.ts';

@@ -1,6 +1,7 @@
 import * as z from 'zod';
 import { ApiError } from '../../cluster/kubernetes/api-error.ts';
-import type { Kubernetes, Manifest, ObjectRef, Resource } from '../../cluster/kubernetes/client.ts';
+import type { Kubernetes, ObjectRef, Resource } from '../../cluster/kubernetes/client.ts';
+import type { Manifest } from '../../cluster/kubernetes/manifest.ts';
 import { KplayError } from '../../model/errors.ts';
 
 const LEASES: Resource = { apiVersion: 'coordination.k8s.io/v1', kind: 'Lease', plural: 'leases', namespaced: true };

@@ -1,4 +1,5 @@
-import type { Kubernetes, Manifest } from '../../cluster/kubernetes/client.ts';
+import type { Kubernetes } from '../../cluster/kubernetes/client.ts';
+import type { Manifest } from '../../cluster/kubernetes/manifest.ts';
 import { Watched } from '../../cluster/kubernetes/watched.ts';
 import { KplayError } from '../../model/errors.ts';
 import { again } from './retry-loop.ts';

@@ -1,5 +1,5 @@
 import * as z from 'zod';
-import type { Manifest } from '../../cluster/kubernetes/client.ts';
+import type { Manifest } from '../../cluster/kubernetes/manifest.ts';
 import type { Plain } from '../../model/module.ts';
 import { digestOf, GROUPS, rolesDigestOf } from './inventory.ts';
 import { BROKEN, type Cluster, type Failure, FINALIZER, type Machine, mayMostLeave, pauseOf, REPLACES } from './resources.ts';

@@ -1,5 +1,6 @@
 import * as z from 'zod';
-import type { Manifest, Resource } from '../../cluster/kubernetes/client.ts';
+import type { Resource } from '../../cluster/kubernetes/client.ts';
+import type { Manifest } from '../../cluster/kubernetes/manifest.ts';
 import type { Plain } from '../../model/module.ts';
 
 const GROUP = 'kplay.dev';

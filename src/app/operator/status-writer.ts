@@ -2,7 +2,8 @@ import { randomBytes } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
 import pLimit from 'p-limit';
 import { ApiError } from '../../cluster/kubernetes/api-error.ts';
-import type { Kubernetes, Manifest, ObjectRef, Resource } from '../../cluster/kubernetes/client.ts';
+import type { Kubernetes, ObjectRef, Resource } from '../../cluster/kubernetes/client.ts';
+import type { Manifest } from '../../cluster/kubernetes/manifest.ts';
 import type { State } from './plan.ts';
 import { asMachine, type Cluster, CLUSTERS, FINALIZER, type Machine, MACHINES } from './resources.ts';
 

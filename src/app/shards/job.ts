@@ -1,7 +1,8 @@
 import { once } from 'node:events';
 import type { Duplex } from 'node:stream';
 import * as z from 'zod';
-import { type Kubernetes, type Manifest, type ObjectRef, PODS } from '../../cluster/kubernetes/client.ts';
+import { type Kubernetes, type ObjectRef, PODS } from '../../cluster/kubernetes/client.ts';
+import type { Manifest } from '../../cluster/kubernetes/manifest.ts';
 import { pollUntil } from '../../cluster/kubernetes/poll.ts';
 import { troublesOf } from '../../cluster/kubernetes/troubles.ts';
 import { KplayError } from '../../model/errors.ts';

@@ -2,13 +2,10 @@ import type { Duplex } from 'node:stream';
 import * as z from 'zod';
 import { KplayError } from '../../model/errors.ts';
 import type { ApiTunnel } from '../../model/api-tunnel.ts';
-import type { Plain } from '../../model/module.ts';
 import { ApiError } from './api-error.ts';
 import { readKubeconfig } from './kubeconfig.ts';
 import { type ApiRequest, Requests, type RequestLimits } from './requests.ts';
-
-/** An object as the API takes and gives it. */
-export type Manifest = { readonly [key: string]: Plain };
+import type { Manifest } from './manifest.ts';
 
 /** One kind of object, and where the API serves it. */
 export interface Resource {

@@ -1,6 +1,6 @@
 import * as z from 'zod';
 import type { Changes } from '../../model/module.ts';
-import type { Manifest } from './client.ts';
+import type { Manifest } from './manifest.ts';
 
 /** Annotations for whoever finds a cordon after its run has ended: its owner, its run, and what the node was before. */
 const OWNER = 'kplay.dev/cordon-owner';

@@ -1,6 +1,6 @@
 import { stringify } from 'yaml';
 import type { Plain } from '../../model/module.ts';
-import type { Manifest } from './client.ts';
+import type { Manifest } from './manifest.ts';
 
 /** Metadata that the server sets, and no definition. */
 const KEPT_BY_SERVER: ReadonlySet<string> = new Set([

@@ -1,7 +1,8 @@
 import type { Changes } from '../../model/module.ts';
 import { extendError, KplayError } from '../../model/errors.ts';
 import { updateObject, getExisting } from './update.ts';
-import { DISRUPTION_BUDGETS, type Kubernetes, type Manifest, NODES, PODS, type ObjectRef } from './client.ts';
+import { DISRUPTION_BUDGETS, type Kubernetes, NODES, PODS, type ObjectRef } from './client.ts';
+import type { Manifest } from './manifest.ts';
 import { cordonChanges, cordonPatch, isCordonRecorded, restorePatch } from './cordon.ts';
 import { evictAll, type EvictOptions } from './evict.ts';
 import { pollUntil } from './poll.ts';

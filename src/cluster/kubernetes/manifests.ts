@@ -1,7 +1,7 @@
 import { KplayError } from '../../model/errors.ts';
 import { toPlain } from '../../ansible/value/plain.ts';
 import { parseYamlAll } from '../../ansible/yaml/parse.ts';
-import type { Manifest } from './client.ts';
+import type { Manifest } from './manifest.ts';
 
 /** The objects in a text of YAML documents; empty documents are none. E_YAML, with the place in `file`. */
 export const parseManifests = (text: string, file: string): readonly Manifest[] =>

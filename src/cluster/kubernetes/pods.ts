@@ -1,6 +1,6 @@
 import * as z from 'zod';
 import { KplayError } from '../../model/errors.ts';
-import type { Manifest } from './client.ts';
+import type { Manifest } from './manifest.ts';
 import { labelSelector, selects } from './labels.ts';
 
 const pod = z.object({

@@ -1,5 +1,5 @@
 import * as z from 'zod';
-import type { Manifest } from './client.ts';
+import type { Manifest } from './manifest.ts';
 
 const count = z.int().default(0);
 const object = z.object({

@@ -5,7 +5,7 @@ import { parseJson } from '../../model/json.ts';
 import type { ApiTunnel } from '../../model/api-tunnel.ts';
 import type { Plain } from '../../model/module.ts';
 import { ApiError, failureStatus } from './api-error.ts';
-import type { Manifest } from './client.ts';
+import type { Manifest } from './manifest.ts';
 import { CHANNELS, forwardedStream } from './forward.ts';
 import type { Access } from './kubeconfig.ts';
 

@@ -1,6 +1,7 @@
 import * as z from 'zod';
 import { ApiError } from './api-error.ts';
-import { type Kubernetes, type Manifest, PODS } from './client.ts';
+import { type Kubernetes, PODS } from './client.ts';
+import type { Manifest } from './manifest.ts';
 
 const why = z.object({ reason: z.string().default(''), message: z.string().default('') });
 const conditions = z.array(why.extend({ type: z.string(), status: z.string() })).default([]);

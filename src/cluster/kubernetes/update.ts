@@ -1,6 +1,7 @@
 import { KplayError } from '../../model/errors.ts';
 import { ApiError } from './api-error.ts';
-import { describeObject, type Kubernetes, type Manifest, type ObjectRef } from './client.ts';
+import { describeObject, type Kubernetes, type ObjectRef } from './client.ts';
+import type { Manifest } from './manifest.ts';
 
 /** Field manager of changes for which the task names none. */
 const FIELD_MANAGER = 'kplay';

@@ -2,7 +2,8 @@ import { isDeepStrictEqual } from 'node:util';
 import * as z from 'zod';
 import { KplayError } from '../../model/errors.ts';
 import { ApiError } from './api-error.ts';
-import type { Kubernetes, Manifest, Resource } from './client.ts';
+import type { Kubernetes, Resource } from './client.ts';
+import type { Manifest } from './manifest.ts';
 import { pollUntil } from './poll.ts';
 
 const named = z.object({ metadata: z.object({ name: z.string(), namespace: z.string().default('') }) });

@@ -1,5 +1,5 @@
 import * as z from 'zod';
-import type { Manifest } from '../../cluster/kubernetes/client.ts';
+import type { Manifest } from '../../cluster/kubernetes/manifest.ts';
 import { KplayError } from '../../model/errors.ts';
 import { isFields } from '../../model/json.ts';
 import type { Controller, Plain } from '../../model/module.ts';

@@ -1,5 +1,6 @@
 import * as z from 'zod';
-import { Kubernetes, type Manifest } from '../../cluster/kubernetes/client.ts';
+import { Kubernetes } from '../../cluster/kubernetes/client.ts';
+import type { Manifest } from '../../cluster/kubernetes/manifest.ts';
 import { withoutSecrets } from '../../cluster/kubernetes/diff-text.ts';
 import type { Fields } from '../../model/module.ts';
 import { any, argsOf, bool, choice, dict, optional, path, str } from '../arguments/args.ts';

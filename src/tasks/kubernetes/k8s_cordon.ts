@@ -1,6 +1,7 @@
 import type * as z from 'zod';
 import { updateObject, getExisting } from '../../cluster/kubernetes/update.ts';
-import { Kubernetes, type Manifest } from '../../cluster/kubernetes/client.ts';
+import { Kubernetes } from '../../cluster/kubernetes/client.ts';
+import type { Manifest } from '../../cluster/kubernetes/manifest.ts';
 import { cordonChanges, cordonPatch, isCordonRecorded, restorePatch } from '../../cluster/kubernetes/cordon.ts';
 import { nodeRef } from '../../cluster/kubernetes/drain.ts';
 import type { Changes } from '../../model/module.ts';

@@ -1,6 +1,7 @@
 import * as z from 'zod';
 import { updateObject, getExisting } from '../../cluster/kubernetes/update.ts';
-import { describeObject, Kubernetes, type Manifest, type ObjectRef } from '../../cluster/kubernetes/client.ts';
+import { describeObject, Kubernetes, type ObjectRef } from '../../cluster/kubernetes/client.ts';
+import type { Manifest } from '../../cluster/kubernetes/manifest.ts';
 import { withoutSecrets } from '../../cluster/kubernetes/diff-text.ts';
 import type { Plain } from '../../model/module.ts';
 import { any, argsOf, choice, optional, str } from '../arguments/args.ts';

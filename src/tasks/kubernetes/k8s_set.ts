@@ -1,5 +1,6 @@
 import type * as z from 'zod';
-import { Kubernetes, type Manifest } from '../../cluster/kubernetes/client.ts';
+import { Kubernetes } from '../../cluster/kubernetes/client.ts';
+import type { Manifest } from '../../cluster/kubernetes/manifest.ts';
 import { isReady } from '../../cluster/kubernetes/ready.ts';
 import { KplayError } from '../../model/errors.ts';
 import type { Change } from '../../model/module.ts';

@@ -1,6 +1,7 @@
 import * as z from 'zod';
 import { updateObject, getExisting } from '../../cluster/kubernetes/update.ts';
-import { Kubernetes, type Manifest } from '../../cluster/kubernetes/client.ts';
+import { Kubernetes } from '../../cluster/kubernetes/client.ts';
+import type { Manifest } from '../../cluster/kubernetes/manifest.ts';
 import { nodeRef } from '../../cluster/kubernetes/drain.ts';
 import { argsOf, bool, choice, optional, str } from '../arguments/args.ts';
 import { defineApi } from '../arguments/define.ts';

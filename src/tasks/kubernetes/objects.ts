@@ -1,12 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
-import {
-  type ApplyOptions,
-  type Kubernetes,
-  type Manifest,
-  type ObjectRef,
-  type Resource,
-  objectTitle,
-} from '../../cluster/kubernetes/client.ts';
+import { type ApplyOptions, type Kubernetes, type ObjectRef, type Resource, objectTitle } from '../../cluster/kubernetes/client.ts';
+import type { Manifest } from '../../cluster/kubernetes/manifest.ts';
 import { ApiError } from '../../cluster/kubernetes/api-error.ts';
 import { definedFields, diffTexts } from '../../cluster/kubernetes/diff-text.ts';
 import { pollUntil } from '../../cluster/kubernetes/poll.ts';

@@ -1,5 +1,6 @@
 import * as z from 'zod';
-import type { Kubernetes, Manifest, ObjectRef } from '../../cluster/kubernetes/client.ts';
+import type { Kubernetes, ObjectRef } from '../../cluster/kubernetes/client.ts';
+import type { Manifest } from '../../cluster/kubernetes/manifest.ts';
 import { KplayError } from '../../model/errors.ts';
 import type { Definition } from './definitions.ts';
 

@@ -1,4 +1,5 @@
-import type { Kubernetes, Manifest } from '../../cluster/kubernetes/client.ts';
+import type { Kubernetes } from '../../cluster/kubernetes/client.ts';
+import type { Manifest } from '../../cluster/kubernetes/manifest.ts';
 import { type PollLimits, pollUntil } from '../../cluster/kubernetes/poll.ts';
 import { type Condition, isReady } from '../../cluster/kubernetes/ready.ts';
 import { troublesOf } from '../../cluster/kubernetes/troubles.ts';

@@ -3,7 +3,7 @@ import { type Node, NODE_FORMAT, parseNode } from '../../hosts/probes/stat.ts';
 import { raw, sh } from '../../hosts/shell/sh.ts';
 import { applyAttributes } from '../files/attributes.ts';
 import { replaceWithBody, splitFields } from './http.ts';
-import type { UriArgs } from './uri.ts';
+import type { UriArgs } from './uri-args.ts';
 
 /** Where the host has saved a response's body. */
 export interface SavedBody {

@@ -1,4 +1,4 @@
-import type { Manifest } from '../../../src/cluster/kubernetes/client.ts';
+import type { Manifest } from '../../../src/cluster/kubernetes/manifest.ts';
 import { asCluster, asMachine, type Cluster, type Machine } from '../../../src/app/operator/resources.ts';
 import type { Node } from '../../../src/app/operator/plan.ts';
 

@@ -1,4 +1,4 @@
-import type { Manifest } from '../../../src/cluster/kubernetes/client.ts';
+import type { Manifest } from '../../../src/cluster/kubernetes/manifest.ts';
 import type { Cluster } from '../../cluster/kubernetes/_cluster.ts';
 
 /** Where the API has Clusters and Machines. */

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
-import type { Manifest } from '../../../src/cluster/kubernetes/client.ts';
+import type { Manifest } from '../../../src/cluster/kubernetes/manifest.ts';
 import { everywhere, HOSTS, lab, LAB, NETWORK, NEW, OLD, on } from '../../cluster/_cluster.ts';
 import { type Cluster, startCluster } from '../../cluster/kubernetes/_cluster.ts';
 import { conditionOf, declare, MERGE, OURS } from './_objects.ts';

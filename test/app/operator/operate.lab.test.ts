@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
-import { Kubernetes, type Manifest } from '../../../src/cluster/kubernetes/client.ts';
+import { Kubernetes } from '../../../src/cluster/kubernetes/client.ts';
+import type { Manifest } from '../../../src/cluster/kubernetes/manifest.ts';
 import { KplayError } from '../../../src/model/errors.ts';
 import type { Hands } from '../../../src/app/operator/cluster-operator.ts';
 import { operate } from '../../../src/app/operator/operate.ts';

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { type ImageSet, images, labHere } from '../../../src/lab/index.ts';
-import type { Manifest } from '../../../src/cluster/kubernetes/client.ts';
+import type { Manifest } from '../../../src/cluster/kubernetes/manifest.ts';
 import type { Plain } from '../../../src/model/module.ts';
 import { freePort } from '../../hosts/transport/_keys.ts';
 

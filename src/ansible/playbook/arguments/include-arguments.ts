@@ -1,5 +1,5 @@
 import type { Source } from '../../../model/source.ts';
-import type { Action } from '../action.ts';
+import type { Action } from '../types.ts';
 import type { TaskContext } from '../compilation.ts';
 import type { DiagnosticCollector } from '../diagnostics.ts';
 import { Fields, asText, toNode } from '../fields.ts';

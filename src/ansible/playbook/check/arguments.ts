@@ -9,7 +9,7 @@ import { unresolvedMessage } from '../action.ts';
 import { argumentMessage } from '../arguments/argument-message.ts';
 import type { Task } from '../types.ts';
 import { canonical, literal, moduleOf } from '../whose-module.ts';
-import type { Visit } from './survey.ts';
+import type { Visit } from './report.ts';
 import { sourceOfArgument } from './location.ts';
 import { certainlyRuns, report } from './report.ts';
 

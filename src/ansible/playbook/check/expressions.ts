@@ -8,7 +8,7 @@ import type { Inspection } from '../options.ts';
 import type { Located, Play, Task } from '../types.ts';
 import { sourceInValue } from './location.ts';
 import { certainlyRuns, loopCertainlyRuns, report } from './report.ts';
-import type { Visit } from './survey.ts';
+import type { Visit } from './report.ts';
 import { moduleOf } from '../whose-module.ts';
 
 /** A template or condition of a task that could be looked at. */

@@ -11,7 +11,7 @@ import type { Located, Task } from '../types.ts';
 import { inspect } from './expressions.ts';
 import { positionOf } from './location.ts';
 import { certainlyRuns, report } from './report.ts';
-import type { Visit } from './survey.ts';
+import type { Visit } from './report.ts';
 
 /** A file of the controller that a task names literally. */
 interface Named {

@@ -8,7 +8,7 @@ import { checkHosts, checkNames, definitions } from './names.ts';
 import { checkNotify } from './notify.ts';
 import { certainlyRuns } from './report.ts';
 import { survey } from './survey.ts';
-import type { Visit } from './survey.ts';
+import type { Visit } from './report.ts';
 
 /** What Ansible notices of a play before it looks for hosts. */
 export const checkPlays = (plays: readonly Play[], compilation: Compilation): void => {

@@ -4,7 +4,7 @@ import type { Compilation } from '../compilation.ts';
 import { isTemplate, scalarText } from '../fields.ts';
 import type { Located, Play, Task } from '../types.ts';
 import { report } from './report.ts';
-import type { Visit } from './survey.ts';
+import type { Visit } from './report.ts';
 
 type Type = 'bool' | 'int' | 'float';
 const BOOL = /^(?:y|yes|on|1|true|t|1\.0|n|no|off|0|false|f|0\.0)$/i;

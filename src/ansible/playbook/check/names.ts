@@ -14,7 +14,8 @@ import type { InspectedExpression } from './expressions.ts';
 import type { TemplateFile } from './files.ts';
 import { sourceInFile, sourceOfWord } from './location.ts';
 import { certainlyRuns } from './report.ts';
-import type { Survey, Visit } from './survey.ts';
+import type { Survey } from './survey.ts';
+import type { Visit } from './report.ts';
 import { moduleOf } from '../whose-module.ts';
 
 /** Every name that anything in the playbook may define; undefined when something may define names that cannot be seen. */

@@ -2,7 +2,7 @@ import type { Compilation } from '../compilation.ts';
 import { asText, isTemplate } from '../fields.ts';
 import { didYouMean } from '../../../model/text/nearest.ts';
 import type { Play, Task } from '../types.ts';
-import type { Visit } from './survey.ts';
+import type { Visit } from './report.ts';
 
 /** What a handler answers to. */
 const callsOf = ({ name, role, listen }: Task): readonly string[] => {

@@ -2,8 +2,21 @@ import type { ErrorCode } from '../../../model/errors.ts';
 import type { Source } from '../../../model/source.ts';
 import type { Compilation } from '../compilation.ts';
 import { isTemplate } from '../fields.ts';
-import type { Task } from '../types.ts';
-import type { Visit } from './survey.ts';
+import type { Play, Task } from '../types.ts';
+
+/** A task of the playbook, with what is known about the way to it. */
+export interface Visit {
+  readonly task: Task;
+  readonly play: Play;
+  readonly handler: boolean;
+  /**
+   * Every run that does not fail before comes to this task, and fails if it fails. Its `when` (merged into the task) and its loop may still
+   * keep it from running: see `certainlyRuns`.
+   */
+  readonly certainlyReached: boolean;
+  /** A task before it may have written a file on the controller. */
+  readonly afterControllerWrite: boolean;
+}
 
 /** Whether every run that gets this far evaluates the task's arguments, and fails if they do. */
 export const certainlyRuns = ({ certainlyReached, task }: Visit): boolean =>

@@ -9,22 +9,9 @@ import { isStatement } from '../modules.ts';
 import { findIncludedTasks } from '../paths.ts';
 import { isSelected } from '../select.ts';
 import type { Node, Play, Task } from '../types.ts';
-import { loopCertainlyRuns } from './report.ts';
+import { loopCertainlyRuns, type Visit } from './report.ts';
 import { ControllerWrites } from './controller-writes.ts';
 
-/** A task of the playbook, with what is known about the way to it. */
-export interface Visit {
-  readonly task: Task;
-  readonly play: Play;
-  readonly handler: boolean;
-  /**
-   * Every run that does not fail before comes to this task, and fails if it fails. Its `when` (merged into the task) and its loop may still
-   * keep it from running: see `certainlyRuns`.
-   */
-  readonly certainlyReached: boolean;
-  /** A task before it may have written a file on the controller. */
-  readonly afterControllerWrite: boolean;
-}
 export interface Survey {
   readonly visits: readonly Visit[];
   /** Every dynamic include could be followed, so that no tasks are missing. */

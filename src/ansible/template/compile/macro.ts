@@ -4,7 +4,8 @@ import { evaluationError } from '../../value/errors.ts';
 import { PyObject, Tuple, Undefined, type Value } from '../../value/value.ts';
 import type { Signature, Statement, StatementOf } from '../language/ast.ts';
 import { compileArguments, compileExpression, type Evaluate } from './expression.ts';
-import { renderBody, type Execute, type TemplateCompilation } from '../compiled-template.ts';
+import { renderBody, type TemplateCompilation } from '../compiled-template.ts';
+import type { Execute } from '../evaluation.ts';
 import { requireAllDefined } from '../result.ts';
 import type { Frame } from '../evaluation.ts';
 

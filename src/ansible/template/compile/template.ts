@@ -2,7 +2,9 @@ import type { Statement, StatementOf } from '../language/ast.ts';
 import * as flow from './flow.ts';
 import * as layout from './layout.ts';
 import { compileCallBlock, compileMacro } from './macro.ts';
-import { type Execute, isOutputSuppressed, type Template, type TemplateCompilation } from '../compiled-template.ts';
+import { isOutputSuppressed, type TemplateCompilation } from '../compiled-template.ts';
+import type { Execute } from '../evaluation.ts';
+import type { Template } from '../evaluation.ts';
 import { surveyNames } from '../language/names.ts';
 import type { Block, TemplateServices } from '../evaluation.ts';
 

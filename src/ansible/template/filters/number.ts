@@ -7,16 +7,7 @@ import { isInteger, isNumber, isText, textOf, toNumber, isTruthy, typeName } fro
 import { repr, str } from '../../value/repr.ts';
 import { Float, type Value } from '../../value/value.ts';
 import { type Filters, defineFilter } from './define.ts';
-
-const FLOAT = /^[+-]?(?:(?:\d(?:_?\d)*\.?(?:\d(?:_?\d)*)?|\.\d(?:_?\d)*)(?:e[+-]?\d+)?|inf(?:inity)?|nan)$/i;
-/** Python's float(text); undefined where it raises. */
-export const parseFloatText = (text: string): number | undefined => {
-  const clean = text.trim();
-  if (!FLOAT.test(clean)) return undefined;
-  if (/nan$/i.test(clean)) return Number.NaN;
-  if (/inf/i.test(clean)) return clean.startsWith('-') ? -Infinity : Infinity;
-  return Number(clean.replaceAll('_', ''));
-};
+import { parseFloatText } from '../../value/text/parse-float.ts';
 
 const DIGITS: Readonly<Record<number, string>> = { 2: '0b', 8: '0o', 16: '0x' };
 /** Python's int(text, base); undefined where it raises. */

@@ -6,7 +6,7 @@ import { toJson } from '../../value/json.ts';
 import { isDict, isInteger, isList, isNumber, isText, textOf, toNumber } from '../../value/kinds.ts';
 import { str } from '../../value/repr.ts';
 import { Float, type Value } from '../../value/value.ts';
-import { parseFloatText } from '../filters/number.ts';
+import { parseFloatText } from '../../value/text/parse-float.ts';
 import { type Expression, identity } from './evaluate.ts';
 
 /** What a function is called with: a value, or `&expression`. */

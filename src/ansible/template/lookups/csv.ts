@@ -3,7 +3,7 @@ import { isInteger, isText, textOf } from '../../value/kinds.ts';
 import { str } from '../../value/repr.ts';
 import type { Value } from '../../value/value.ts';
 import type { EvaluationContext } from '../evaluation.ts';
-import type { Lookup } from './define.ts';
+import type { Lookup } from '../evaluation.ts';
 import { readText } from './search.ts';
 import { wordsOf } from './words.ts';
 

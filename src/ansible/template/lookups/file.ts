@@ -9,7 +9,8 @@ import { Undefined, type Value } from '../../value/value.ts';
 import { playbookResult } from '../result.ts';
 import type { EvaluationContext } from '../evaluation.ts';
 import { csvfile } from './csv.ts';
-import type { Lookup, Lookups } from './define.ts';
+import type { Lookups } from './define.ts';
+import type { Lookup } from '../evaluation.ts';
 import { ini } from './ini.ts';
 import { findFile, searchFolders } from './search.ts';
 

@@ -7,7 +7,7 @@ import { markTainted } from '../../value/scope.ts';
 import { Undefined, type Value } from '../../value/value.ts';
 import { firstUndefined } from '../native-result.ts';
 import type { EvaluationContext } from '../evaluation.ts';
-import type { Lookup } from './define.ts';
+import type { Lookup } from '../evaluation.ts';
 import { fileLookups } from './file.ts';
 import { listLookups } from './list.ts';
 import { password } from './password.ts';

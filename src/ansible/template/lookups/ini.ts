@@ -4,7 +4,7 @@ import { isText, textOf, isTruthy } from '../../value/kinds.ts';
 import { str } from '../../value/repr.ts';
 import type { Value } from '../../value/value.ts';
 import type { EvaluationContext } from '../evaluation.ts';
-import type { Lookup } from './define.ts';
+import type { Lookup } from '../evaluation.ts';
 import { readText } from './search.ts';
 
 type Section = Map<string, string | null>;

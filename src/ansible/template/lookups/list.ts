@@ -6,7 +6,8 @@ import { str } from '../../value/repr.ts';
 import { Tuple, type Value } from '../../value/value.ts';
 import { pythonRegex } from '../../value/text/python-regex.ts';
 import type { EvaluationContext } from '../evaluation.ts';
-import type { Lookup, Lookups } from './define.ts';
+import type { Lookups } from './define.ts';
+import type { Lookup } from '../evaluation.ts';
 import { subelements } from './subelements.ts';
 
 /** One level, as with_items. */

@@ -8,7 +8,7 @@ import type { Value } from '../../value/value.ts';
 import { cryptPassword, randomSalt, usualIdent, usualSaltSize } from '../crypt/index.ts';
 import { randomBelow } from '../random.ts';
 import type { EvaluationContext } from '../evaluation.ts';
-import type { Lookup } from './define.ts';
+import type { Lookup } from '../evaluation.ts';
 
 const LOWER = 'abcdefghijklmnopqrstuvwxyz';
 const UPPER = LOWER.toUpperCase();

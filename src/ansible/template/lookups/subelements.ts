@@ -2,7 +2,7 @@ import { evaluationError } from '../../value/errors.ts';
 import { isDict, isList, isSequence, isText, isTruthy, textOf } from '../../value/kinds.ts';
 import { str } from '../../value/repr.ts';
 import { type Dict, Tuple, type Value } from '../../value/value.ts';
-import type { Lookup } from './define.ts';
+import type { Lookup } from '../evaluation.ts';
 
 const wrongTerms = (message = ''): Error => evaluationError(`subelements lookup expects a list of two or three items, ${message}`);
 

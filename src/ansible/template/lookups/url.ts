@@ -5,7 +5,7 @@ import { str } from '../../value/repr.ts';
 import { splitLines } from '../../value/text/methods.ts';
 import type { Value } from '../../value/value.ts';
 import type { Redirects, WebRequest } from '../io.ts';
-import type { Lookup } from './define.ts';
+import type { Lookup } from '../evaluation.ts';
 
 const TIMEOUT_S = 10;
 const REDIRECTS: Readonly<Record<string, Redirects>> = { all: 'all', yes: 'all', urllib2: 'all', safe: 'all', none: 'none', no: 'none' };

@@ -5,7 +5,7 @@ import type { NamedArguments } from '../../value/call.ts';
 import { isTruthy } from '../../value/kinds.ts';
 import type { Value } from '../../value/value.ts';
 import type { EvaluationContext, Filter, Test } from '../evaluation.ts';
-import type { Lookup } from '../lookups/define.ts';
+import type { Lookup } from '../evaluation.ts';
 
 /** Where the plugins of a kind are, in the folder of a playbook or role. */
 const FOLDERS: Readonly<Record<PluginKind, string>> = { filter: 'filter_plugins', test: 'test_plugins', lookup: 'lookup_plugins' };
