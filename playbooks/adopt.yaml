@@ -8,7 +8,7 @@
     - name: ask the cluster
       include_role:
         name: adopt
-        tasks_from: cluster
+        tasks_from: discover
 
 - name: see how it is set up
   hosts: etcds:masters:nodes
@@ -18,7 +18,7 @@
     - name: look at each host
       include_role:
         name: adopt
-        tasks_from: host
+        tasks_from: inspect-host
 
 - name: keep it
   hosts: masters
@@ -28,7 +28,7 @@
     - name: write its inventory
       include_role:
         name: adopt
-        tasks_from: written
+        tasks_from: write-inventory
 
 # site.yaml does the same, and finds it done.
 - name: see that it works
@@ -38,4 +38,4 @@
     - name: ask for a page from every node
       include_role:
         name: adopt
-        tasks_from: proven
+        tasks_from: smoke-test

@@ -9,7 +9,7 @@
     - name: know who can open it
       include_role:
         name: backup
-        tasks_from: readable
+        tasks_from: check-encryption
 
 - import_playbook: etcd-backup.yaml
 
@@ -21,7 +21,7 @@
     - name: try what was saved
       include_role:
         name: etcd
-        tasks_from: tried
+        tasks_from: test-snapshot
       when: inventory_hostname == etcd_source and not ansible_check_mode
 
     - name: put everything into one file

@@ -7,7 +7,7 @@
     - name: make sure that somebody named the nodes
       include_role:
         name: cordon
-        tasks_from: named
+        tasks_from: require-nodes
 
     - name: find the API
       include_role:

@@ -16,7 +16,7 @@
     - name: ask the cluster
       include_role:
         name: etcd
-        tasks_from: replaceable
+        tasks_from: check-replace
 
     - name: snapshot before anything is touched
       include_role:

@@ -8,7 +8,7 @@
     - name: see what can be restored
       include_role:
         name: etcd
-        tasks_from: choices
+        tasks_from: list-snapshots
 
     - name: refuse to guess
       assert:
@@ -25,7 +25,7 @@
     - name: Check that the snapshot exists
       include_role:
         name: etcd
-        tasks_from: restorable
+        tasks_from: check-snapshot
       vars:
         etcd_chosen: "{{ snapshot }}"
       when: etcd_unfinished == ''
@@ -56,14 +56,14 @@
         - name: have the snapshot
           include_role:
             name: etcd
-            tasks_from: chosen
+            tasks_from: distribute-snapshot
           vars:
             etcd_chosen: "{{ snapshot }}"
 
         - name: make the new data
           include_role:
             name: etcd
-            tasks_from: prepare
+            tasks_from: restore-data
           vars:
             etcd_chosen: "{{ snapshot }}"
 
@@ -79,7 +79,7 @@
         - name: end the API server
           include_role:
             name: component
-            tasks_from: leave
+            tasks_from: remove
           vars:
             component_name: kube-apiserver
             component_pattern: none
@@ -94,12 +94,12 @@
         - name: begin with the new data
           include_role:
             name: etcd
-            tasks_from: begin
+            tasks_from: start-restored
 
         - name: remember which cluster it is now
           include_role:
             name: etcd
-            tasks_from: record
+            tasks_from: record-cluster-id
 
 # They would go on with what they have seen, of which some never was.
 - name: have those that remember the old data begin anew, too
@@ -123,4 +123,4 @@
     - name: forget that it was under way
       include_role:
         name: etcd
-        tasks_from: restored
+        tasks_from: finish-restore

@@ -21,7 +21,7 @@
     - name: refuse to fence a node that works
       include_role:
         name: node
-        tasks_from: dead
+        tasks_from: check-dead
       vars:
         node_lost: "{{ hostvars[storage_lost].node_name | default(storage_lost) }}"
 

@@ -43,7 +43,7 @@
     - name: start anew who has read another kubeconfig
       include_role:
         name: component
-        tasks_from: readers
+        tasks_from: restart-stale-controllers
       when: kube_pattern | default('') == 'adopted' and inventory_hostname in groups['masters']
 
 - name: etcd
@@ -61,7 +61,7 @@
     - name: have someone who runs pods
       include_role:
         name: node
-        tasks_from: first
+        tasks_from: bootstrap-kubelet
       when: kube_runs_pods
   roles:
     - role: loadbalancer

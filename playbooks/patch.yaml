@@ -35,13 +35,13 @@
     - name: see what there is to upgrade
       include_role:
         name: runtime
-        tasks_from: outdated
+        tasks_from: find-updates
 
     # An upgrade takes packages off hold, and the run may have been cut off before they were held again.
     - name: keep the runtime from being restarted by its own upgrade
       include_role:
         name: runtime
-        tasks_from: held
+        tasks_from: hold-packages
       when: runtime_hold | default(true) | bool
 
     - name: find the API
@@ -72,7 +72,7 @@
             - name: upgrade its packages
               include_role:
                 name: runtime
-                tasks_from: patched
+                tasks_from: upgrade-packages
               when: runtime_outdated | length > 0
 
             - name: reboot

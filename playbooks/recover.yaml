@@ -14,7 +14,7 @@
     - name: put back what the controller needs
       include_role:
         name: backup
-        tasks_from: opened
+        tasks_from: extract
 
 - import_playbook: etcd-restore.yaml
   vars:
@@ -28,5 +28,5 @@
     - name: forget them
       include_role:
         name: node
-        tasks_from: forget
+        tasks_from: delete-stale-nodes
       run_once: true

@@ -14,7 +14,7 @@
     - name: see who that is
       include_role:
         name: component
-        tasks_from: stale
+        tasks_from: find-stale-processes
 
     - name: members of etcd
       guard: etcd_quorum
@@ -23,7 +23,7 @@
         - name: start it anew
           include_role:
             name: component
-            tasks_from: again
+            tasks_from: restart-process
           vars:
             component_process: etcd
 
@@ -34,7 +34,7 @@
         - name: start it anew
           include_role:
             name: component
-            tasks_from: again
+            tasks_from: restart-process
           vars:
             component_process: kube-apiserver
 
@@ -50,7 +50,7 @@
         - name: start it anew
           include_role:
             name: component
-            tasks_from: again
+            tasks_from: restart-process
           loop: "{{ component_began.stdout_lines | difference(['etcd', 'haproxy', 'kube-apiserver']) }}"
           loop_control:
             loop_var: component_process

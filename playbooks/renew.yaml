@@ -16,7 +16,7 @@
     - name: make them, and trust both
       include_role:
         name: pki
-        tasks_from: succession
+        tasks_from: rotate-ca
       vars:
         pki_step: trusted
       when: renew | default('') == 'authorities'
@@ -24,7 +24,7 @@
     - name: know whether authorities change
       include_role:
         name: pki
-        tasks_from: changing
+        tasks_from: rotation-state
 
 - import_playbook: renew-hosts.yaml
   vars: &vars
@@ -39,7 +39,7 @@
     - name: take over
       include_role:
         name: pki
-        tasks_from: succession
+        tasks_from: rotate-ca
       vars:
         pki_step: tokens
       when: renew_is_changing and not renew_has_tokens
@@ -60,12 +60,12 @@
         - name: have everything in the cluster trust both
           include_role:
             name: pki
-            tasks_from: pods
+            tasks_from: restart-workloads
 
         - name: let the new ones sign
           include_role:
             name: pki
-            tasks_from: succession
+            tasks_from: rotate-ca
           vars:
             pki_step: sign
 
@@ -81,7 +81,7 @@
     - name: trust the new ones only
       include_role:
         name: pki
-        tasks_from: succession
+        tasks_from: rotate-ca
       vars:
         pki_step: forgotten
       when: renew_is_changing
@@ -97,7 +97,7 @@
     - name: all is as ever
       include_role:
         name: pki
-        tasks_from: succession
+        tasks_from: rotate-ca
       vars:
         pki_step: done
       when: renew_is_changing

@@ -21,7 +21,7 @@
     - name: Check that the cluster runs the inventory's version
       include_role:
         name: cluster
-        tasks_from: joinable
+        tasks_from: check-join-version
 
     - name: Check that the host can join the cluster
       include_role:
@@ -37,7 +37,7 @@
     - name: refuse to replace a host that works by another one
       include_role:
         name: node
-        tasks_from: dead
+        tasks_from: check-dead
       vars:
         node_lost: "{{ lost }}"
       when: replace_moves
@@ -53,7 +53,7 @@
         - name: ask the other members
           include_role:
             name: etcd
-            tasks_from: replaceable
+            tasks_from: check-replace
           vars:
             etcd_lost: "{{ lost }}"
             etcd_forced: "{{ not replace_moves }}"
@@ -69,7 +69,7 @@
             - name: remove the member
               include_role:
                 name: etcd
-                tasks_from: ask
+                tasks_from: membership
               vars:
                 etcd_rank: absent
                 etcd_name: "{{ lost }}"

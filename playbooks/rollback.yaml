@@ -9,7 +9,7 @@
     - name: ask the API servers
       include_role:
         name: masters
-        tasks_from: upgradable
+        tasks_from: prepare-upgrade
 
 - name: make sure that etcd has a way back
   hosts: etcds
@@ -18,7 +18,7 @@
     - name: ask the cluster
       include_role:
         name: etcd
-        tasks_from: upgradable
+        tasks_from: prepare-upgrade
 
 - import_playbook: upgrade-nodes.yaml
 

@@ -55,14 +55,14 @@
     - name: find a member that takes requests
       include_role:
         name: etcd
-        tasks_from: source
+        tasks_from: find-healthy-member
       vars:
         etcd_unasked: "{{ leaving.split(',') }}"
 
     - name: leave
       include_role:
         name: etcd
-        tasks_from: ask
+        tasks_from: membership
       vars:
         etcd_rank: absent
 

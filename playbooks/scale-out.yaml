@@ -14,7 +14,7 @@
     - name: Check that the cluster runs the inventory's version
       include_role:
         name: cluster
-        tasks_from: joinable
+        tasks_from: check-join-version
   roles:
     - role: preflight
       preflight_founds: false
@@ -52,7 +52,7 @@
     - name: find a member that takes requests
       include_role:
         name: etcd
-        tasks_from: source
+        tasks_from: find-healthy-member
       vars:
         etcd_unasked: "{{ new.split(',') }}"
 
@@ -80,7 +80,7 @@
     - name: have someone who runs pods
       include_role:
         name: node
-        tasks_from: first
+        tasks_from: bootstrap-kubelet
       when: kube_runs_pods
   roles:
     - loadbalancer

@@ -8,12 +8,12 @@
     - name: see what there is
       include_role:
         name: wipe
-        tasks_from: look
+        tasks_from: inspect
 
     - name: refuse a cluster that nobody named
       include_role:
         name: wipe
-        tasks_from: named
+        tasks_from: confirm
 
 - name: keep what it knows
   hosts: etcds
@@ -22,7 +22,7 @@
     - name: ask which cluster it is
       include_role:
         name: etcd
-        tasks_from: meant
+        tasks_from: check-cluster-id
       when: wipe_has_etcd
 
     - name: back it up

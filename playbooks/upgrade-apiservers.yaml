@@ -7,7 +7,7 @@
     - name: ask the API servers
       include_role:
         name: masters
-        tasks_from: upgradable
+        tasks_from: prepare-upgrade
 
 - name: upgrade the API servers, one at a time
   hosts: masters
@@ -34,5 +34,5 @@
     - name: make sure that it is what was asked for
       include_role:
         name: masters
-        tasks_from: version
+        tasks_from: verify-version
       when: not ansible_check_mode

@@ -7,7 +7,7 @@
     - name: ask the API servers
       include_role:
         name: masters
-        tasks_from: upgradable
+        tasks_from: prepare-upgrade
 
     # In a check the API servers, whose turn came before, are still what they were.
     - name: refuse controllers that are too new or too old for an API server

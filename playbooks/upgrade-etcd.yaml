@@ -7,7 +7,7 @@
     - name: ask the cluster
       include_role:
         name: etcd
-        tasks_from: upgradable
+        tasks_from: prepare-upgrade
 
     - name: Lock the artifacts of the new version
       include_role:
@@ -51,7 +51,7 @@
     - name: make sure that it is what was asked for
       include_role:
         name: etcd
-        tasks_from: version
+        tasks_from: verify-version
       when: inventory_hostname != etcd_leader and not ansible_check_mode
 
 # With the last member the cluster's version rises, and there is no way back: so nothing is rolled back here.

@@ -7,7 +7,7 @@
     - name: ask the API
       include_role:
         name: node
-        tasks_from: upgradable
+        tasks_from: prepare-upgrade
 
 - name: upgrade the nodes
   hosts: masters:nodes
@@ -57,7 +57,7 @@
         - name: make sure that it is what was asked for
           include_role:
             name: node
-            tasks_from: version
+            tasks_from: verify-version
           when: not ansible_check_mode
 
         - name: make sure that it is healthy

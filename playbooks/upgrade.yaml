@@ -16,7 +16,7 @@
     - name: Check that the API servers can be upgraded
       include_role:
         name: masters
-        tasks_from: planned
+        tasks_from: check-upgrade-plan
       when: "'masters' in group_names and ansible_limit | default('') not in ['etcds', 'nodes']"
 
 - import_playbook: upgrade-etcd.yaml

@@ -48,7 +48,7 @@ describe('debian13', () => {
   });
 
   test("the runtime's packages are held", async () => {
-    expect(await changed({ role: 'runtime/held runtime/outdated', that: 'not runtime_wants_boot' })).toBe(1);
+    expect(await changed({ role: 'runtime/hold-packages runtime/find-updates', that: 'not runtime_wants_boot' })).toBe(1);
     expect(await h1('apt-mark showhold')).toBe('containerd\ndocker.io\nrunc');
   });
 });
@@ -152,13 +152,13 @@ createrepo_c --quiet .`);
     expect(await changed({ role: 'host/packages', vars: repository })).toMatch(/GPG|not signed/);
     expect(await changed({ role: 'host/packages', vars: { ...repository, runtime_repository_trusted: true } })).toBe(2);
 
-    expect(await changed({ role: 'runtime/held' })).toBe(1);
-    expect(await changed({ role: 'runtime/held' })).toBe(0);
+    expect(await changed({ role: 'runtime/hold-packages' })).toBe(1);
+    expect(await changed({ role: 'runtime/hold-packages' })).toBe(0);
     expect(await h1('grep exclude /etc/dnf/dnf.conf')).toMatch(/^exclude=containerd.io .*sample$/);
     const version = "rpm -q --queryformat '%{VERSION}' containerd.io";
     expect(await h1(`dnf -qy upgrade >/dev/null && ${version}`)).toMatch(/^1\./);
-    expect(await changed({ role: 'runtime/outdated', that: "runtime_outdated == ['containerd.io']" })).toBe(0);
-    expect(await changed({ role: 'runtime/outdated runtime/patched', that: 'runtime_outdated == []' })).toBe(1);
+    expect(await changed({ role: 'runtime/find-updates', that: "runtime_outdated == ['containerd.io']" })).toBe(0);
+    expect(await changed({ role: 'runtime/find-updates runtime/patched', that: 'runtime_outdated == []' })).toBe(1);
     expect(await h1(version)).toBe('99');
   });
 
@@ -166,8 +166,8 @@ createrepo_c --quiet .`);
     const install = (release: string, directory: string): Promise<string> =>
       h1(`cd $(mktemp -d); ${rpm('kernel-core', '5.14.0', release, `/lib/modules/${directory}/vmlinuz`)}; sleep 1; rpm -i */*.rpm`);
     await install('427.el9', '$(uname -r)');
-    expect(await changed({ role: 'runtime/outdated', that: 'not runtime_wants_boot' })).toBe(0);
+    expect(await changed({ role: 'runtime/find-updates', that: 'not runtime_wants_boot' })).toBe(0);
     await install('427.13.1.el9_4', 'newer');
-    expect(await changed({ role: 'runtime/outdated', that: 'runtime_wants_boot' })).toBe(0);
+    expect(await changed({ role: 'runtime/find-updates', that: 'runtime_wants_boot' })).toBe(0);
   });
 });

@@ -124,7 +124,7 @@ test("a process of the same name in a user's pod is not taken for the component"
     [`var/log/pods/kube-system_kube-proxy-b_${system}/0.log`]: '',
     [`var/log/pods/shop_kube-proxy_${user}/0.log`]: '',
   });
-  const own = (await render('component', 'own.j2')).replace(/\/(proc|var\/log)\//g, `${root}/$1/`);
+  const own = (await render('component', 'own-pids.sh.j2')).replace(/\/(proc|var\/log)\//g, `${root}/$1/`);
   expect(execFileSync('sh', ['-c', `pidof() { echo 1 2 3; }\n${own}\nown kube-proxy`], { encoding: 'utf8' })).toBe('1\n2\n');
 });
 

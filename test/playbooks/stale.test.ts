@@ -18,7 +18,7 @@ test("a cluster's haproxy has to read another certificate, also beside a younger
 - hosts: localhost
   gather_facts: false
   tasks:
-    - include_role: { name: component, tasks_from: stale }
+    - include_role: { name: component, tasks_from: find-stale-processes }
     - debug: { msg: 'began before: {{ component_began.stdout }}.' }`,
   });
   const program = join(dir, name);

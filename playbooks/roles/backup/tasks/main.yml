@@ -2,7 +2,7 @@
 - name: know what the cluster is called
   include_role:
     name: pki
-    tasks_from: name
+    tasks_from: cluster-name
 
 - name: give it a name
   set_fact:
@@ -60,7 +60,7 @@
       when: backup_stage.path is defined
 
 - name: take old ones away
-  include_tasks: old.yml
+  include_tasks: prune.yml
   args:
     apply:
       delegate_to: localhost
@@ -69,7 +69,7 @@
     backup_place: "{{ backup_to }}"
 
 - name: keep copies elsewhere
-  include_tasks: away.yml
+  include_tasks: copy-to-host.yml
   args:
     apply:
       delegate_to: "{{ backup_host }}"

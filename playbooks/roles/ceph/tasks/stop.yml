@@ -1,7 +1,7 @@
 - name: give up ceph-{{ ceph_daemon }}
   include_role:
     name: component
-    tasks_from: leave
+    tasks_from: remove
   vars:
     component_name: ceph-{{ ceph_daemon }}
     component_pattern: none

@@ -57,7 +57,7 @@ kube_master_names: >-
 kube_service_start: "{{ kube_service_cidr | regex_replace('[0-9]+/.*$', '') }}"
 kube_service_offset: "{{ kube_service_cidr.split('/')[0].split('.')[-1] }}"
 
-# How each component proves that it works, in the words of component/templates/ask.j2. An address that no API server is behind is held by nobody;
+# How each component proves that it works, in the words of component/templates/probe.sh.j2. An address that no API server is behind is held by nobody;
 # who holds it is told beside.
 kube_master_proofs: "{{ kube_proofs_of_master | dict2items | rejectattr('key', 'in', kube_elsewhere) | items2dict }}"
 kube_node_proofs: "{{ kube_proofs_of_node | dict2items | rejectattr('key', 'in', kube_elsewhere) | items2dict }}"

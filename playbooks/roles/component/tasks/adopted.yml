@@ -7,7 +7,7 @@
   check_mode: false
 
 - name: start anew what does not work
-  include_tasks: pod-again.yml
+  include_tasks: restart-pod.yml
   when: component_again
 
 - name: run another {{ component_name }}

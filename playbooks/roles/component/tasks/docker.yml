@@ -6,7 +6,7 @@
   when: component_log_options is not defined
 
 - name: give up another pattern
-  include_tasks: leave.yml
+  include_tasks: remove.yml
 
 - name: run {{ component_name }} in docker
   docker_run:

@@ -1,7 +1,7 @@
 # haproxy's first process starts others, which take over its sockets: nobody is refused. Those of before stay until their connections end.
 - name: have haproxy read its files again
   shell: |
-    {{ lookup('template', 'own.j2') }}
+    {{ lookup('template', 'own-pids.sh.j2') }}
     # Of several haproxys those that were started with component_file.
     running() {
       echo $(for pid in $({{ 'pidof' if component_file else 'own' }} haproxy); do ! tr '\0' ' ' <"/proc/$pid/cmdline" | grep -qF {{ component_file | quote }} || echo "$pid"; done)

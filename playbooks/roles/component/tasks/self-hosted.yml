@@ -25,7 +25,7 @@
 
     - name: say what {{ component_name }} is
       k8s:
-        template: object.yaml.j2
+        template: daemonset.yaml.j2
         force_conflicts: true
       delegate_to: "{{ component_speaker }}"
       register: component_said
@@ -34,11 +34,11 @@
       delay: 1
 
 - name: give up another pattern
-  include_tasks: leave.yml
+  include_tasks: remove.yml
 
 # The other masters may have given up theirs at the same time.
 - name: do not be without it
-  include_tasks: stand-in.yml
+  include_tasks: run-checkpoint.yml
   when: component_makes_objects and (component_as_unit.stat.exists or component_as_pod.stat.exists or component_as_container is changed)
 
 # A kubelet that has just begun registers its Node as soon as it finds the API.

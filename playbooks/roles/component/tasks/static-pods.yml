@@ -10,10 +10,10 @@
   when: not component_seen.stat.exists
 
 - name: give up another pattern
-  include_tasks: leave.yml
+  include_tasks: remove.yml
 
 - name: start anew what does not work
-  include_tasks: pod-again.yml
+  include_tasks: restart-pod.yml
   when: component_again and component_seen.stat.exists
 
 - name: write the pod of {{ component_name }}

@@ -2,7 +2,7 @@
   import_tasks: pull.yml
 
 - name: give up another pattern
-  include_tasks: leave.yml
+  include_tasks: remove.yml
 
 - name: run the binary under a unit
   include_tasks: unit.yml

@@ -3,5 +3,5 @@
   vars: { component_pattern: static-pods }
 
 - name: run it where there is no API
-  include_tasks: stand-in.yml
+  include_tasks: run-checkpoint.yml
   when: masters_begins

@@ -1,6 +1,6 @@
 # Whatever runs component_processes starts them again.
 - name: Terminate {{ component_processes | join(', ') }}
   shell: |
-    {{ lookup('template', 'own.j2') }}
+    {{ lookup('template', 'own-pids.sh.j2') }}
     for name in {{ component_processes | join(' ') }}; do kill $(own "$name") 2>/dev/null || true; done
   guard: none

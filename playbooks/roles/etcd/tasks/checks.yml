@@ -12,11 +12,11 @@
     etcd_with_data: "{{ etcd_data.results | selectattr('stat.exists') | map(attribute='item') | list }}"
 
 - name: refuse to lose what is elsewhere
-  import_tasks: elsewhere.yml
+  import_tasks: check-data-dir.yml
 
 # Some have data and some have none: either the bootstrap was interrupted, or a disk was lost.
 - name: Distinguish an interrupted bootstrap from a lost disk
-  include_tasks: unfinished.yml
+  include_tasks: check-missing-data.yml
   when: etcd_with_data | length not in [0, etcd_members | length]
 
 - name: Record whether etcd needs a bootstrap
@@ -24,13 +24,13 @@
     etcd_is_founding: "{{ etcd_with_data | length < etcd_members | length }}"
 
 - name: refuse an inventory that lost a member
-  include_tasks: known.yml
+  include_tasks: check-inventory.yml
   when: not etcd_is_founding and etcd_is_known is not defined
 
 - name: refuse to found what cannot work
-  include_tasks: preflight.yml
+  include_tasks: check-bootstrap.yml
   when: etcd_is_founding
 
 - name: refuse a version that the cluster cannot go to, or should not begin with
-  include_tasks: step.yml
+  include_tasks: check-version-change.yml
   when: etcd_is_moving or etcd_running | length < etcd_members | length

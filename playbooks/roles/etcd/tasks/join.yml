@@ -6,7 +6,7 @@
   register: etcd_own
 
 - name: ask who the members are
-  include_tasks: ask.yml
+  include_tasks: membership.yml
 
 - name: refuse data that is not this cluster's
   assert:
@@ -14,11 +14,11 @@
     fail_msg: "{{ etcd_data_dir }} on {{ inventory_hostname }} has data, and {{ inventory_hostname }} is no member: move it away if nothing in it is needed any more"
 
 - name: move the data of a member that was removed out of the way
-  include_tasks: aside.yml
+  include_tasks: archive-data.yml
   when: etcd_is_stale
 
 - name: refuse a version that does not go with the others'
-  include_tasks: step.yml
+  include_tasks: check-version-change.yml
   when: etcd_is_moving
 
 - name: pull the image
@@ -31,7 +31,7 @@
     mode: '0700'
 
 - name: register it without a vote
-  include_tasks: ask.yml
+  include_tasks: membership.yml
   vars:
     etcd_rank: learner
 
@@ -43,7 +43,7 @@
     etcd_members: "{{ groups['etcds'] | intersect(etcd_told.members | map(attribute='name') | list + [inventory_hostname]) }}"
 
 - name: give it a vote
-  include_tasks: ask.yml
+  include_tasks: membership.yml
   vars:
     etcd_rank: voter
 

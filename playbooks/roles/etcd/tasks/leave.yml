@@ -1,8 +1,8 @@
 # The member of this host leaves the cluster. Its data stays on the host, out of the way.
 - name: remove the member
-  include_tasks: ask.yml
+  include_tasks: membership.yml
   vars:
     etcd_rank: absent
 
 - name: move what it was out of the way
-  import_tasks: aside.yml
+  import_tasks: archive-data.yml

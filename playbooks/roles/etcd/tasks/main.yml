@@ -15,9 +15,9 @@
   import_tasks: member.yml
 
 - name: start it anew where it does not answer
-  import_tasks: works.yml
+  import_tasks: restart-unhealthy.yml
 
 # Also where the run that founded the cluster was killed before it could.
 - name: remember which cluster was founded
-  include_tasks: record.yml
+  include_tasks: record-cluster-id.yml
   when: etcd_record is not file and not ansible_check_mode

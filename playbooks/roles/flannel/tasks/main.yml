@@ -69,7 +69,7 @@
 - name: see that what did not work does now
   include_role:
     name: component
-    tasks_from: works
+    tasks_from: wait-healthy
   vars:
     component_asked: "{{ kube_node_proofs }}"
   when: component_ill | length > 0 and not ansible_check_mode

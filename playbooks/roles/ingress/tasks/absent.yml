@@ -28,7 +28,7 @@
 - name: know what the cluster is called
   include_role:
     name: pki
-    tasks_from: name
+    tasks_from: cluster-name
 
 - name: forget its certificates
   file:

@@ -19,7 +19,7 @@
     component_config: "{{ lookup('template', 'haproxy.cfg.j2') ~ loadbalancer_client_cert.stat.checksum | default('') }}"
 
 - name: hold the address
-  include_tasks: address.yml
+  include_tasks: keepalived.yml
   when: kube_has_vip
 
 - name: Remove keepalived from a control plane without a VIP

@@ -1,7 +1,7 @@
 - name: ask haproxy, keepalived and what is behind them
   include_role:
     name: component
-    tasks_from: ask
+    tasks_from: probe
   vars:
     component_asked: "{{ kube_master_proofs }}"
 

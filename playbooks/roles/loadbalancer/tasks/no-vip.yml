@@ -10,7 +10,7 @@
     - name: Stop keepalived
       include_role:
         name: component
-        tasks_from: leave
+        tasks_from: remove
       vars:
         component_name: keepalived
         component_pattern: none

@@ -8,7 +8,7 @@
 
     - name: Reload keepalived
       shell: |
-        {{ lookup('template', role_path ~ '/../component/templates/own.j2') }}
+        {{ lookup('template', role_path ~ '/../component/templates/own-pids.sh.j2') }}
         all=$(own keepalived | xargs)
         for pid in $all; do
           case " $all " in *" $(awk '/^PPid:/ { print $2 }' "/proc/$pid/status") "*) ;; *) kill -HUP "$pid" ;; esac

@@ -28,7 +28,7 @@
 - name: know what the cluster is called
   include_role:
     name: pki
-    tasks_from: name
+    tasks_from: cluster-name
   when: cluster_folder is not defined
 
 - name: delete their certificates

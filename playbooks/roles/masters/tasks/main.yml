@@ -19,7 +19,7 @@
 - name: Wait until the control plane is healthy
   include_role:
     name: component
-    tasks_from: works
+    tasks_from: wait-healthy
   vars:
     component_asked: "{{ kube_master_proofs }}"
   when: not ansible_check_mode

@@ -2,7 +2,7 @@
 - name: know what the API servers run
   include_role:
     name: cluster
-    tasks_from: running
+    tasks_from: api-versions
 
 - name: refuse a version that the API servers cannot go to
   include_role:
@@ -15,5 +15,5 @@
     versions_subject: "the API servers run {{ cluster_running.values() | unique | sort | join(', ') or 'nowhere yet' }} and cannot go to {{ kube_version }}"
 
 - name: refuse to leave behind what must follow them
-  include_tasks: beside.yml
+  include_tasks: check-compatibility.yml
   when: cluster_running.values() | difference([kube_version]) | length > 0

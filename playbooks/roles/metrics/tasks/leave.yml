@@ -1,7 +1,7 @@
 - name: give up the units
   include_role:
     name: component
-    tasks_from: leave
+    tasks_from: remove
   loop: "{{ metrics_units }}"
   loop_control:
     loop_var: metrics_name

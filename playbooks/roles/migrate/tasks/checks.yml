@@ -17,7 +17,7 @@
 - name: Check that the cluster runs the inventory's version
   include_role:
     name: cluster
-    tasks_from: joinable
+    tasks_from: check-join-version
 
 - name: Check whether etcd speaks plain HTTP
   uri:

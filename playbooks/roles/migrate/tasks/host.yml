@@ -60,4 +60,4 @@
 - name: Mark the host as migrated
   include_role:
     name: runtime
-    tasks_from: mark
+    tasks_from: mark-defaults

@@ -7,7 +7,7 @@
 - name: Stop the old kubelet
   include_role:
     name: component
-    tasks_from: leave
+    tasks_from: remove
   vars:
     component_name: kubelet
     component_pattern: none

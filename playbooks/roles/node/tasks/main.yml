@@ -4,7 +4,7 @@
 - name: ask what a node needs
   include_role:
     name: component
-    tasks_from: ask
+    tasks_from: probe
   vars:
     component_asked: "{{ kube_node_proofs }}"
 

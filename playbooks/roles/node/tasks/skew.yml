@@ -2,7 +2,7 @@
 - name: know what the API servers run
   include_role:
     name: cluster
-    tasks_from: running
+    tasks_from: api-versions
 
 - name: refuse a version that is too new or too old for an API server
   include_role:

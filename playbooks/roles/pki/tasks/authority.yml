@@ -1,6 +1,6 @@
 # On the controller, and their keys stay there. With them the two keys that all masters share, and the administrator's certificate.
 - name: know what the cluster is called
-  include_tasks: name.yml
+  include_tasks: cluster-name.yml
   when: cluster_folder is not defined
 
 - name: keep the authorities

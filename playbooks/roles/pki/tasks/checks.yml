@@ -1,6 +1,6 @@
 # Whether this controller has the cluster's CAs. Changes nothing.
 - name: know what the cluster is called
-  import_tasks: name.yml
+  import_tasks: cluster-name.yml
 
 # New ones would be made else, which no host of the cluster trusts.
 - name: Check that pki_dir has the cluster's CAs

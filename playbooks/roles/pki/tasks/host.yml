@@ -1,6 +1,6 @@
 # All that a host needs of each group that it is in.
 - name: know what the cluster is called
-  include_tasks: name.yml
+  include_tasks: cluster-name.yml
   when: cluster_folder is not defined
 
 - name: make the folder

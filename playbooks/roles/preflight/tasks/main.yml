@@ -28,13 +28,13 @@
 - name: refuse an inventory that lost a member of etcd
   include_role:
     name: etcd
-    tasks_from: known
+    tasks_from: check-inventory
   when: inventory_hostname in groups['etcds'] and preflight_seen.etcd_data == 'yes' and preflight_founds | bool
 
 - name: refuse a version that etcd cannot go to
   include_role:
     name: etcd
-    tasks_from: step
+    tasks_from: check-version-change
   when: inventory_hostname in groups['etcds'] and preflight_seen.etcd_data == 'yes' and preflight_founds | bool
 
 - name: refuse a version that etcd should not begin with

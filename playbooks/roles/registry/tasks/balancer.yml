@@ -60,7 +60,7 @@
 - name: hold the address
   include_role:
     name: loadbalancer
-    tasks_from: address
+    tasks_from: keepalived
   vars:
     loadbalancer_dir: "{{ registry_dir }}"
     loadbalancer_holder: keepalived-registry

@@ -8,7 +8,7 @@
     tasks_from: containerd
 
 - name: have containerd read it
-  include_tasks: read.yml
+  include_tasks: apply-config.yml
   vars:
     runtime_unit: containerd
     runtime_file: /etc/containerd/config.toml

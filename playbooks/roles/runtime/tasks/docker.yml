@@ -58,7 +58,7 @@
   loop: [containerd, docker]
 
 - name: have Docker read what it is told
-  include_tasks: read.yml
+  include_tasks: apply-config.yml
   vars:
     runtime_unit: docker
     runtime_file: /etc/docker/daemon.json

@@ -1,6 +1,6 @@
 # Preflight checks the same, but not every runbook or tag includes it.
 - name: Check that the host needs no migration
-  include_tasks: migrated.yml
+  include_tasks: check-migrated.yml
   when: kube_upstream and preflight_seen is not defined
 
 # Before the first change: a source that cannot be reached stops the run here.
@@ -36,7 +36,7 @@
   when: runtime_has_docker
 
 - name: keep it from being restarted by its own upgrade
-  import_tasks: held.yml
+  import_tasks: hold-packages.yml
   when: runtime_hold | bool
 
 # A host that joins pulls from it before platform.yaml comes by.
@@ -52,10 +52,10 @@
   when: runtime_is_node and not kube_upstream
 
 - name: pull while other things are done
-  import_tasks: images.yml
+  import_tasks: prefetch-images.yml
   when: runtime_is_node and not kube_upstream
 
 # On a host that is being migrated, the mark is the last step.
 - name: Mark the host as having kube_defaults 2
-  import_tasks: mark.yml
+  import_tasks: mark-defaults.yml
   when: kube_upstream and not preflight_migrates | default(false)

@@ -63,7 +63,7 @@
   register: runtime_unit_written
 
 - name: Restart containerd if its configuration has changed
-  include_tasks: read.yml
+  include_tasks: apply-config.yml
   vars:
     runtime_unit: containerd
     runtime_file: /etc/containerd/config.toml /etc/systemd/system/containerd.service

@@ -27,7 +27,7 @@
     - name: know what the cluster is called
       include_role:
         name: pki
-        tasks_from: name
+        tasks_from: cluster-name
 
     - name: see what lies on Ceph
       guard: none

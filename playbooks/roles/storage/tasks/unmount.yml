@@ -1,7 +1,7 @@
 - name: give up the client of CephFS
   include_role:
     name: component
-    tasks_from: leave
+    tasks_from: remove
   vars:
     component_name: cephfs
     component_pattern: none

@@ -1,7 +1,7 @@
 - name: give up {{ component_name }}
   include_role:
     name: component
-    tasks_from: leave
+    tasks_from: remove
   loop: "{{ traffic_leaves }}"
   loop_control:
     loop_var: component_name

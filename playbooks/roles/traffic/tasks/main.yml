@@ -39,7 +39,7 @@
 - name: hold the address
   include_role:
     name: loadbalancer
-    tasks_from: address
+    tasks_from: keepalived
   vars:
     loadbalancer_dir: "{{ traffic_dir }}"
     loadbalancer_holder: keepalived-{{ traffic_name }}

@@ -1,7 +1,7 @@
 # The host is no part of a cluster afterwards. Nobody is asked: who includes this has made sure, and says so by wipe_allowed, a fact that a run which
 # begins in the middle (--start-at-task) does not have.
 - name: look
-  import_tasks: look.yml
+  import_tasks: inspect.yml
 
 - name: say what goes
   debug:

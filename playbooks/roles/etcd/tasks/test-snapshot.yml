@@ -7,7 +7,7 @@
     {% if etcd_variant in ['adopted', 'foreign'] or not runtime_has_docker %}
     # Not every host has Docker. By another name nobody takes it for the member.
     begin() {
-      {{ lookup('template', role_path ~ '/../component/templates/own.j2') }}
+      {{ lookup('template', role_path ~ '/../component/templates/own-pids.sh.j2') }}
       cp "/proc/$(own etcd | head -n 1)/exe" "$folder/etcd-try"
       unshare --net sh -c 'ip link set lo up && exec "$@"' sh "$folder/etcd-try" --data-dir "$folder/data" 2>"$folder/log" & pid=$!
     }

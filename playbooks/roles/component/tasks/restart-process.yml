@@ -1,7 +1,7 @@
 # Whoever runs component_process starts it again when it ends. Who includes this has the permit for it.
 - name: start {{ component_process }} anew
   shell: |
-    {{ lookup('template', 'own.j2') }}
+    {{ lookup('template', 'own-pids.sh.j2') }}
     old=$(own {{ component_process }}) || exit 0
     kill $old
     tries=120

@@ -1,7 +1,7 @@
 # New authorities, and the key of service accounts' tokens, take over from the old ones in steps (pki_step), each of which the hosts follow before the next
 # one: both are `trusted`, the new key signs `tokens`, the new authorities `sign`, the old ones are `forgotten`. Each step begins with what the one before it has left, so a run that was cut off goes on.
 - name: know what the cluster is called
-  include_tasks: name.yml
+  include_tasks: cluster-name.yml
   when: cluster_folder is not defined
 
 - name: change the authorities on the controller
@@ -37,6 +37,6 @@
 
     - name: "{{ {'trusted': 'trust both', 'tokens': 'let the new key sign tokens', 'sign': 'let the new ones sign', 'forgotten': 'trust the new ones only', 'done': 'all is as ever'}[pki_step] }}"
       guard: none
-      script: succession.sh {{ pki_step }} {{ pki_dir | quote }} {{ pki_authorities | map(attribute='file') | join(' ') }}
+      script: rotate-ca.sh {{ pki_step }} {{ pki_dir | quote }} {{ pki_authorities | map(attribute='file') | join(' ') }}
       register: pki_succession
       changed_when: pki_succession.stdout != ''

@@ -12,6 +12,6 @@
     mode: '0600'
 
 - name: take old ones away
-  include_tasks: old.yml
+  include_tasks: prune.yml
   vars:
     backup_place: "{{ backup_dir }}"

@@ -3,7 +3,7 @@
   import_tasks: api.yml
 
 - name: Get the versions of the API servers
-  import_tasks: running.yml
+  import_tasks: api-versions.yml
 
 - name: Check that the API servers run the inventory's version
   assert:

@@ -1,7 +1,7 @@
 # component_ill: whom of component_asked a run has to start anew.
 - name: ask what runs here whether it works
   guard: none
-  shell: "{{ lookup('template', 'ask.j2') }}"
+  shell: "{{ lookup('template', 'probe.sh.j2') }}"
   vars:
     component_proves: false
     component_patience: 15

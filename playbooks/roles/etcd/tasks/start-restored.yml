@@ -8,7 +8,7 @@
   when: etcd_waiting.stat.exists
   block:
     - name: move what it had out of the way
-      import_tasks: aside.yml
+      import_tasks: archive-data.yml
 
     # A copy, since the data directory may be on another disk. An interrupted run starts over until the prepared data is gone.
     - name: move what was prepared into its place

@@ -45,10 +45,10 @@
     - runtime_has_docker or component_docker.stat.exists
 
 - name: give up its pod
-  include_tasks: leave-pod.yml
+  include_tasks: remove-static-pod.yml
   when: component_as_pod.stat.exists and component_pattern != 'static-pods'
 
 - name: give up its part of an object
   include_tasks:
-    file: "{{ 'end-pod.yml' if component_pattern == 'none' else 'leave-object.yml' }}"
+    file: "{{ 'stop-pod.yml' if component_pattern == 'none' else 'remove-daemonset.yml' }}"
   when: component_as_object.stat.exists and component_pattern != 'self-hosted'

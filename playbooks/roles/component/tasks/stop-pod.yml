@@ -7,5 +7,5 @@
 
 - name: end it
   shell: |
-    {{ lookup('template', 'own.j2') }}
+    {{ lookup('template', 'own-pids.sh.j2') }}
     while kill $(own {{ component_name }}) 2>/dev/null; do sleep 1; done

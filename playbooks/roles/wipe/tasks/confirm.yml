@@ -1,7 +1,7 @@
 - name: know what the cluster is called
   include_role:
     name: pki
-    tasks_from: name
+    tasks_from: cluster-name
 
 - name: refuse a cluster that nobody named
   assert:

@@ -1,6 +1,6 @@
 - name: end what is left of {{ component_name }}
   shell: |
-    {{ lookup('template', 'own.j2') }}
+    {{ lookup('template', 'own-pids.sh.j2') }}
     kill -KILL $(own {{ component_name }} {{ component_name }}d)
   failed_when: false
   changed_when: false

@@ -1,5 +1,5 @@
 #!/bin/sh
-# succession.sh trusted|tokens|sign|forgotten|done FOLDER AUTHORITY...: one step on the controller. Prints what it did; a step that was done does nothing.
+# rotate-ca.sh trusted|tokens|sign|forgotten|done FOLDER AUTHORITY...: one step on the controller. Prints what it did; a step that was done does nothing.
 set -eu
 umask 077
 step=$1

@@ -1,7 +1,7 @@
 # May the member of host etcd_lost be replaced? Asks, and changes nothing.
 # Each is asked for itself: one that gives no answer stops the run.
 - name: ask the other members
-  include_tasks: ask.yml
+  include_tasks: membership.yml
   vars:
     etcd_source: "{{ inventory_hostname }}"
   when: inventory_hostname != etcd_lost
@@ -17,7 +17,7 @@
   when: inventory_hostname != etcd_lost
 
 - name: refuse a version that does not go with the others'
-  include_tasks: step.yml
+  include_tasks: check-version-change.yml
   when: etcd_is_moving
 
 - name: refuse to replace a member that is healthy

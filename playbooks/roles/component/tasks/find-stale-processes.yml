@@ -4,7 +4,7 @@
   shell: |
     since() { awk -v pid="$1" '{ up = $1; getline line <("/proc/" pid "/stat"); sub(/.*[)] /, "", line); split(line, is, " "); print int(up - is[20] / 100) }' /proc/uptime; }
     now=$(date +%s)
-    {{ lookup('template', 'own.j2') }}
+    {{ lookup('template', 'own-pids.sh.j2') }}
     {% for name, files in kube_read_at_start.items() %}
     for pid in $(own {{ name }} | sort -n | tail -n 1); do
       for file in {{ files | join(' ') }}; do

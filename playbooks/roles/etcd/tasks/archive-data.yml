@@ -20,7 +20,7 @@
 - name: give up its pod
   include_role:
     name: component
-    tasks_from: leave-pod
+    tasks_from: remove-static-pod
   vars:
     component_name: etcd
   when: etcd_variant == 'adopted'

@@ -8,9 +8,9 @@
 
 # dpkg takes a package that it upgrades off hold.
 - name: Hold the container runtime's packages again
-  include_tasks: held.yml
+  include_tasks: hold-packages.yml
   when: runtime_hold | bool
 
 - name: Check whether the upgrade needs a reboot
-  include_tasks: outdated.yml
+  include_tasks: find-updates.yml
   when: not ansible_check_mode

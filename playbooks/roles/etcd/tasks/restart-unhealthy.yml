@@ -2,7 +2,7 @@
 - name: ask the member whether it works
   include_role:
     name: component
-    tasks_from: ask
+    tasks_from: probe
   vars:
     component_asked:
       etcd: answers '{{ etcd_scheme }}://127.0.0.1:2379/health?exclude=NOSPACE'{{ ' ' ~ etcd_credentials if etcd_tls | bool else '' }}

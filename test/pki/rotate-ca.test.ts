@@ -4,12 +4,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 
-const SCRIPT = join(import.meta.dirname, '../../playbooks/roles/pki/files/succession.sh');
+const SCRIPT = join(import.meta.dirname, '../../playbooks/roles/pki/files/rotate-ca.sh');
 const AUTHORITIES = ['ca', 'etcd/ca'];
 
 /** A controller's folder with old authorities, and new ones beside them. */
 const begun = () => {
-  const dir = mkdtempSync(join(tmpdir(), 'kplay-succession-'));
+  const dir = mkdtempSync(join(tmpdir(), 'kplay-rotate-ca-'));
   onTestFinished(() => rmSync(dir, { recursive: true }));
   mkdirSync(join(dir, 'next/etcd'), { recursive: true });
   mkdirSync(join(dir, 'etcd'));

@@ -2,7 +2,7 @@
 - name: Find the packages that have a newer version
   include_role:
     name: host
-    tasks_from: upgradable
+    tasks_from: list-upgrades
 
 # The names of RPM kernels do not sort by age (427.el9 is older than 427.13.1.el9_4), and the one installed last is the one that boots.
 - name: Check whether a reboot is due

@@ -3,7 +3,7 @@
 - name: ask whether a kubelet runs pods here
   include_role:
     name: component
-    tasks_from: ask
+    tasks_from: probe
   vars:
     component_asked: "{{ {'kubelet': kube_node_proofs.kubelet} }}"
 

@@ -1,6 +1,6 @@
 # Is the cluster that runs here the one that was founded from this inventory? Asks, and changes nothing.
 - name: ask who the members are
-  include_tasks: ask.yml
+  include_tasks: membership.yml
   vars:
     etcd_source: "{{ inventory_hostname }}"
 

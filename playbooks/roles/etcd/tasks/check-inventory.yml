@@ -1,13 +1,13 @@
 # Does the inventory know all members, by name or by address? One member that is up is enough. Asks, and changes nothing.
 - name: ask one who the members are
-  include_tasks: ask.yml
+  include_tasks: membership.yml
   run_once: true
   vars:
     etcd_source: "{{ etcd_members[0] }}"
     etcd_must_tell: false
 
 - name: ask each, when that one is down
-  include_tasks: ask.yml
+  include_tasks: membership.yml
   when: etcd_told.members is not defined
   vars:
     etcd_source: "{{ inventory_hostname }}"

@@ -2,7 +2,7 @@
 - name: bring back a member that a run was cut off at
   include_role:
     name: component
-    tasks_from: back
+    tasks_from: recover-container
   vars:
     component_name: etcd
 
@@ -76,7 +76,7 @@
     etcd_states: "{{ etcd_status.results | map(attribute='stdout') | map('from_json') | map('first') | map(attribute='Status') | list }}"
 
 - name: refuse a version that the cluster cannot go to
-  include_tasks: step.yml
+  include_tasks: check-version-change.yml
   vars:
     etcd_running: "{{ etcd_versions }}"
 

@@ -1,6 +1,6 @@
 # On the controller: which cluster this inventory's is. Who takes it down later must mean this one.
 - name: ask for the cluster's id
-  include_tasks: ask.yml
+  include_tasks: membership.yml
   run_once: true
   vars:
     etcd_source: "{{ inventory_hostname }}"

@@ -39,7 +39,7 @@
 
 - name: know what there is to choose from
   set_fact:
-    etcd_choices: "{{ lookup('template', 'choices.j2').splitlines() | map('trim') | reject('equalto', '') | list }}"
+    etcd_choices: "{{ lookup('template', 'snapshots.j2').splitlines() | map('trim') | reject('equalto', '') | list }}"
     etcd_unfinished: >-
       {{ ansible_play_hosts | map('extract', hostvars, 'etcd_begun') | selectattr('content', 'defined') | map(attribute='content') | map('b64decode')
       | map('trim') | first | default('') }}

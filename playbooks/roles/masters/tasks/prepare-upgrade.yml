@@ -2,7 +2,7 @@
 - name: bring back an API server that a run was cut off at
   include_role:
     name: component
-    tasks_from: back
+    tasks_from: recover-container
   vars:
     component_name: kube-apiserver
 

@@ -1,7 +1,7 @@
 # What did not work was started anew: does it work now?
 - name: wait until all of it works
   guard: none
-  shell: "{{ lookup('template', 'ask.j2') }}"
+  shell: "{{ lookup('template', 'probe.sh.j2') }}"
   vars:
     component_proves: true
     component_patience: 300
