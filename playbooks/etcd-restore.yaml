@@ -18,8 +18,8 @@
 
     - name: refuse to begin another one in the middle
       assert:
-        that: etcd_unfinished in ['', snapshot]
-        fail_msg: "{{ etcd_unfinished }} is being restored, and that was cut off: end it first, with -e snapshot={{ etcd_unfinished }}"
+        that: etcd_interrupted_restore in ['', snapshot]
+        fail_msg: "{{ etcd_interrupted_restore }} is being restored, and that was cut off: end it first, with -e snapshot={{ etcd_interrupted_restore }}"
       run_once: true
 
     - name: Check that the snapshot exists
@@ -28,7 +28,7 @@
         tasks_from: check-snapshot
       vars:
         etcd_chosen: "{{ snapshot }}"
-      when: etcd_unfinished == ''
+      when: etcd_interrupted_restore == ''
 
 # Hosts that were installed anew have nothing yet.
 - name: have what a member needs
@@ -46,7 +46,7 @@
   any_errors_fatal: true
   tasks:
     - name: prepare
-      when: etcd_unfinished == ''
+      when: etcd_interrupted_restore == ''
       block:
         - name: have the image
           include_role:

@@ -10,7 +10,7 @@
   # Only a host that is new to the cluster is changed before these checks have their own turn.
   tasks:
     - name: Check the CAs and etcd before a new host is changed
-      when: ansible_play_hosts | map('extract', hostvars, 'preflight_seen') | select('defined') | selectattr('member', 'eq', 'no') | list | length > 0
+      when: ansible_play_hosts | map('extract', hostvars, 'preflight_facts') | select('defined') | selectattr('member', 'eq', 'no') | list | length > 0
       any_errors_fatal: true
       block:
         - name: Check that this controller has the cluster's CAs

@@ -9,8 +9,8 @@
   vars:
     # Who cordons, as the Node says: one that somebody else has drained stays so.
     cordon_owner: patch.yaml
-    patch_is_due: "{{ runtime_outdated | length > 0 or patch_boots }}"
-    patch_boots: "{{ reboot | default('') != 'never' and (reboot | default('') == 'always' or runtime_wants_boot) }}"
+    patch_is_due: "{{ runtime_outdated | length > 0 or patch_reboots }}"
+    patch_reboots: "{{ reboot | default('') != 'never' and (reboot | default('') == 'always' or runtime_needs_reboot) }}"
     patch_has_node: "{{ inventory_hostname in groups['masters'] + groups['nodes'] | default([]) }}"
   rolling:
     gate:
@@ -78,7 +78,7 @@
             - name: reboot
               reboot:
                 reboot_timeout: 300
-              when: patch_boots
+              when: patch_reboots
 
     - name: find the API again
       include_role:

@@ -18,7 +18,7 @@
 
     - name: members of etcd
       guard: etcd_quorum
-      when: "'etcd' in component_began.stdout_lines"
+      when: "'etcd' in component_stale_processes.stdout_lines"
       block:
         - name: start it anew
           include_role:
@@ -29,7 +29,7 @@
 
     - name: API servers
       guard: apiserver
-      when: "'kube-apiserver' in component_began.stdout_lines"
+      when: "'kube-apiserver' in component_stale_processes.stdout_lines"
       block:
         - name: start it anew
           include_role:
@@ -45,12 +45,12 @@
           include_role:
             name: component
             tasks_from: reload
-          when: "'haproxy' in component_began.stdout_lines"
+          when: "'haproxy' in component_stale_processes.stdout_lines"
 
         - name: start it anew
           include_role:
             name: component
             tasks_from: restart-process
-          loop: "{{ component_began.stdout_lines | difference(['etcd', 'haproxy', 'kube-apiserver']) }}"
+          loop: "{{ component_stale_processes.stdout_lines | difference(['etcd', 'haproxy', 'kube-apiserver']) }}"
           loop_control:
             loop_var: component_process

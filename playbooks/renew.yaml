@@ -29,7 +29,7 @@
 - import_playbook: renew-hosts.yaml
   vars: &vars
     pki_all: "{{ renew | default('') == 'all' }}"
-    pki_foreign: "{{ 'replace' if renew_is_changing else 'refuse' }}"
+    pki_foreign: "{{ 'replace' if renew_is_rotating else 'refuse' }}"
 
 - name: let the new key sign the tokens of service accounts
   hosts: etcds:masters:nodes
@@ -42,10 +42,10 @@
         tasks_from: rotate-ca
       vars:
         pki_step: tokens
-      when: renew_is_changing and not renew_has_tokens
+      when: renew_is_rotating and not renew_token_key_rotated
 
 - import_playbook: renew-hosts.yaml
-  when: renew_is_changing and renew_is_waiting
+  when: renew_is_rotating and renew_has_next_ca
   vars: *vars
 
 # Pods read at their start whom to trust, and get a token by the new key.
@@ -55,7 +55,7 @@
   any_errors_fatal: true
   tasks:
     - name: take over
-      when: renew_is_changing and renew_is_waiting
+      when: renew_is_rotating and renew_has_next_ca
       block:
         - name: have everything in the cluster trust both
           include_role:
@@ -70,7 +70,7 @@
             pki_step: sign
 
 - import_playbook: renew-hosts.yaml
-  when: renew_is_changing
+  when: renew_is_rotating
   vars: *vars
 
 - name: forget the old authorities
@@ -84,10 +84,10 @@
         tasks_from: rotate-ca
       vars:
         pki_step: forgotten
-      when: renew_is_changing
+      when: renew_is_rotating
 
 - import_playbook: renew-hosts.yaml
-  when: renew_is_changing
+  when: renew_is_rotating
   vars: *vars
 
 - name: know that it is done
@@ -100,4 +100,4 @@
         tasks_from: rotate-ca
       vars:
         pki_step: done
-      when: renew_is_changing
+      when: renew_is_rotating

@@ -7,11 +7,11 @@
   any_errors_fatal: true
   vars: &vars
     replace_by: "{{ by | default(lost) | default('') }}"
-    replace_moves: "{{ replace_by != lost | default('') }}"
+    replace_changes_name: "{{ replace_by != lost | default('') }}"
   tasks:
     - name: refuse to guess
       assert:
-        that: lost is defined and replace_by in groups['all'] and (not replace_moves or lost not in groups['all'])
+        that: lost is defined and replace_by in groups['all'] and (not replace_changes_name or lost not in groups['all'])
         fail_msg: >-
           which host? -e lost=… names the one that is gone, and -e by=… the one that takes its place, where that has another name: the inventory has that one instead of
           the lost one, in the same groups
@@ -27,7 +27,7 @@
       include_role:
         name: preflight
       vars:
-        preflight_founds: false
+        preflight_may_bootstrap: false
 
     - name: Check that this controller has the cluster's CAs
       include_role:
@@ -40,7 +40,7 @@
         tasks_from: check-dead
       vars:
         node_lost: "{{ lost }}"
-      when: replace_moves
+      when: replace_changes_name
 
 - name: take its member out of etcd
   hosts: "etcds,!{{ replace_by or 'all' }}"
@@ -56,7 +56,7 @@
             tasks_from: check-replace
           vars:
             etcd_lost: "{{ lost }}"
-            etcd_forced: "{{ not replace_moves }}"
+            etcd_forced: "{{ not replace_changes_name }}"
 
         - name: remove what does not work
           when: replace_is_dead and inventory_hostname == ansible_play_hosts[0]
@@ -71,13 +71,13 @@
                 name: etcd
                 tasks_from: membership
               vars:
-                etcd_rank: absent
+                etcd_member_state: absent
                 etcd_name: "{{ lost }}"
-                etcd_place: "{{ hostvars[lost].node_address | default(hostvars[lost].ansible_host) | default(lost) }}"
+                etcd_peer_host: "{{ hostvars[lost].node_address | default(hostvars[lost].ansible_host) | default(lost) }}"
                 etcd_source: "{{ inventory_hostname }}"
       vars:
         # One that is well, as after a run that was cut off, stays.
-        replace_is_dead: "{{ etcd_told.members | selectattr('name', 'equalto', lost) | rejectattr('healthy') | list | length > 0 }}"
+        replace_is_dead: "{{ etcd_membership.members | selectattr('name', 'equalto', lost) | rejectattr('healthy') | list | length > 0 }}"
 
 - name: forget a Node that does not come back
   hosts: "{{ replace_by or 'all' }}"
@@ -91,7 +91,7 @@
         tasks_from: fence
       vars:
         storage_lost: "{{ lost }}"
-      when: replace_moves and 'storage' in platform_parts | default([])
+      when: replace_changes_name and 'storage' in platform_parts | default([])
 
     - name: delete it
       k8s:
@@ -100,9 +100,9 @@
         name: "{{ lost }}"
         wait: true
       delegate_to: "{{ cluster_master }}"
-      when: replace_moves
+      when: replace_changes_name
 
 - import_playbook: scale-out.yaml
   vars:
     new: "{{ by | default(lost) | default('all') }}"
-    etcd_replaces: true
+    etcd_replace_data: true

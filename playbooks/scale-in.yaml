@@ -57,14 +57,14 @@
         name: etcd
         tasks_from: find-healthy-member
       vars:
-        etcd_unasked: "{{ leaving.split(',') }}"
+        etcd_excluded_hosts: "{{ leaving.split(',') }}"
 
     - name: leave
       include_role:
         name: etcd
         tasks_from: membership
       vars:
-        etcd_rank: absent
+        etcd_member_state: absent
 
 - name: leave Kubernetes
   hosts: "{{ leaving | default('all') }}"

@@ -17,7 +17,7 @@
         tasks_from: check-join-version
   roles:
     - role: preflight
-      preflight_founds: false
+      preflight_may_bootstrap: false
   tasks:
     - name: Check that this controller has the cluster's CAs
       include_role:
@@ -54,7 +54,7 @@
         name: etcd
         tasks_from: find-healthy-member
       vars:
-        etcd_unasked: "{{ new.split(',') }}"
+        etcd_excluded_hosts: "{{ new.split(',') }}"
 
     - name: join
       include_role:

@@ -24,7 +24,7 @@
       include_role:
         name: etcd
         tasks_from: snapshot
-      when: etcd_moves and inventory_hostname == ansible_play_hosts[0]
+      when: etcd_needs_upgrade and inventory_hostname == ansible_play_hosts[0]
 
 - name: upgrade the followers, one at a time
   hosts: etcds

@@ -43,7 +43,7 @@
           tasks_from: uncordon
   tasks:
     - name: upgrade a node
-      when: node_runs not in ['', kube_version]
+      when: node_running_version not in ['', kube_version]
       block:
         - name: drain it
           include_role:

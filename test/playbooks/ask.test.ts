@@ -10,7 +10,7 @@ const HOME = join(import.meta.dirname, '../..');
 
 /** The question to these components, which are asked in its own words. */
 const question = async (asked: Readonly<Record<string, string>>, { patience = 0, proves = false } = {}): Promise<string> => {
-  const vars = JSON.stringify({ component_asked: asked, component_patience: patience, component_proves: proves });
+  const vars = JSON.stringify({ component_probes: asked, component_probe_timeout: patience, component_wait_for_all: proves });
   const template = join(HOME, 'playbooks/roles/component/templates/probe.sh.j2');
   const { stdout } = await kplay(folder({}), ['render', template, '-i', join(HOME, 'inventories/lab-cluster'), '--host', 'h1', '-e', vars]);
   return stdout;

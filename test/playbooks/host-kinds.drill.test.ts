@@ -48,7 +48,7 @@ describe('debian13', () => {
   });
 
   test("the runtime's packages are held", async () => {
-    expect(await changed({ role: 'runtime/hold-packages runtime/find-updates', that: 'not runtime_wants_boot' })).toBe(1);
+    expect(await changed({ role: 'runtime/hold-packages runtime/find-updates', that: 'not runtime_needs_reboot' })).toBe(1);
     expect(await h1('apt-mark showhold')).toBe('containerd\ndocker.io\nrunc');
   });
 });
@@ -166,8 +166,8 @@ createrepo_c --quiet .`);
     const install = (release: string, directory: string): Promise<string> =>
       h1(`cd $(mktemp -d); ${rpm('kernel-core', '5.14.0', release, `/lib/modules/${directory}/vmlinuz`)}; sleep 1; rpm -i */*.rpm`);
     await install('427.el9', '$(uname -r)');
-    expect(await changed({ role: 'runtime/find-updates', that: 'not runtime_wants_boot' })).toBe(0);
+    expect(await changed({ role: 'runtime/find-updates', that: 'not runtime_needs_reboot' })).toBe(0);
     await install('427.13.1.el9_4', 'newer');
-    expect(await changed({ role: 'runtime/find-updates', that: 'runtime_wants_boot' })).toBe(0);
+    expect(await changed({ role: 'runtime/find-updates', that: 'runtime_needs_reboot' })).toBe(0);
   });
 });

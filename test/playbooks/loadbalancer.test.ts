@@ -14,9 +14,9 @@ const sharing = async (serial: string): Promise<string> => {
   vars_files: ["${VARS}"]
   tasks:
     - shell: "{{ 'true' if inventory_hostname == 'h3' else 'echo inet >&2' }}"
-      register: component_answers
+      register: component_probe_result
     - debug: { msg: "{{ inventory_hostname }} shares it" }
-      when: loadbalancer_shares
+      when: loadbalancer_has_duplicate_vip
 `,
   });
   const { code, stdout, stderr } = await kplay(cwd, ['run', '-i', 'hosts', 'play.yaml']);

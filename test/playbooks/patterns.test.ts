@@ -35,7 +35,7 @@ const render = async (template: string, more: object = {}): Promise<string[]> =>
 const template = (name: string): string => join(ROLES, 'component/templates', name);
 
 test('docker: a docker run line', async () => {
-  const lines = await render(template('docker-run.j2'), { component_lifetime: '-d --restart=always' });
+  const lines = await render(template('docker-run.j2'), { component_run_options: '-d --restart=always' });
   expect(lines.map(line => line.replace(/(kplay\.config)=\w+/, '$1=…'))).toEqual([
     'docker run -d --restart=always --name flannel --net=host --stop-timeout=10 \\',
     '--label kplay.config=… \\',
@@ -49,15 +49,17 @@ test('docker: a docker run line', async () => {
 });
 
 test('systemd-docker: the same line under a unit, in its words', async () => {
-  const lines = await render(template('service-docker.j2'), { component_lifetime: '--rm' });
+  const lines = await render(template('service-docker.j2'), { component_run_options: '--rm' });
   expect(lines.at(1)).toBe('ExecStart=/usr/bin/docker run --rm --name flannel --net=host --stop-timeout=10 \\');
   expect(lines).toContain("r/flannel:1 flanneld '--iface=a b' 100%%");
 });
 
 test('a container that is started again finds nothing of what was killed in it; one that is made anew needs no such care', async () => {
   const scratch = { component_scratch: ['/run'] };
-  expect(await render(template('docker-run.j2'), { component_lifetime: '-d --restart=always', ...scratch })).toContain('--tmpfs /run \\');
-  expect(await render(template('docker-run.j2'), { component_lifetime: '--rm', ...scratch })).not.toContain('--tmpfs /run \\');
+  expect(await render(template('docker-run.j2'), { component_run_options: '-d --restart=always', ...scratch })).toContain(
+    '--tmpfs /run \\',
+  );
+  expect(await render(template('docker-run.j2'), { component_run_options: '--rm', ...scratch })).not.toContain('--tmpfs /run \\');
 });
 
 test("systemd: the image's binary under a unit, in the image's own root", async () => {

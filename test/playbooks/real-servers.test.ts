@@ -79,7 +79,7 @@ test('HAProxy checks API servers with a client certificate where they refuse ano
 });
 
 test("keepalived never manages a control plane node's own address", async () => {
-  const managed = "{{ 'keepalived' in kube_master_proofs }}";
+  const managed = "{{ 'keepalived' in kube_master_probes }}";
   expect([await render('cluster', managed), await render('cluster', managed, { kube_vip: '10.0.0.11' })]).toEqual(['True', 'False']);
 });
 

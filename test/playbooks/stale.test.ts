@@ -19,7 +19,7 @@ test("a cluster's haproxy has to read another certificate, also beside a younger
   gather_facts: false
   tasks:
     - include_role: { name: component, tasks_from: find-stale-processes }
-    - debug: { msg: 'began before: {{ component_began.stdout }}.' }`,
+    - debug: { msg: 'began before: {{ component_stale_processes.stdout }}.' }`,
   });
   const program = join(dir, name);
   const vars = JSON.stringify({ kube_pki: dir, kube_read_at_start: { [name]: ['ca.crt'] } });

@@ -18,11 +18,11 @@ const mistake = (name: string, value: Value) => mistakeIn(name, typeOf(name), ch
 /** Role defaults that are derived from others, or that only runbooks and the platform set. */
 const INTERNAL = `
   cluster_master kube_local_server kube_masters kube_etcds kube_service_address kube_etcd_scheme traffic_dir
-  registry_address registry_name registry_port registry_endpoint runtime_has_platform preflight_founds preflight_etcd
-  etcd_wanted etcd_running etcd_is_moving etcd_again etcd_members etcd_name etcd_place etcd_replaces etcd_is_stale etcd_unasked etcd_record
-  etcd_cluster_name etcd_scheme etcd_credentials etcd_own_programs etcdctl etcd_tool etcd_tool_docker etcd_tool_pod etcd_must_tell
-  etcd_fresh etcd_mark etcd_snapshot_name masters_etcd_servers masters_begins masters_shares
-  loadbalancer_holder loadbalancer_address loadbalancer_hosts loadbalancer_check loadbalancer_pid_files
+  registry_address registry_name registry_port registry_endpoint runtime_has_platform preflight_may_bootstrap preflight_etcd
+  etcd_wanted etcd_running etcd_version_differs etcd_force_restart etcd_members etcd_name etcd_peer_host etcd_replace_data etcd_is_stale etcd_excluded_hosts etcd_record
+  etcd_cluster_name etcd_scheme etcd_credentials etcd_pod_programs etcdctl etcd_tool etcd_tool_docker etcd_tool_pod etcd_membership_required
+  etcd_restored_dir etcd_restore_marker etcd_snapshot_name masters_etcd_servers masters_is_bootstrap_host masters_port_sharing_flags
+  loadbalancer_keepalived_name loadbalancer_address loadbalancer_hosts loadbalancer_check loadbalancer_pid_files
   status_certificates status_etcd_url status_kubeconfig status_options
   artifacts_images artifacts_files preflight_migrates kube_release etcd_is_upstream etcd_peer_addresses etcd_initial_cluster etcd_tools
   etcd_backup_legacy

@@ -2,7 +2,7 @@
   include_role:
     name: pki
     tasks_from: cluster-name
-  when: cluster_folder is not defined
+  when: cluster_pki_name is not defined
 
 - name: forget its certificate
   file:

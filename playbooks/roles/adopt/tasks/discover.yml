@@ -12,19 +12,19 @@
   shell: |
     for name in k3s k0s rke2 kubelite; do ! pidof $name $name-server >/dev/null || { echo $name; exit; }; done
     [ ! -e /etc/kubernetes/manifests/kube-apiserver.yaml ] || echo pods
-  register: adopt_maker
+  register: adopt_installer
   changed_when: false
   check_mode: false
 
 - name: refuse what cannot be kept as it is
   assert:
-    that: adopt_maker.stdout == 'pods'
+    that: adopt_installer.stdout == 'pods'
     fail_msg: >-
       {{ adopt_other ~ ' runs here, and its components are parts of one program: kplay can drain its nodes, and cannot keep its components. Found a cluster with
       site.yaml, and move what runs there' if adopt_other else inventory_hostname ~ ' has no API server that a kubelet runs
       (/etc/kubernetes/manifests/kube-apiserver.yaml): name a master' }}. Nothing was changed
   vars:
-    adopt_other: "{{ {'k3s': 'k3s', 'k0s': 'k0s', 'rke2': 'RKE2', 'kubelite': 'MicroK8s'}[adopt_maker.stdout] | default('') }}"
+    adopt_other: "{{ {'k3s': 'k3s', 'k0s': 'k0s', 'rke2': 'RKE2', 'kubelite': 'MicroK8s'}[adopt_installer.stdout] | default('') }}"
 
 - name: ask for its nodes
   k8s_info:
@@ -44,7 +44,7 @@
 - name: see whom the API server asks
   guard: none
   shell: tr '\0' '\n' <"/proc/$(pidof -s kube-apiserver)/cmdline" | sed -n 's/^--etcd-servers=//p' | tr , '\n' | sed 's|^[a-z]*://||; s|:[0-9]*$||; s/[][]//g'
-  register: adopt_asked
+  register: adopt_etcd_endpoints
   changed_when: false
   run_once: true
 
@@ -67,5 +67,5 @@
   loop_control:
     label: "{{ item.name }}"
   vars:
-    adopt_places: "{{ adopt_members.resources | map(attribute='status.hostIP') | list or adopt_asked.stdout_lines }}"
+    adopt_etcd_addresses: "{{ adopt_members.resources | map(attribute='status.hostIP') | list or adopt_etcd_endpoints.stdout_lines }}"
   changed_when: false

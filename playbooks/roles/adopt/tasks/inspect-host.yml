@@ -2,7 +2,7 @@
 - name: keep what somebody else wrote
   fetch:
     src: /etc/kubernetes/manifests/{{ item }}.yaml
-    dest: "{{ adopt_found }}/{{ inventory_hostname }}/{{ item }}.yaml"
+    dest: "{{ adopt_manifests_dir }}/{{ inventory_hostname }}/{{ item }}.yaml"
     flat: true
   loop: "{{ (['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'] if inventory_hostname in groups['masters'] else []) + (['etcd'] if inventory_hostname in groups['etcds'] and adopt_has_pods else []) }}"
 

@@ -23,7 +23,7 @@
     tasks_from: authority
   vars:
     pki_dir: "{{ adopt_pki }}"
-    cluster_folder: "{{ adopt_name }}"
+    cluster_pki_name: "{{ adopt_name }}"
 
 - name: allow what kplay asks for
   include_role:

@@ -1,12 +1,12 @@
 adopt_file: "{{ inventory if inventory is match('/') else lookup('env', 'PWD') ~ '/' ~ inventory }}"
 adopt_name: "{{ adopt_file | basename }}"
-adopt_found: "{{ adopt_file | dirname }}/adopted/{{ adopt_name }}"
+adopt_manifests_dir: "{{ adopt_file | dirname }}/adopted/{{ adopt_name }}"
 adopt_pki: "{{ adopt_file | dirname }}/pki/{{ adopt_name }}"
 
 # What the first master's files say: containers, and flags by name.
-adopt_apiserver: "{{ (lookup('file', adopt_found ~ '/' ~ groups['masters'][0] ~ '/kube-apiserver.yaml') | from_yaml).spec.containers[0] }}"
-adopt_controllers: "{{ (lookup('file', adopt_found ~ '/' ~ groups['masters'][0] ~ '/kube-controller-manager.yaml') | from_yaml).spec.containers[0] }}"
-adopt_etcd: "{{ (lookup('file', adopt_found ~ '/' ~ groups['etcds'][0] ~ '/etcd.yaml') | from_yaml).spec.containers[0] }}"
+adopt_apiserver: "{{ (lookup('file', adopt_manifests_dir ~ '/' ~ groups['masters'][0] ~ '/kube-apiserver.yaml') | from_yaml).spec.containers[0] }}"
+adopt_controllers: "{{ (lookup('file', adopt_manifests_dir ~ '/' ~ groups['masters'][0] ~ '/kube-controller-manager.yaml') | from_yaml).spec.containers[0] }}"
+adopt_etcd: "{{ (lookup('file', adopt_manifests_dir ~ '/' ~ groups['etcds'][0] ~ '/etcd.yaml') | from_yaml).spec.containers[0] }}"
 adopt_member: "{{ hostvars[groups['etcds'][0]].adopt_unit }}"
 adopt_apiserver_flags: "{{ dict((adopt_apiserver.command + adopt_apiserver.args | default([])) | map('regex_findall', adopt_flag) | flatten(levels=1)) }}"
 adopt_controllers_flags: "{{ dict((adopt_controllers.command + adopt_controllers.args | default([])) | map('regex_findall', adopt_flag) | flatten(levels=1)) }}"

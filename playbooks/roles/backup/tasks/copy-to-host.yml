@@ -14,4 +14,4 @@
 - name: take old ones away
   include_tasks: prune.yml
   vars:
-    backup_place: "{{ backup_dir }}"
+    backup_prune_dir: "{{ backup_dir }}"

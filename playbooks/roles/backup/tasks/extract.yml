@@ -25,12 +25,12 @@
       shell: mkdir all && tar -xf all.tar -C all && rm all.tar && ls all
       args:
         chdir: "{{ backup_stage.path }}"
-      register: backup_has
+      register: backup_contents
 
     - name: know what the cluster is called
       set_fact:
-        cluster_founded_as: "{{ lookup('file', backup_stage.path ~ '/all/cluster') }}"
-        backup_snapshot: "{{ backup_has.stdout_lines | select('match', 'etcd-.*[.]db$') | first }}"
+        cluster_bootstrap_name: "{{ lookup('file', backup_stage.path ~ '/all/cluster') }}"
+        backup_snapshot: "{{ backup_contents.stdout_lines | select('match', 'etcd-.*[.]db$') | first }}"
 
     - name: refuse other authorities in their place
       assert:

@@ -66,7 +66,7 @@
       delegate_to: localhost
       become: false
   vars:
-    backup_place: "{{ backup_to }}"
+    backup_prune_dir: "{{ backup_to }}"
 
 - name: keep copies elsewhere
   include_tasks: copy-to-host.yml

@@ -2,7 +2,7 @@
 - name: take old backups away
   guard: none
   shell: |
-    cd {{ backup_place | quote }} || exit
+    cd {{ backup_prune_dir | quote }} || exit
     ls -r -- {{ kube_cluster | quote }}-*.age | awk -v keep={{ backup_keep }} -v months={{ backup_keep_months }} '
       { month = substr($0, length($0) - 18, 6) }
       !(month in seen) { seen[month]; count++; if (count <= months) next }

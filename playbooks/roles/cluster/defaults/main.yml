@@ -1,9 +1,9 @@
 # What the roles of a cluster agree on. docs/reference/variables.md describes each variable.
 # A cluster is founded under the name of its inventory's file, and keeps the name that it was founded under (role pki, name.yml).
-kube_cluster: "{{ cluster_founded_as | default(inventory_file | basename) }}"
+kube_cluster: "{{ cluster_bootstrap_name | default(inventory_file | basename) }}"
 # Where the authorities are kept on the controller, keys included: out of git, one folder a cluster. Back it up. Where the inventory is several
 # files, set both.
-pki_dir: "{{ inventory_dir }}/pki/{{ cluster_folder | default(kube_cluster) }}"
+pki_dir: "{{ inventory_dir }}/pki/{{ cluster_pki_name | default(kube_cluster) }}"
 # Where snapshots of etcd are kept on the controller.
 etcd_backup_to: "{{ inventory_dir | default(lookup('env', 'PWD'), true) }}/backups"
 

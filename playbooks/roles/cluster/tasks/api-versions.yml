@@ -18,7 +18,7 @@
 
 - name: know it
   set_fact:
-    cluster_running: "{{ dict(cluster_answers | map(attribute='item') | zip(cluster_answers | map(attribute='json.gitVersion') | map('regex_replace', '^v', ''))) }}"
+    cluster_running: "{{ dict(cluster_responses | map(attribute='item') | zip(cluster_responses | map(attribute='json.gitVersion') | map('regex_replace', '^v', ''))) }}"
   vars:
     # A bare host has no curl to ask with, and no API server either.
-    cluster_answers: "{{ cluster_versions.results | selectattr('status', 'defined') | selectattr('status', 'eq', 200) }}"
+    cluster_responses: "{{ cluster_versions.results | selectattr('status', 'defined') | selectattr('status', 'eq', 200) }}"

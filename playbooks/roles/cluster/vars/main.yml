@@ -46,7 +46,7 @@ kube_has_vip: "{{ kube_vip not in kube_master_names.split(',') }}"
 kube_api_is_anonymous: "{{ (kube_flags['kube-apiserver'] | default({}))['anonymous-auth'] | default(true) | string | lower != 'false' }}"
 kube_api_cert: "{{ omit if kube_api_is_anonymous else kube_pki ~ '/apiserver-kubelet-client.crt' }}"
 kube_api_key: "{{ omit if kube_api_is_anonymous else kube_pki ~ '/apiserver-kubelet-client.key' }}"
-kube_api_login: "{{ '' if kube_api_is_anonymous else ' --cert ' ~ kube_api_cert ~ ' --key ' ~ kube_api_key }}"
+kube_api_curl_options: "{{ '' if kube_api_is_anonymous else ' --cert ' ~ kube_api_cert ~ ' --key ' ~ kube_api_key }}"
 
 # Names and addresses of all masters, name before address.
 kube_master_names: >-
@@ -59,19 +59,19 @@ kube_service_offset: "{{ kube_service_cidr.split('/')[0].split('.')[-1] }}"
 
 # How each component proves that it works, in the words of component/templates/probe.sh.j2. An address that no API server is behind is held by nobody;
 # who holds it is told beside.
-kube_master_proofs: "{{ kube_proofs_of_master | dict2items | rejectattr('key', 'in', kube_elsewhere) | items2dict }}"
-kube_node_proofs: "{{ kube_proofs_of_node | dict2items | rejectattr('key', 'in', kube_elsewhere) | items2dict }}"
-kube_proofs_of_master:
+kube_master_probes: "{{ kube_all_master_probes | dict2items | rejectattr('key', 'in', kube_unmanaged_components) | items2dict }}"
+kube_node_probes: "{{ kube_all_node_probes | dict2items | rejectattr('key', 'in', kube_unmanaged_components) | items2dict }}"
+kube_all_master_probes:
   haproxy: >-
     answers https://127.0.0.1:{{ loadbalancer_admin_port | default(8405) }}/
     --cert {{ kube_pki }}/apiserver-kubelet-client.crt --key {{ kube_pki }}/apiserver-kubelet-client.key
   keepalived: >-
     ip -4 -o address show to {{ kube_vip }}/32 >&2; runs keepalived &&
-    { ! answers https://127.0.0.1:{{ kube_api_port }}/readyz{{ kube_api_login }} || answers {{ kube_server }}/readyz{{ kube_api_login }}; }
-  kube-apiserver: answers https://127.0.0.1:{{ kube_api_port }}/readyz{{ kube_api_login }}
+    { ! answers https://127.0.0.1:{{ kube_api_port }}/readyz{{ kube_api_curl_options }} || answers {{ kube_server }}/readyz{{ kube_api_curl_options }}; }
+  kube-apiserver: answers https://127.0.0.1:{{ kube_api_port }}/readyz{{ kube_api_curl_options }}
   kube-controller-manager: answers https://127.0.0.1:10257/healthz
   kube-scheduler: answers https://127.0.0.1:10259/healthz
-kube_proofs_of_node:
+kube_all_node_probes:
   kubelet: answers http://127.0.0.1:{{ (node_kubelet_config | default({})).healthzPort | default(10248) }}/healthz
   kube-proxy: answers http://127.0.0.1:{{ ((node_proxy_config | default({})).healthzBindAddress | default(':10256')).split(':') | last }}/healthz
   flannel: runs flanneld
@@ -81,7 +81,7 @@ kube_units: >-
   {{ (['kubelet'] if kube_runs_pods or kube_upstream else []) + (['haproxy'] if kube_pattern == 'self-hosted' else [])
   + (['keepalived'] if kube_pattern == 'self-hosted' or kube_upstream else []) }}
 # Components of layers that are not kplay's.
-kube_elsewhere: >-
+kube_unmanaged_components: >-
   {{ {'loadbalancer': ['haproxy', 'keepalived'], 'proxy': ['kube-proxy'], 'network': ['flannel']} | dict2items | rejectattr('key', 'in', kube_layers)
   | map(attribute='value') | flatten + ([] if kube_has_vip else ['keepalived']) }}
 # What each component reads at its start and never again, of the certificates on its host; all others it reads as they are renewed.
@@ -95,7 +95,7 @@ kube_read_at_start:
   kube-proxy: [ca.crt]
   flanneld: [ca.crt]
 # Who did not work when a run asked (role component, tasks_from: ask).
-component_ill: "{{ (component_answers | default({})).stdout_lines | default([]) | map('split', ' ') | map('last') | list }}"
+component_unhealthy: "{{ (component_probe_result | default({})).stdout_lines | default([]) | map('split', ' ') | map('last') | list }}"
 
 # Where the platform has storage (role storage): CephFS on masters and nodes, and what its client reads.
 kube_storage: "{{ 'storage' in platform_parts | default([]) }}"

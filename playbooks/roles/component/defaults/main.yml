@@ -18,7 +18,7 @@ component_host: false
 # The API is reached through it, so it cannot be one of the API's objects.
 component_before_api: false
 # Without it no object gets its pods, not even its own.
-component_makes_objects: "{{ component_name in ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'] }}"
+component_is_control_plane: "{{ component_name in ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'] }}"
 # Seconds it gets to end before it is killed.
 component_stop_seconds: 10
 # More lines of its unit in pattern `systemd`: User=, MemoryMax=.
@@ -31,7 +31,7 @@ component_config: ''
 component_file: ''
 
 # Started anew though nothing differs, with nothing left of what it was.
-component_again: "{{ component_name in component_ill }}"
+component_force_restart: "{{ component_name in component_unhealthy }}"
 
 # What runs the pods cannot be one of them.
 component_pattern: >-

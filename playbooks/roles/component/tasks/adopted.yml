@@ -2,16 +2,16 @@
 - name: see what the kubelet is told of {{ component_name }}
   slurp:
     src: "{{ kube_dir }}/manifests/{{ component_name }}.yaml"
-  register: component_told
+  register: component_current_manifest
   failed_when: false
   check_mode: false
 
 - name: start anew what does not work
   include_tasks: restart-pod.yml
-  when: component_again
+  when: component_force_restart
 
 - name: run another {{ component_name }}
-  when: component_told.content | default('') | b64decode | from_yaml not in [component_adopted, component_adopted_pod]
+  when: component_current_manifest.content | default('') | b64decode | from_yaml not in [component_adopted, component_adopted_pod]
   block:
     - name: pull its image
       guard: none
@@ -27,6 +27,6 @@
 
     - name: wait until the kubelet runs it
       wait_for:
-        path: /var/lib/kubelet/pods/{{ component_adopted_uid }}/containers/{{ component_found_one.name }}
+        path: /var/lib/kubelet/pods/{{ component_adopted_uid }}/containers/{{ component_original_container.name }}
         timeout: 300
         msg: the kubelet of {{ inventory_hostname }} does not run {{ component_name }} (journalctl -u kubelet there)

@@ -11,7 +11,7 @@
 - name: run {{ component_name }} in docker
   docker_run:
     command: "{{ lookup('template', 'docker-run.j2') }}"
-    recreate: "{{ component_again }}"
+    recreate: "{{ component_force_restart }}"
   vars:
-    component_lifetime: -d --restart=always
+    component_run_options: -d --restart=always
   register: component_run

@@ -1,4 +1,4 @@
-# component_began: processes that began before what they read at their start was written.
+# component_stale_processes: processes that began before what they read at their start was written.
 - name: see who was started with other certificates than there are
   guard: none
   shell: |
@@ -12,6 +12,6 @@
       done
     done
     {% endfor %}
-  register: component_began
+  register: component_stale_processes
   changed_when: false
   check_mode: false

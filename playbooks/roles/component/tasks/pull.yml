@@ -15,7 +15,7 @@
       args:
         removes: "{{ component_root }}"
       changed_when: false
-      when: component_pattern == 'systemd' and component_again
+      when: component_pattern == 'systemd' and component_force_restart
 
     # The registry is where binaries come from: an image is unpacked once, beside the one that runs. It gets its name when it is on the disk.
     - name: unpack the image of {{ component_name }}

@@ -7,5 +7,5 @@
     [ "$(docker inspect --format {{ '{{.State.Running}}' | quote }} {{ component_name }} 2>/dev/null)" != true ] || exit 0
     ! docker inspect {{ component_name }} >/dev/null 2>&1 || docker rm --force {{ component_name }} >/dev/null
     docker rename "$old" {{ component_name }} && docker start {{ component_name }}
-  register: component_back
-  changed_when: component_back.stdout != ''
+  register: component_recovered
+  changed_when: component_recovered.stdout != ''

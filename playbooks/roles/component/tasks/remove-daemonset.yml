@@ -4,7 +4,7 @@
     namespace: kube-system
     label_selectors: ["{{ component_label }}"]
     field_selectors: ["spec.nodeName={{ node_name }}"]
-  delegate_to: "{{ component_speaker }}"
+  delegate_to: "{{ component_api_host }}"
   register: component_pods
   until: component_pods is succeeded
   retries: 60
@@ -29,9 +29,9 @@
   k8s_label:
     name: "{{ node_name }}"
     labels: "{{ {component_label: none} }}"
-  delegate_to: "{{ component_speaker }}"
-  register: component_placed
-  until: component_placed is succeeded
+  delegate_to: "{{ component_api_host }}"
+  register: component_node_label
+  until: component_node_label is succeeded
   retries: 60
   delay: 1
 
@@ -47,9 +47,9 @@
   k8s_info:
     kind: Node
     label_selectors: ["{{ component_label }}"]
-  delegate_to: "{{ component_speaker }}"
-  register: component_elsewhere
-  until: component_elsewhere is succeeded
+  delegate_to: "{{ component_api_host }}"
+  register: component_remaining_nodes
+  until: component_remaining_nodes is succeeded
   retries: 60
   delay: 1
 
@@ -60,5 +60,5 @@
     kind: DaemonSet
     namespace: kube-system
     name: "{{ component_name }}"
-  delegate_to: "{{ component_speaker }}"
-  when: component_elsewhere.resources | length == 0
+  delegate_to: "{{ component_api_host }}"
+  when: component_remaining_nodes.resources | length == 0

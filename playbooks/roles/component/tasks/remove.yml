@@ -12,7 +12,7 @@
 - name: see whether the cluster runs {{ component_name }} here
   stat:
     path: "{{ component_checkpoint_file }}"
-  register: component_as_object
+  register: component_as_daemonset
 
 - name: Check whether Docker runs on the host
   stat:
@@ -51,4 +51,4 @@
 - name: give up its part of an object
   include_tasks:
     file: "{{ 'stop-pod.yml' if component_pattern == 'none' else 'remove-daemonset.yml' }}"
-  when: component_as_object.stat.exists and component_pattern != 'self-hosted'
+  when: component_as_daemonset.stat.exists and component_pattern != 'self-hosted'

@@ -4,6 +4,6 @@
 
 - name: start them anew
   include_tasks: restart-process.yml
-  loop: "{{ component_began.stdout_lines | intersect(['kube-controller-manager', 'kube-scheduler']) }}"
+  loop: "{{ component_stale_processes.stdout_lines | intersect(['kube-controller-manager', 'kube-scheduler']) }}"
   loop_control:
     loop_var: component_process

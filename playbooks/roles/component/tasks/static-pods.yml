@@ -2,19 +2,19 @@
 # after the pod of before has ended: so what answers from then on is the new one.
 - name: see whether the kubelet runs this {{ component_name }}
   stat:
-    path: "{{ component_made }}"
-  register: component_seen
+    path: "{{ component_container_dir }}"
+  register: component_container
 
 - name: have its image
   include_tasks: pull.yml
-  when: not component_seen.stat.exists
+  when: not component_container.stat.exists
 
 - name: give up another pattern
   include_tasks: remove.yml
 
 - name: start anew what does not work
   include_tasks: restart-pod.yml
-  when: component_again and component_seen.stat.exists
+  when: component_force_restart and component_container.stat.exists
 
 - name: write the pod of {{ component_name }}
   copy:
@@ -26,7 +26,7 @@
 # The pod of before ends first. A kubelet that was just started, as in an upgrade, may look for that pod's volumes for two minutes.
 - name: wait until the kubelet runs it
   wait_for:
-    path: "{{ component_made }}"
+    path: "{{ component_container_dir }}"
     timeout: 300
     msg: the kubelet of {{ inventory_hostname }} does not run {{ component_name }} (journalctl -u kubelet there)
-  when: component_run is changed or not component_seen.stat.exists
+  when: component_run is changed or not component_container.stat.exists

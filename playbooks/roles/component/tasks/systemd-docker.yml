@@ -12,4 +12,4 @@
   include_tasks: unit.yml
   vars:
     component_service: "{{ lookup('template', 'service-docker.j2') }}"
-    component_lifetime: --rm
+    component_run_options: --rm

@@ -4,4 +4,4 @@
 
 - name: run it where there is no API
   include_tasks: run-checkpoint.yml
-  when: masters_begins
+  when: masters_is_bootstrap_host

@@ -6,7 +6,7 @@
     line: StartLimitIntervalSec=0
   guard: none
   when: component_as_unit.stat.exists
-  register: component_kept
+  register: component_start_limit
 
 - name: write the unit of {{ component_name }}
   template:
@@ -24,11 +24,11 @@
 - name: run the unit of {{ component_name }}
   systemd:
     name: "{{ component_name }}"
-    state: "{{ 'restarted' if component_stale or component_again else 'started' }}"
+    state: "{{ 'restarted' if component_stale or component_force_restart else 'started' }}"
     enabled: true
-    daemon_reload: "{{ component_stale or component_kept is changed }}"
+    daemon_reload: "{{ component_stale or component_start_limit is changed }}"
   vars:
-    component_stale: "{{ component_unit is changed or component_started.stat.checksum | default('') != (component_mark ~ '\n') | hash('sha1') }}"
+    component_stale: "{{ component_unit is changed or component_started.stat.checksum | default('') != (component_config_hash ~ '\n') | hash('sha1') }}"
   register: component_run
   # A check has written no unit that could be looked at.
   when: component_as_unit.stat.exists or not ansible_check_mode

@@ -3,12 +3,12 @@
   guard: none
   shell: "{{ lookup('template', 'probe.sh.j2') }}"
   vars:
-    component_proves: true
-    component_patience: 300
-  register: component_answers
+    component_wait_for_all: true
+    component_probe_timeout: 300
+  register: component_probe_result
   changed_when: false
 
 - name: name what does not work
   fail:
-    msg: "{{ component_ill | join(', ') }} on {{ inventory_hostname }} does not work, though it was started anew. Look there: {{ component_log }}"
-  when: component_ill | length > 0
+    msg: "{{ component_unhealthy | join(', ') }} on {{ inventory_hostname }} does not work, though it was started anew. Look there: {{ component_log_command }}"
+  when: component_unhealthy | length > 0

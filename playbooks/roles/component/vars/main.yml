@@ -1,17 +1,17 @@
 # Where one that does not work says why.
-component_log: >-
-  {%- if component_ill[0] in kube_units -%} journalctl -u {{ component_ill[0] }}
-  {%- elif kube_pattern == 'docker' -%} docker logs {{ component_ill[0] }}
-  {%- elif kube_runs_pods -%} tail /var/log/pods/kube-system_{{ component_ill[0] }}-*/*/*.log
-  {%- else -%} journalctl -u {{ component_ill[0] }}
+component_log_command: >-
+  {%- if component_unhealthy[0] in kube_units -%} journalctl -u {{ component_unhealthy[0] }}
+  {%- elif kube_pattern == 'docker' -%} docker logs {{ component_unhealthy[0] }}
+  {%- elif kube_runs_pods -%} tail /var/log/pods/kube-system_{{ component_unhealthy[0] }}-*/*/*.log
+  {%- else -%} journalctl -u {{ component_unhealthy[0] }}
   {%- endif -%}
 
 # component_command with what kube_flags says of it.
-component_words: "{{ component_found_one[component_found_words] if component_pattern == 'adopted' else component_command }}"
-component_line: "{{ component_words | reject('match', '(' ~ (component_flags_new + component_flags_gone) | map('regex_replace', '(?s)=.*', '') | join('|') ~ ')(=|$)') | list + component_flags_new }}"
+component_base_command: "{{ component_original_container[component_argv_field] if component_pattern == 'adopted' else component_command }}"
+component_argv: "{{ component_base_command | reject('match', '(' ~ (component_flags_new + component_flags_gone) | map('regex_replace', '(?s)=.*', '') | join('|') ~ ')(=|$)') | list + component_flags_new }}"
 component_flags: "{{ kube_flags[component_name] | default({}) | dict2items }}"
 component_flags_kept: "{{ component_flags | rejectattr('value', 'none') | items2dict }}"
-component_flags_new: "{{ component_flags_kept.keys() | zip(component_flags_kept.values()) | map('join', '=') | map('regex_replace', '^', '--') | difference(component_words) }}"
+component_flags_new: "{{ component_flags_kept.keys() | zip(component_flags_kept.values()) | map('join', '=') | map('regex_replace', '^', '--') | difference(component_base_command) }}"
 component_flags_gone: "{{ component_flags | selectattr('value', 'none') | map(attribute='key') | map('regex_replace', '^', '--') | list }}"
 
 # Pattern `systemd`: the image's files on the host.
@@ -20,12 +20,12 @@ component_root: "{{ component_unpacked ~ '/' ~ component_image | basename if com
 component_is_locked: "{{ kube_upstream and component_image != '' and (component_image in kube_needed_images or not runtime_has_docker) }}"
 
 # Patterns `systemd` and `systemd-docker`: component_service is what they differ in.
-component_mark: "{{ (component_service ~ component_config) | hash('sha1') }}"
+component_config_hash: "{{ (component_service ~ component_config) | hash('sha1') }}"
 
 # Pattern `static-pods`.
 component_spec: "{{ lookup('template', 'pod.j2') }}"
 component_uid: "{{ (component_spec ~ component_config) | hash('md5') }}"
-component_made: /var/lib/kubelet/pods/{{ component_uid }}/containers/{{ component_name }}
+component_container_dir: /var/lib/kubelet/pods/{{ component_uid }}/containers/{{ component_name }}
 component_manifest:
   apiVersion: v1
   kind: Pod
@@ -39,19 +39,19 @@ component_manifest:
 # Pattern `self-hosted`: an object's label is also that of the nodes that have it.
 component_label: kplay.dev/{{ component_name }}
 # Who speaks to the API for this host: a master does so itself, so that only its own permit is needed.
-component_speaker: "{{ inventory_hostname if inventory_hostname in groups['masters'] else cluster_master }}"
-component_is_wanted: >-
-  {{ not component_again and component_pods_before.resources | selectattr('spec.containers.0.image', 'eq', component_image)
+component_api_host: "{{ inventory_hostname if inventory_hostname in groups['masters'] else cluster_master }}"
+component_is_up_to_date: >-
+  {{ not component_force_restart and component_pods_before.resources | selectattr('spec.containers.0.image', 'eq', component_image)
   | rejectattr('metadata.deletionTimestamp', 'defined') | map(attribute='metadata.labels') | map('dict2items') | flatten
   | selectattr('key', 'eq', 'kplay.dev/config') | selectattr('value', 'eq', component_uid) | list | length > 0 }}
 component_checkpoint_file: "{{ kube_dir }}/{{ component_name }}.checkpoint.yaml"
 component_checkpoint: { content: "{{ component_manifest | to_nice_yaml(indent=2) }}", dest: "{{ component_checkpoint_file }}", mode: '0644' }
 
 # Pattern `adopted`: the pod as it was found, but for its version and flags.
-component_found: "{{ lookup('file', adopted_dir ~ '/' ~ inventory_hostname ~ '/' ~ component_name ~ '.yaml') | from_yaml }}"
-component_found_one: "{{ component_found.spec.containers | selectattr('name', 'eq', component_name) | first | default(component_found.spec.containers[0]) }}"
-component_found_words: "{{ 'args' if 'args' in component_found_one else 'command' }}"
-component_adopted_image: "{{ component_found_one.image if component_found_one.image is search(component_tag ~ '(@|$)') else (component_found_one.image | regex_replace('(:[^:/@]+)?(@.*)?$', '')) ~ component_tag }}"
+component_original_pod: "{{ lookup('file', adopted_dir ~ '/' ~ inventory_hostname ~ '/' ~ component_name ~ '.yaml') | from_yaml }}"
+component_original_container: "{{ component_original_pod.spec.containers | selectattr('name', 'eq', component_name) | first | default(component_original_pod.spec.containers[0]) }}"
+component_argv_field: "{{ 'args' if 'args' in component_original_container else 'command' }}"
+component_adopted_image: "{{ component_original_container.image if component_original_container.image is search(component_tag ~ '(@|$)') else (component_original_container.image | regex_replace('(:[^:/@]+)?(@.*)?$', '')) ~ component_tag }}"
 component_tag: "{{ component_image | regex_replace('^.*(:[^:/]+)$', '\\1') }}"
 component_adopted: "{{ lookup('template', 'adopted.j2', convert_data=false) | from_json }}"
 component_adopted_uid: "{{ component_adopted | to_json | hash('md5') }}"

@@ -8,9 +8,9 @@
 
 - name: choose a healthy member
   set_fact:
-    etcd_source: "{{ etcd_asked | selectattr('1', 'eq', 0) | map('first') | first | default('') }}"
+    etcd_source: "{{ etcd_health_by_host | selectattr('1', 'eq', 0) | map('first') | first | default('') }}"
   vars:
-    etcd_asked: "{{ ansible_play_hosts | zip(ansible_play_hosts | map('extract', hostvars, ['etcd_health', 'rc'])) }}"
+    etcd_health_by_host: "{{ ansible_play_hosts | zip(ansible_play_hosts | map('extract', hostvars, ['etcd_health', 'rc'])) }}"
 
 - name: refuse when no member is healthy
   assert:

@@ -9,8 +9,8 @@
     component_writes: ["{{ etcd_data_dir }}"]
     component_stop_seconds: 30
     # What the docker run line says after the image, without the backslashes at its ends.
-    component_command: "{{ etcd_words[etcd_words.index(etcd_image) + 1:] }}"
-    etcd_words: "{{ lookup('template', 'etcd-command.j2').split() | select('search', '[a-z0-9]') | list }}"
+    component_command: "{{ etcd_argv[etcd_argv.index(etcd_image) + 1:] }}"
+    etcd_argv: "{{ lookup('template', 'etcd-command.j2').split() | select('search', '[a-z0-9]') | list }}"
 
 - name: know whether it was restarted
   set_fact:

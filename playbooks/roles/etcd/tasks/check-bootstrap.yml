@@ -23,7 +23,7 @@
 
 - name: Note the controller's time
   set_fact:
-    etcd_clock_asked: "{{ now().timestamp() | int }}"
+    etcd_controller_time: "{{ now().timestamp() | int }}"
 
 - name: compare the clock with the controller's
   guard: none
@@ -42,12 +42,12 @@
   any_errors_fatal: true
   vars:
     etcd_ahead: "{{ etcd_clock.stdout | int - now().timestamp() | int }}"
-    etcd_behind: "{{ etcd_clock_asked | int - etcd_clock.stdout | int }}"
+    etcd_behind: "{{ etcd_controller_time | int - etcd_clock.stdout | int }}"
 
 - name: see whether there is a data folder
   stat:
     path: "{{ etcd_data_dir }}"
-  register: etcd_folder
+  register: etcd_data_dir_stat
 
 - name: see what is in it
   find:
@@ -55,7 +55,7 @@
     file_type: any
     hidden: true
   register: etcd_found
-  when: etcd_folder.stat.exists
+  when: etcd_data_dir_stat.stat.exists
 
 # A member's own data can only have come since the run began: of a founding that was cut off a moment ago.
 - name: refuse a data folder that is not empty
@@ -64,7 +64,7 @@
     fail_msg: >-
       {{ etcd_data_dir }} on {{ inventory_hostname }} is not empty ({{ etcd_others | join(', ') }}):
       move it away if nothing in it is needed any more
-  when: etcd_folder.stat.exists and inventory_hostname not in etcd_with_data
+  when: etcd_data_dir_stat.stat.exists and inventory_hostname not in etcd_with_data
   any_errors_fatal: true
   vars:
     etcd_others: "{{ etcd_found.files | map(attribute='path') | reject('search', '/(member|lost[+]found|replaced[.][0-9T]+)$') | list }}"
@@ -72,7 +72,7 @@
 - name: see whether a member was here
   guard: none
   shell: cat /etc/systemd/system/etcd.service 2>/dev/null; docker inspect etcd 2>/dev/null || true
-  register: etcd_trace
+  register: etcd_previous_install
   changed_when: false
   check_mode: false
 
@@ -89,7 +89,7 @@
 # Founded once more, it would be an empty cluster, and the nodes would end all that the old one let them run.
 - name: refuse to found anew what lost all of its data
   assert:
-    that: etcd_anew | bool or not etcd_was_here
+    that: etcd_anew | bool or not etcd_existed
     fail_msg: >-
       no member has data in {{ etcd_data_dir }}, but there was a cluster: {{ 'masters ran pods' if etcd_ran_pods else 'etcd on ' ~ inventory_hostname ~ ' was founded' }}. Is a disk not
       mounted? Else restore a snapshot on all members (etcd-restore.yaml). To begin with an empty cluster all the same: -e etcd_anew=true. Nothing was changed.
@@ -97,4 +97,4 @@
   any_errors_fatal: true
   vars:
     etcd_ran_pods: "{{ true in etcd_pods.results | selectattr('stat', 'defined') | map(attribute='stat.exists') }}"
-    etcd_was_here: "{{ etcd_ran_pods or etcd_trace.stdout is search('initial-cluster-state[^a-z]+existing') }}"
+    etcd_existed: "{{ etcd_ran_pods or etcd_previous_install.stdout is search('initial-cluster-state[^a-z]+existing') }}"

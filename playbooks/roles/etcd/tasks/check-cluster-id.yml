@@ -6,9 +6,9 @@
 
 - name: refuse another cluster
   assert:
-    that: etcd_told.cluster_id == etcd_founded
+    that: etcd_membership.cluster_id == etcd_expected_id
     fail_msg: >-
-      etcd on {{ inventory_hostname }} is cluster {{ etcd_told.cluster_id }}, but {{ 'nothing says which one was founded' if etcd_founded == '' else 'the one that was
-      founded is ' ~ etcd_founded }} ({{ etcd_record }}). Nothing was changed. If it is meant: -e cluster_id={{ etcd_told.cluster_id }}
+      etcd on {{ inventory_hostname }} is cluster {{ etcd_membership.cluster_id }}, but {{ 'nothing says which one was founded' if etcd_expected_id == '' else 'the one that was
+      founded is ' ~ etcd_expected_id }} ({{ etcd_record }}). Nothing was changed. If it is meant: -e cluster_id={{ etcd_membership.cluster_id }}
   vars:
-    etcd_founded: "{{ cluster_id | default(lookup('file', etcd_record, errors='ignore') or '') }}"
+    etcd_expected_id: "{{ cluster_id | default(lookup('file', etcd_record, errors='ignore') or '') }}"

@@ -4,28 +4,28 @@
   run_once: true
   vars:
     etcd_source: "{{ etcd_members[0] }}"
-    etcd_must_tell: false
+    etcd_membership_required: false
 
 - name: ask each, when that one is down
   include_tasks: membership.yml
-  when: etcd_told.members is not defined
+  when: etcd_membership.members is not defined
   vars:
     etcd_source: "{{ inventory_hostname }}"
-    etcd_must_tell: false
+    etcd_membership_required: false
 
 - name: refuse an inventory that lost a member
   assert:
-    that: etcd_strangers | length == 0
+    that: etcd_unlisted | length == 0
     fail_msg: >-
-      etcd has the {{ 'members' if etcd_strangers | length > 1 else 'member' }} {{ etcd_strangers | join(', ') }}, and [etcds] does not: quorum counts it all the
+      etcd has the {{ 'members' if etcd_unlisted | length > 1 else 'member' }} {{ etcd_unlisted | join(', ') }}, and [etcds] does not: quorum counts it all the
       same. Put it back into the inventory, and take hosts out of the cluster with scale-in.yaml. Nothing was changed.
   any_errors_fatal: true
   vars:
-    etcd_places: "{{ etcd_members | map('extract', hostvars, 'ansible_host') | select('defined') | list + etcd_members + etcd_peer_addresses.split() }}"
-    etcd_strangers: >-
+    etcd_known_addresses: "{{ etcd_members | map('extract', hostvars, 'ansible_host') | select('defined') | list + etcd_members + etcd_peer_addresses.split() }}"
+    etcd_unlisted: >-
       {%- set strangers = [] -%}
-      {%- for one in etcd_told.members | default([]) if one.name not in [''] + etcd_members -%}
-      {%- if one.peer_urls | map('regex_replace', '^[a-z]+://|:[0-9]+$', '') | intersect(etcd_places) | length == 0 -%}
+      {%- for one in etcd_membership.members | default([]) if one.name not in [''] + etcd_members -%}
+      {%- if one.peer_urls | map('regex_replace', '^[a-z]+://|:[0-9]+$', '') | intersect(etcd_known_addresses) | length == 0 -%}
       {%- set _ = strangers.append(one.name) -%}
       {%- endif -%}
       {%- endfor -%}
@@ -33,4 +33,4 @@
 
 - name: remember that it does
   set_fact:
-    etcd_is_known: true
+    etcd_inventory_checked: true

@@ -19,15 +19,15 @@
 
 - name: refuse to guess
   assert:
-    that: etcd_silent | length == 0
+    that: etcd_unresponsive | length == 0
     fail_msg: >-
-      {{ etcd_without | join(', ') }} has no data in {{ etcd_data_dir }} while {{ etcd_with_data | join(', ') }} has, and etcd on {{ etcd_silent | join(', ') }}
+      {{ etcd_without | join(', ') }} has no data in {{ etcd_data_dir }} while {{ etcd_with_data | join(', ') }} has, and etcd on {{ etcd_unresponsive | join(', ') }}
       does not say whether it ever had: start it there ({{ 'docker start etcd' if etcd_variant == 'docker' else 'systemctl start etcd' }}), then run again.
       Nothing was changed.
   run_once: true
   vars:
     etcd_without: "{{ etcd_members | difference(etcd_with_data) }}"
-    etcd_silent: "{{ etcd_peers.results | rejectattr('rc', 'eq', 0) | map(attribute='item') | list }}"
+    etcd_unresponsive: "{{ etcd_peers.results | rejectattr('rc', 'eq', 0) | map(attribute='item') | list }}"
 
 - name: refuse to give a member that lost its data to a cluster that runs
   assert:

@@ -13,15 +13,15 @@
       {{ etcd_down | join(', ') }} {{ 'is' if etcd_down | length == 1 else 'are' }} not healthy: with {{ etcd_lost }} away the cluster could lose its quorum, or
       has lost it. Bring {{ etcd_down | join(', ') }} back first. Nothing was changed.
   vars:
-    etcd_down: "{{ etcd_told.members | rejectattr('name', 'in', ['', etcd_lost]) | rejectattr('healthy') | map(attribute='name') | list }}"
+    etcd_down: "{{ etcd_membership.members | rejectattr('name', 'in', ['', etcd_lost]) | rejectattr('healthy') | map(attribute='name') | list }}"
   when: inventory_hostname != etcd_lost
 
 - name: refuse a version that does not go with the others'
   include_tasks: check-version-change.yml
-  when: etcd_is_moving
+  when: etcd_version_differs
 
 - name: refuse to replace a member that is healthy
   assert:
-    that: etcd_forced | bool or not (etcd_told.members | selectattr('name', 'equalto', etcd_lost) | map(attribute='healthy') | first | default(false))
+    that: etcd_forced | bool or not (etcd_membership.members | selectattr('name', 'equalto', etcd_lost) | map(attribute='healthy') | first | default(false))
     fail_msg: "{{ etcd_lost }} is healthy: nothing was changed. To replace it all the same: -e force=true"
   when: inventory_hostname != etcd_lost

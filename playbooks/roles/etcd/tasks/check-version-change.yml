@@ -7,7 +7,7 @@
   delegate_to: "{{ item }}"
   loop: "{{ etcd_members }}"
   run_once: true
-  register: etcd_silent_images
+  register: etcd_installed_images
   changed_when: false
   check_mode: false
   ignore_unreachable: true
@@ -29,11 +29,11 @@
   vars:
     versions_component: etcd
     versions_wanted: "{{ etcd_version }}"
-    versions_running: "{{ etcd_running + etcd_silent }}"
+    versions_running: "{{ etcd_running + etcd_unresponsive }}"
     versions_subject: >-
       {{ 'the cluster is at minor version ' ~ (versions_running | map('split', '.') | map(attribute=1) | map('int') | min) ~ ' (its members run '
       ~ versions_running | unique | join(', ') ~ ') and' if versions_running else 'a new cluster' }} cannot go to {{ etcd_version }}
     # What is called by no version may be anything, and is there to be repaired.
-    etcd_silent: >-
-      {{ etcd_silent_images.results | default([]) | selectattr('stdout_lines', 'defined') | map(attribute='stdout_lines') | flatten
+    etcd_unresponsive: >-
+      {{ etcd_installed_images.results | default([]) | selectattr('stdout_lines', 'defined') | map(attribute='stdout_lines') | flatten
       | map('regex_replace', '^.*:v?', '') | select('match', '[0-9]+[.][0-9]+[.][0-9]+') | list }}

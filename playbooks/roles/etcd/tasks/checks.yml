@@ -21,16 +21,16 @@
 
 - name: Record whether etcd needs a bootstrap
   set_fact:
-    etcd_is_founding: "{{ etcd_with_data | length < etcd_members | length }}"
+    etcd_needs_bootstrap: "{{ etcd_with_data | length < etcd_members | length }}"
 
 - name: refuse an inventory that lost a member
   include_tasks: check-inventory.yml
-  when: not etcd_is_founding and etcd_is_known is not defined
+  when: not etcd_needs_bootstrap and etcd_inventory_checked is not defined
 
 - name: refuse to found what cannot work
   include_tasks: check-bootstrap.yml
-  when: etcd_is_founding
+  when: etcd_needs_bootstrap
 
 - name: refuse a version that the cluster cannot go to, or should not begin with
   include_tasks: check-version-change.yml
-  when: etcd_is_moving or etcd_running | length < etcd_members | length
+  when: etcd_version_differs or etcd_running | length < etcd_members | length

@@ -28,7 +28,7 @@
 - name: see who has it
   stat:
     path: "{{ etcd_backup_dir }}/{{ etcd_chosen_file }}"
-  register: etcd_has_it
+  register: etcd_snapshot_stat
 
 - name: bring it to the controller
   fetch:
@@ -38,7 +38,7 @@
   when: inventory_hostname == etcd_owner and (etcd_backup_to ~ '/' ~ etcd_chosen_file) is not file
   vars:
     etcd_owner: >-
-      {% for host in ansible_play_hosts if hostvars[host].etcd_has_it.stat.exists %}{% if loop.first %}{{ host }}{% endif %}{% endfor %}
+      {% for host in ansible_play_hosts if hostvars[host].etcd_snapshot_stat.stat.exists %}{% if loop.first %}{{ host }}{% endif %}{% endfor %}
 
 - name: make a folder for snapshots
   file:

@@ -27,7 +27,7 @@
 - name: run etcd in docker
   docker_run:
     command: "{{ lookup('template', 'etcd-command.j2') }}"
-    recreate: "{{ etcd_again }}"
+    recreate: "{{ etcd_force_restart }}"
     settle: "{{ 2 if etcd_with_data | default(etcd_members) else 0 }}"
     stop_timeout: "{{ etcd_stop_seconds | default(omit) }}"
   register: etcd_run

@@ -1,4 +1,4 @@
 - name: the next restore begins from the beginning
   file:
-    path: "{{ etcd_mark }}"
+    path: "{{ etcd_restore_marker }}"
     state: absent

@@ -2,6 +2,6 @@
 - name: run the member
   systemd:
     name: etcd
-    state: "{{ 'restarted' if etcd_again else 'started' }}"
+    state: "{{ 'restarted' if etcd_force_restart else 'started' }}"
     enabled: true
   register: etcd_run

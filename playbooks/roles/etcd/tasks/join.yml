@@ -3,14 +3,14 @@
 - name: see whether there is data
   stat:
     path: "{{ etcd_data_dir }}/member"
-  register: etcd_own
+  register: etcd_member_data
 
 - name: ask who the members are
   include_tasks: membership.yml
 
 - name: refuse data that is not this cluster's
   assert:
-    that: not etcd_is_stale or etcd_replaces
+    that: not etcd_is_stale or etcd_replace_data
     fail_msg: "{{ etcd_data_dir }} on {{ inventory_hostname }} has data, and {{ inventory_hostname }} is no member: move it away if nothing in it is needed any more"
 
 - name: move the data of a member that was removed out of the way
@@ -19,7 +19,7 @@
 
 - name: refuse a version that does not go with the others'
   include_tasks: check-version-change.yml
-  when: etcd_is_moving
+  when: etcd_version_differs
 
 - name: pull the image
   import_tasks: pull.yml
@@ -33,19 +33,19 @@
 - name: register it without a vote
   include_tasks: membership.yml
   vars:
-    etcd_rank: learner
+    etcd_member_state: learner
 
 # It must name all that are registered, and nobody else.
 - name: start it
   include_tasks: "{{ etcd_variant }}.yml"
   vars:
     etcd_cluster_state: existing
-    etcd_members: "{{ groups['etcds'] | intersect(etcd_told.members | map(attribute='name') | list + [inventory_hostname]) }}"
+    etcd_members: "{{ groups['etcds'] | intersect(etcd_membership.members | map(attribute='name') | list + [inventory_hostname]) }}"
 
 - name: give it a vote
   include_tasks: membership.yml
   vars:
-    etcd_rank: voter
+    etcd_member_state: voter
 
 - name: wait until the member is healthy
   guard: none

@@ -2,7 +2,7 @@
 - name: remove the member
   include_tasks: membership.yml
   vars:
-    etcd_rank: absent
+    etcd_member_state: absent
 
 - name: move what it was out of the way
   import_tasks: archive-data.yml

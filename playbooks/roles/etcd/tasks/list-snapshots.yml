@@ -15,7 +15,7 @@
       said=$({{ etcd_tool }} snapshot status {{ etcd_backup_dir | quote }}/"$name" -w json 2>/dev/null)
       echo "$name $(date -u -r "$name" '+%Y-%m-%d %H:%M:%S') $said"
     done
-  register: etcd_kept
+  register: etcd_member_snapshots
   changed_when: false
   failed_when: false
   check_mode: false
@@ -27,20 +27,20 @@
   delegate_to: localhost
   become: false
   run_once: true
-  register: etcd_kept_here
+  register: etcd_controller_snapshots
   check_mode: false
 
 - name: see whether one is being restored
   slurp:
-    src: "{{ etcd_mark }}"
-  register: etcd_begun
+    src: "{{ etcd_restore_marker }}"
+  register: etcd_restore_marker_file
   failed_when: false
   check_mode: false
 
 - name: know what there is to choose from
   set_fact:
     etcd_choices: "{{ lookup('template', 'snapshots.j2').splitlines() | map('trim') | reject('equalto', '') | list }}"
-    etcd_unfinished: >-
-      {{ ansible_play_hosts | map('extract', hostvars, 'etcd_begun') | selectattr('content', 'defined') | map(attribute='content') | map('b64decode')
+    etcd_interrupted_restore: >-
+      {{ ansible_play_hosts | map('extract', hostvars, 'etcd_restore_marker_file') | selectattr('content', 'defined') | map(attribute='content') | map('b64decode')
       | map('trim') | first | default('') }}
   run_once: true

@@ -5,11 +5,11 @@
 - name: pull the image
   import_tasks: pull.yml
   vars:
-    etcd_pulls_at_once: "{{ 1 if etcd_is_moving else 0 }}"
+    etcd_pulls_at_once: "{{ 1 if etcd_version_differs else 0 }}"
 
 - name: found the cluster
   include_tasks: bootstrap.yml
-  when: etcd_is_founding
+  when: etcd_needs_bootstrap
 
 - name: keep the member as it should be
   import_tasks: member.yml

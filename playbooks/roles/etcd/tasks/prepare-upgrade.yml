@@ -8,7 +8,7 @@
 
 - name: wait until it is healthy
   include_tasks: healthy.yml
-  when: component_back is changed
+  when: component_recovered is changed
 
 # Every member is asked, whatever --limit says: quorum counts them all.
 - name: ask every member for its health
@@ -59,7 +59,7 @@
 - name: know versions, leader and lag
   set_fact:
     etcd_versions: "{{ etcd_states | map(attribute='version') | list }}"
-    etcd_moves: "{{ etcd_states | rejectattr('version', 'equalto', etcd_wanted) | list | length > 0 }}"
+    etcd_needs_upgrade: "{{ etcd_states | rejectattr('version', 'equalto', etcd_wanted) | list | length > 0 }}"
     etcd_lag: "{{ (etcd_states | map(attribute='raftIndex') | max) - (etcd_states | map(attribute='raftAppliedIndex') | min) }}"
     etcd_leader: >-
       {%- for result in etcd_status.results -%}

@@ -17,6 +17,6 @@
     component_name: etcd
     component_image: "{{ etcd_image }}"
     component_pattern: "{{ 'systemd' if etcd_variant == 'binary' else 'docker' }}"
-    component_again: false
+    component_force_restart: false
     component_pulls_at_once: "{{ etcd_pulls_at_once }}"
   when: etcd_variant not in ['adopted', 'foreign'] and etcd_is_upstream

@@ -20,7 +20,7 @@
 
     - name: write it down
       copy:
-        content: "{{ etcd_told.cluster_id }}\n"
+        content: "{{ etcd_membership.cluster_id }}\n"
         dest: "{{ etcd_record }}"
         mode: '0644'
       changed_when: false

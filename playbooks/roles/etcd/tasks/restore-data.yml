@@ -19,17 +19,17 @@
       guard: none
       shell: |
         set -e
-        trap 'rm -rf {{ etcd_fresh }}.part' EXIT
-        rm -rf {{ etcd_fresh }} {{ etcd_fresh }}.part
-        {{ etcd_tool }} snapshot restore {{ etcd_backup_dir }}/{{ etcd_chosen_file | quote }} --data-dir {{ etcd_fresh }}.part \
+        trap 'rm -rf {{ etcd_restored_dir }}.part' EXIT
+        rm -rf {{ etcd_restored_dir }} {{ etcd_restored_dir }}.part
+        {{ etcd_tool }} snapshot restore {{ etcd_backup_dir }}/{{ etcd_chosen_file | quote }} --data-dir {{ etcd_restored_dir }}.part \
           --name {{ inventory_hostname }} --initial-cluster {{ etcd_initial_cluster }} --initial-cluster-token {{ etcd_new_token }} \
-          --initial-advertise-peer-urls {{ etcd_scheme }}://{{ etcd_address }}:2380 {{ '--bump-revision 1000000000 --mark-compacted' if etcd_raises else '' }}
-        chmod 700 {{ etcd_fresh }}.part
-        sync -f {{ etcd_fresh }}.part
-        mv {{ etcd_fresh }}.part {{ etcd_fresh }}
+          --initial-advertise-peer-urls {{ etcd_scheme }}://{{ etcd_address }}:2380 {{ '--bump-revision 1000000000 --mark-compacted' if etcd_can_bump_revision else '' }}
+        chmod 700 {{ etcd_restored_dir }}.part
+        sync -f {{ etcd_restored_dir }}.part
+        mv {{ etcd_restored_dir }}.part {{ etcd_restored_dir }}
       register: etcd_prepared
       vars:
-        etcd_raises: "{{ 'bump-revision' in etcd_help.stdout ~ etcd_help.stderr }}"
+        etcd_can_bump_revision: "{{ 'bump-revision' in etcd_help.stdout ~ etcd_help.stderr }}"
   rescue:
     - name: say what is wrong with it
       fail:
@@ -39,5 +39,5 @@
 - name: write down that it is being restored
   copy:
     content: "{{ etcd_chosen }}\n"
-    dest: "{{ etcd_mark }}"
+    dest: "{{ etcd_restore_marker }}"
     mode: '0600'

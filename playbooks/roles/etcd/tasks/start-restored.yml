@@ -1,11 +1,11 @@
 # The member begins with what was prepared; what it had is kept beside it. Where that was done before the run was cut off, it just starts.
 - name: see whether it has begun
   stat:
-    path: "{{ etcd_fresh }}"
-  register: etcd_waiting
+    path: "{{ etcd_restored_dir }}"
+  register: etcd_restored_data
 
 - name: give it its data
-  when: etcd_waiting.stat.exists
+  when: etcd_restored_data.stat.exists
   block:
     - name: move what it had out of the way
       import_tasks: archive-data.yml
@@ -14,7 +14,7 @@
     - name: move what was prepared into its place
       shell: |
         set -e
-        data={{ etcd_data_dir | quote }} fresh={{ etcd_fresh | quote }}
+        data={{ etcd_data_dir | quote }} fresh={{ etcd_restored_dir | quote }}
         rm -rf "$data/.member" "$fresh.done"
         mkdir -p "$data"
         chmod 700 "$data"

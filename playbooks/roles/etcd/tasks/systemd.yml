@@ -10,7 +10,7 @@
     path: /etc/systemd/system/etcd.service
     regexp: ^Requires=docker.service$
     replace: "Wants=docker.service\nStartLimitIntervalSec=0"
-  register: etcd_waits
+  register: etcd_unit_dependency
   guard: none
   when: etcd_unit.stat.exists
 
@@ -30,7 +30,7 @@
 - name: run the unit
   systemd:
     name: etcd
-    state: "{{ 'restarted' if etcd_unit is changed or etcd_again else 'started' }}"
+    state: "{{ 'restarted' if etcd_unit is changed or etcd_force_restart else 'started' }}"
     enabled: true
-    daemon_reload: "{{ etcd_unit is changed or etcd_waits is changed }}"
+    daemon_reload: "{{ etcd_unit is changed or etcd_unit_dependency is changed }}"
   register: etcd_run

@@ -32,10 +32,10 @@
       sleep 1
     done
     ask endpoint status -w json
-  register: etcd_tried
+  register: etcd_test_status
   changed_when: false
 
 - name: refuse a snapshot that does not give back what it has
   assert:
-    that: (etcd_tried.stdout | from_json)[0].Status.header.revision >= (etcd_status.stdout | from_json).revision
-    fail_msg: "a member that began with {{ etcd_snapshot_file }} is at revision {{ (etcd_tried.stdout | from_json)[0].Status.header.revision }} only"
+    that: (etcd_test_status.stdout | from_json)[0].Status.header.revision >= (etcd_status.stdout | from_json).revision
+    fail_msg: "a member that began with {{ etcd_snapshot_file }} is at revision {{ (etcd_test_status.stdout | from_json)[0].Status.header.revision }} only"

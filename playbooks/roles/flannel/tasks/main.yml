@@ -71,5 +71,5 @@
     name: component
     tasks_from: wait-healthy
   vars:
-    component_asked: "{{ kube_node_proofs }}"
-  when: component_ill | length > 0 and not ansible_check_mode
+    component_probes: "{{ kube_node_probes }}"
+  when: component_unhealthy | length > 0 and not ansible_check_mode

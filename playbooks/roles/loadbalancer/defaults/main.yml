@@ -1,6 +1,6 @@
 loadbalancer_dir: /etc/kubernetes/loadbalancer
 # Who holds which address, on one of which hosts: the first that can.
-loadbalancer_holder: keepalived
+loadbalancer_keepalived_name: keepalived
 loadbalancer_address: "{{ kube_vip }}"
 loadbalancer_hosts: "{{ groups['masters'] }}"
 # Two clusters in one network need different numbers (RFC 5798: 1 to 255).
@@ -22,5 +22,5 @@ loadbalancer_advert_seconds: 0.5
 # outlives a start, and not where its image would have them.
 # Without an image, all keepaliveds of a host share /run.
 loadbalancer_pid_files: >-
-  {{ ['--pid=/run/' ~ loadbalancer_holder ~ '.pid', '--vrrp_pid=/run/' ~ loadbalancer_holder ~ '-vrrp.pid'] if not loadbalancer_keepalived_image
+  {{ ['--pid=/run/' ~ loadbalancer_keepalived_name ~ '.pid', '--vrrp_pid=/run/' ~ loadbalancer_keepalived_name ~ '-vrrp.pid'] if not loadbalancer_keepalived_image
   else ['--pid=/run/keepalived.pid', '--vrrp_pid=/run/vrrp.pid'] if kube_pattern == 'docker' else [] }}

@@ -4,7 +4,7 @@
     tasks_from: interface
   when: node_interface == ''
 
-- name: write what {{ loadbalancer_holder }} reads
+- name: write what {{ loadbalancer_keepalived_name }} reads
   guard: none
   template:
     src: keepalived.conf.j2

@@ -1,5 +1,5 @@
 # keepalived holds loadbalancer_address on one of loadbalancer_hosts. Balancers of other things (role traffic) have one of their own.
-- name: Configure {{ loadbalancer_holder }}
+- name: Configure {{ loadbalancer_keepalived_name }}
   import_tasks: keepalived-conf.yml
 
 - name: Install keepalived
@@ -10,14 +10,14 @@
     host_programs: [keepalived, curl]
   when: not loadbalancer_keepalived_image
 
-- name: run {{ loadbalancer_holder }}
+- name: run {{ loadbalancer_keepalived_name }}
   include_role:
     name: component
   vars:
-    component_name: "{{ loadbalancer_holder }}"
+    component_name: "{{ loadbalancer_keepalived_name }}"
     component_before_api: true
     # One that starts lets go of the address.
-    component_again: "{{ loadbalancer_holder in component_ill or loadbalancer_shares }}"
+    component_force_restart: "{{ loadbalancer_keepalived_name in component_unhealthy or loadbalancer_has_duplicate_vip }}"
     component_image: "{{ loadbalancer_keepalived_image }}"
     component_capabilities: [NET_ADMIN, NET_RAW, NET_BROADCAST]
     component_reads: ["{{ loadbalancer_dir }}"]

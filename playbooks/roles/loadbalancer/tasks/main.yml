@@ -3,7 +3,7 @@
     name: component
     tasks_from: probe
   vars:
-    component_asked: "{{ kube_master_proofs }}"
+    component_probes: "{{ kube_master_probes }}"
 
 - name: balance, where nobody else does
   when: "'loadbalancer' in kube_layers"
@@ -23,7 +23,7 @@
     # One master at a time: while its load balancer is restarted, another one holds the address.
     - name: restart what reads its configuration at its start
       guard: apiserver
-      when: loadbalancer_works
+      when: loadbalancer_is_healthy
       block:
         - name: run the load balancer
           include_tasks: components.yml
@@ -31,7 +31,7 @@
     # A master that serves nobody has nothing to lose, and the others may wait for it.
     - name: start what does not work
       guard: none
-      when: not loadbalancer_works
+      when: not loadbalancer_is_healthy
       block:
         - name: run the load balancer
           include_tasks: components.yml

@@ -1,6 +1,6 @@
 # With unicast VRRP a new control plane node hears only the peers that know it, and would take the VIP as well. A reload leaves the VIP where it is.
 - name: Add the new VRRP peers to keepalived
-  when: "'keepalived' not in kube_elsewhere and loadbalancer_unicast | bool"
+  when: "'keepalived' not in kube_unmanaged_components and loadbalancer_unicast | bool"
   guard: none
   block:
     - name: Configure keepalived

@@ -29,7 +29,7 @@
   include_role:
     name: pki
     tasks_from: cluster-name
-  when: cluster_folder is not defined
+  when: cluster_pki_name is not defined
 
 - name: delete their certificates
   file:

@@ -16,7 +16,7 @@
         component_image: "{{ kube_images['kube-apiserver'] }}"
         component_stop_seconds: "{{ masters_stop_seconds }}"
         component_reads: ["{{ kube_dir }}"]
-        component_command: "{{ lookup('template', 'apiserver.j2').split() + masters_shares }}"
+        component_command: "{{ lookup('template', 'apiserver.j2').split() + masters_port_sharing_flags }}"
         component_config: "{{ masters_encryption.stat.checksum | default('') }}"
 
 - name: know whether it was started

@@ -7,14 +7,14 @@
   loop:
     - { src: checkpoints.sh.j2, dest: "{{ kube_dir }}/checkpoints.sh" }
     - { src: checkpoints.service.j2, dest: /etc/systemd/system/kube-checkpoints.service }
-  register: masters_keeper
+  register: masters_checkpointer
 
 - name: run it
   systemd:
     name: kube-checkpoints
-    state: "{{ 'restarted' if masters_keeper is changed else 'started' }}"
+    state: "{{ 'restarted' if masters_checkpointer is changed else 'started' }}"
     enabled: true
-    daemon_reload: "{{ masters_keeper is changed }}"
+    daemon_reload: "{{ masters_checkpointer is changed }}"
   guard: none
 
 # On the first master it runs at once where there is no API. Elsewhere, and after a run that was cut off, the unit above finds what is missing.
@@ -34,8 +34,8 @@
     client_key: "{{ kube_api_key }}"
     ca_path: "{{ kube_pki }}/ca.crt"
     timeout: 5
-  register: masters_served
-  until: masters_served is succeeded
+  register: masters_endpoint_ready
+  until: masters_endpoint_ready is succeeded
   retries: 120
   delay: 1
   when: cluster_running | length == 0 and not ansible_check_mode

@@ -18,7 +18,7 @@
         component_name: kube-controller-manager
         component_image: "{{ kube_images['kube-controller-manager'] }}"
         component_reads: "{{ [kube_dir] + kube_storage_reads }}"
-        component_command: "{{ lookup('template', 'controller-manager.j2').split() + masters_shares }}"
+        component_command: "{{ lookup('template', 'controller-manager.j2').split() + masters_port_sharing_flags }}"
 
     - name: run the scheduler
       include_role:
@@ -27,4 +27,4 @@
         component_name: kube-scheduler
         component_image: "{{ kube_images['kube-scheduler'] }}"
         component_reads: ["{{ kube_dir }}"]
-        component_command: "{{ [kube_programs['kube-scheduler'], '--kubeconfig=' ~ kube_dir ~ '/scheduler.conf', '--leader-elect'] + masters_shares }}"
+        component_command: "{{ [kube_programs['kube-scheduler'], '--kubeconfig=' ~ kube_dir ~ '/scheduler.conf', '--leader-elect'] + masters_port_sharing_flags }}"

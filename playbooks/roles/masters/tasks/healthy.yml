@@ -16,8 +16,8 @@
     url: https://127.0.0.1:{{ item }}/healthz
     use_proxy: false
     validate_certs: false
-  register: masters_well
-  until: masters_well is succeeded
+  register: masters_controllers_health
+  until: masters_controllers_health is succeeded
   retries: 60
   delay: 1
   loop: [10257, 10259]

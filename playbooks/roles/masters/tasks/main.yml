@@ -21,7 +21,7 @@
     name: component
     tasks_from: wait-healthy
   vars:
-    component_asked: "{{ kube_master_proofs }}"
+    component_probes: "{{ kube_master_probes }}"
   when: not ansible_check_mode
 
 - name: allow what kplay asks for

@@ -9,8 +9,8 @@
 - name: wait until it is ready
   include_tasks: ready.yml
   vars:
-    masters_run: "{{ component_back }}"
-  when: component_back is changed
+    masters_run: "{{ component_recovered }}"
+  when: component_recovered is changed
 
 - name: refuse a version that the API servers cannot go to
   import_tasks: skew.yml

@@ -21,8 +21,8 @@
     client_key: "{{ kube_api_key }}"
     ca_path: "{{ kube_pki }}/ca.crt"
     timeout: 5
-  register: masters_served
-  until: masters_served is succeeded
+  register: masters_endpoint_ready
+  until: masters_endpoint_ready is succeeded
   retries: 60
   delay: 1
   when: masters_run is changed

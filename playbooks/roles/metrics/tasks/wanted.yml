@@ -60,7 +60,7 @@
   include_role:
     name: pki
     tasks_from: cluster-name
-  when: cluster_folder is not defined
+  when: cluster_pki_name is not defined
 
 - name: know whether this is the first time
   set_fact:

@@ -54,7 +54,7 @@
 - name: Save a snapshot of etcd before the migration
   when: inventory_hostname == groups['etcds'] | intersect(ansible_play_hosts) | sort | first | default('') and migrate_is_due
   vars:
-    migrate_is_due: "{{ ansible_play_hosts | map('extract', hostvars, ['preflight_seen', 'defaults']) | map('int') | min < 2 }}"
+    migrate_is_due: "{{ ansible_play_hosts | map('extract', hostvars, ['preflight_facts', 'defaults']) | map('int') | min < 2 }}"
   block:
     # The inventory tells only how it will run.
     - name: Check whether etcd runs in Docker

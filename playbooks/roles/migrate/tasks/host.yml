@@ -5,7 +5,7 @@
     tasks_from: packages
   vars:
     host_programs: [keepalived]
-  when: "'masters' in group_names and 'keepalived' not in kube_elsewhere"
+  when: "'masters' in group_names and 'keepalived' not in kube_unmanaged_components"
 
 - name: Find an API server that is ready
   include_role:

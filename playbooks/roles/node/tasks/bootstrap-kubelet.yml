@@ -5,8 +5,8 @@
     name: component
     tasks_from: probe
   vars:
-    component_asked: "{{ {'kubelet': kube_node_proofs.kubelet} }}"
+    component_probes: "{{ {'kubelet': kube_node_probes.kubelet} }}"
 
 - name: run the kubelet
   include_tasks: kubelet.yml
-  when: component_ill | length > 0
+  when: component_unhealthy | length > 0

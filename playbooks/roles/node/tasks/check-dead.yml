@@ -13,7 +13,7 @@
     namespace: kube-node-lease
     name: "{{ node_lost }}"
   delegate_to: "{{ cluster_master }}"
-  register: node_heard
+  register: node_lease_before
   when: node_seems_ready
 
 - name: listen for it
@@ -23,8 +23,8 @@
     namespace: kube-node-lease
     name: "{{ node_lost }}"
   delegate_to: "{{ cluster_master }}"
-  register: node_hears
-  until: node_hears.resources != node_heard.resources
+  register: node_lease_after
+  until: node_lease_after.resources != node_lease_before.resources
   retries: 25
   delay: 1
   ignore_errors: true
@@ -32,5 +32,5 @@
 
 - name: refuse one that lives
   assert:
-    that: not node_seems_ready or node_hears.resources == node_heard.resources
+    that: not node_seems_ready or node_lease_after.resources == node_lease_before.resources
     fail_msg: "{{ node_lost }} works: scale-in.yaml takes out a host that does. Nothing was changed"

@@ -2,7 +2,7 @@
 # volumes of a pod that is given up meanwhile, for two minutes.
 - name: run the kubelet
   include_tasks: kubelet.yml
-  when: node_runs | default('') == ''
+  when: node_running_version | default('') == ''
 
 - name: connections outlive it
   guard: none
@@ -28,4 +28,4 @@
 
 - name: run the kubelet as it is wanted now
   include_tasks: kubelet.yml
-  when: node_runs | default('') != ''
+  when: node_running_version | default('') != ''

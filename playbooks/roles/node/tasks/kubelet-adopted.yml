@@ -1,7 +1,7 @@
 # The kubelet of a host that somebody else has set up: another version of its package, or of the binary where no package has it. How it is started, and what
 # it reads, stays as it is.
 - name: run another version
-  when: node_runs | default('') not in ['', kube_version]
+  when: node_running_version | default('') not in ['', kube_version]
   block:
     - name: see where it comes from
       guard: none
@@ -56,5 +56,5 @@
 - name: run it
   systemd:
     name: kubelet
-    state: "{{ 'restarted' if node_runs | default('') not in ['', kube_version] or 'kubelet' in component_ill else 'started' }}"
-    daemon_reload: "{{ node_runs | default('') not in ['', kube_version] }}"
+    state: "{{ 'restarted' if node_running_version | default('') not in ['', kube_version] or 'kubelet' in component_unhealthy else 'started' }}"
+    daemon_reload: "{{ node_running_version | default('') not in ['', kube_version] }}"

@@ -37,18 +37,18 @@
   guard: none
   command: find /var/lib/kubelet -maxdepth 2 -type f ( -name *_state -o -name *_checkpoint ) -size 0 -delete
   changed_when: false
-  when: "'kubelet' in component_ill"
+  when: "'kubelet' in component_unhealthy"
 
 - name: a kubelet of another version comes to a drained node
   guard: node_drained
-  when: node_runs | default('') not in ['', kube_version]
+  when: node_running_version | default('') not in ['', kube_version]
   block:
     - name: run another kubelet
       include_tasks: "{{ node_kubelet }}.yml"
 
 - name: pods outlive one that was configured anew
   guard: none
-  when: node_runs | default('') in ['', kube_version]
+  when: node_running_version | default('') in ['', kube_version]
   block:
     - name: run the kubelet
       include_tasks: "{{ node_kubelet }}.yml"

@@ -6,14 +6,14 @@
     name: component
     tasks_from: probe
   vars:
-    component_asked: "{{ kube_node_proofs }}"
+    component_probes: "{{ kube_node_probes }}"
 
 - name: run what a node needs
   import_tasks: components.yml
 
 - name: Label and taint the control plane node
   include_tasks: control-plane.yml
-  when: kube_control_plane_taint | bool and inventory_hostname in groups['masters'] and (node_runs != '' or not ansible_check_mode)
+  when: kube_control_plane_taint | bool and inventory_hostname in groups['masters'] and (node_running_version != '' or not ansible_check_mode)
 
 - name: have what kubeadm left in the cluster follow
   import_tasks: kubeadm.yml

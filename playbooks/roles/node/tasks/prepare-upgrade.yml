@@ -9,11 +9,11 @@
 
 - name: know what to go back to, and who is down already
   set_fact:
-    node_version_before: "{{ node_runs or kube_version }}"
+    node_version_before: "{{ node_running_version or kube_version }}"
     nodes_down: >-
       {%- set down = [] -%}
       {%- for host in (groups['masters'] + groups['nodes'] | default([])) | unique -%}
-      {%- for one in node_known.resources if one.metadata.name == hostvars[host].node_name | default(host) -%}
+      {%- for one in node_objects.resources if one.metadata.name == hostvars[host].node_name | default(host) -%}
       {%- if one.status.conditions | selectattr('type', 'eq', 'Ready') | rejectattr('status', 'eq', 'True') | list -%}
       {%- set _ = down.append(host) -%}
       {%- endif -%}

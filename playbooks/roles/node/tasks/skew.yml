@@ -20,7 +20,7 @@
 - name: know what the kubelets run
   k8s_info:
     kind: Node
-  register: node_known
+  register: node_objects
   delegate_to: "{{ cluster_running.keys() | first }}"
   run_once: true
   check_mode: false
@@ -28,4 +28,4 @@
 
 - name: know what this one runs
   set_fact:
-    node_runs: "{{ node_known.resources | default([]) | selectattr('metadata.name', 'eq', node_name) | map(attribute='status.nodeInfo.kubeletVersion') | map('regex_replace', '^v', '') | first | default('') }}"
+    node_running_version: "{{ node_objects.resources | default([]) | selectattr('metadata.name', 'eq', node_name) | map(attribute='status.nodeInfo.kubeletVersion') | map('regex_replace', '^v', '') | first | default('') }}"

@@ -1,7 +1,7 @@
 # On the controller, and their keys stay there. With them the two keys that all masters share, and the administrator's certificate.
 - name: know what the cluster is called
   include_tasks: cluster-name.yml
-  when: cluster_folder is not defined
+  when: cluster_pki_name is not defined
 
 - name: keep the authorities
   delegate_to: localhost
@@ -25,7 +25,7 @@
         common_name: "{{ item.common_name }}"
         days: "{{ pki_ca_days }}"
         renew_days: "{{ pki_ca_renew_days }}"
-      loop: "{{ pki_authorities }}"
+      loop: "{{ pki_cas }}"
       loop_control:
         label: "{{ item.common_name }}"
 

@@ -20,19 +20,19 @@
 
 - name: keep the name
   set_fact:
-    cluster_founded_as: "{{ pki_names | first }}"
+    cluster_bootstrap_name: "{{ pki_names | first }}"
   when: pki_names | length > 0
   run_once: true
   vars:
-    pki_asked: "{{ (groups['masters'] | default([]) | intersect(ansible_play_hosts) + ansible_play_hosts) | map('extract', hostvars, 'pki_config') | select('defined') | list }}"
-    pki_configs: "{{ (pki_asked + pki_config_elsewhere.results) | selectattr('content', 'defined') | map(attribute='content') | map('b64decode') }}"
+    pki_play_kubeconfigs: "{{ (groups['masters'] | default([]) | intersect(ansible_play_hosts) + ansible_play_hosts) | map('extract', hostvars, 'pki_config') | select('defined') | list }}"
+    pki_configs: "{{ (pki_play_kubeconfigs + pki_config_elsewhere.results) | selectattr('content', 'defined') | map(attribute='content') | map('b64decode') }}"
     pki_names: "{{ pki_configs | map('regex_findall', '(?m)^current-context: .*@(.+)$') | flatten }}"
 
 # Beside the inventory, by the one name or the other: somebody who renamed the inventory may have renamed the folder with it.
 - name: find the folder of its authorities
   set_fact:
-    cluster_folder: "{{ kube_cluster if (pki_folders ~ kube_cluster) is directory or (pki_folders ~ pki_inventory) is not directory else pki_inventory }}"
+    cluster_pki_name: "{{ kube_cluster if (pki_parent_dir ~ kube_cluster) is directory or (pki_parent_dir ~ pki_inventory) is not directory else pki_inventory }}"
   run_once: true
   vars:
-    pki_folders: "{{ inventory_dir | default('', true) }}/pki/"
+    pki_parent_dir: "{{ inventory_dir | default('', true) }}/pki/"
     pki_inventory: "{{ inventory_file | default('', true) | basename }}"

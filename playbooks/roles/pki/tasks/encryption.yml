@@ -24,4 +24,4 @@
     dest: "{{ pki_hosts_dir }}/secrets-key.json"
     mode: '0600'
   diff: false
-  when: pki_of_master and pki_encryption_stages | length > 0
+  when: pki_is_control_plane and pki_encryption_stages | length > 0

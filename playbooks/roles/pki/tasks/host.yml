@@ -1,7 +1,7 @@
 # All that a host needs of each group that it is in.
 - name: know what the cluster is called
   include_tasks: cluster-name.yml
-  when: cluster_folder is not defined
+  when: cluster_pki_name is not defined
 
 - name: make the folder
   file:
@@ -52,7 +52,7 @@
     label: "{{ item.name }}"
 
 - name: what only masters have
-  when: pki_of_master
+  when: pki_is_control_plane
   block:
     - name: keys that sign and check the tokens of service accounts
       copy:
@@ -82,7 +82,7 @@
   loop_control:
     loop_var: pki_config
     label: "{{ pki_config.name }}"
-  when: kube_pattern == 'adopted' and pki_of_master
+  when: kube_pattern == 'adopted' and pki_is_control_plane
 
 - name: key of the Secrets in etcd
   import_tasks: encryption.yml

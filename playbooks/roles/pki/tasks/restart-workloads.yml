@@ -9,8 +9,8 @@
     kind: ConfigMap
     name: kube-root-ca.crt
     namespace: kube-system
-  register: pki_told
-  until: (pki_told.resources | first | default({'data':{}})).data['ca.crt'] | default('') | trim == lookup('file', pki_trusted ~ '/ca.crt') | trim
+  register: pki_root_ca_configmap
+  until: (pki_root_ca_configmap.resources | first | default({'data':{}})).data['ca.crt'] | default('') | trim == lookup('file', pki_trusted ~ '/ca.crt') | trim
   retries: 120
   delay: 1
   delegate_to: "{{ cluster_master }}"
@@ -35,7 +35,7 @@
     field_manager: kplay-renew
     wait: true
     wait_timeout: 600
-  loop: "{{ pki_running | difference(pki_by_hand) }}"
+  loop: "{{ pki_running | difference(pki_on_delete_workloads) }}"
   loop_control:
     label: "{{ item.kind }} {{ item.metadata.namespace }}/{{ item.metadata.name }}"
   delegate_to: "{{ cluster_master }}"
@@ -44,6 +44,6 @@
 # kplay's own are started anew host by host, as components are in every pattern.
 - name: name what replaces a pod only when somebody deletes it
   debug:
-    msg: "{{ pki_left | join(', ') }}: delete its pods one by one, or they will not trust the new authorities"
-  when: pki_left | length > 0
+    msg: "{{ pki_manual_restarts | join(', ') }}: delete its pods one by one, or they will not trust the new authorities"
+  when: pki_manual_restarts | length > 0
   run_once: true

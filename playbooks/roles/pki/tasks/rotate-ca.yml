@@ -2,7 +2,7 @@
 # one: both are `trusted`, the new key signs `tokens`, the new authorities `sign`, the old ones are `forgotten`. Each step begins with what the one before it has left, so a run that was cut off goes on.
 - name: know what the cluster is called
   include_tasks: cluster-name.yml
-  when: cluster_folder is not defined
+  when: cluster_pki_name is not defined
 
 - name: change the authorities on the controller
   delegate_to: localhost
@@ -14,7 +14,7 @@
         path: "{{ pki_dir }}/next/etcd"
         state: directory
         mode: '0700'
-      when: pki_step == 'trusted' and not pki_is_changing
+      when: pki_step == 'trusted' and not pki_is_rotating
 
     - name: make new ones
       certificate:
@@ -24,19 +24,19 @@
         common_name: "{{ item.common_name }}"
         days: "{{ pki_ca_days }}"
         renew_days: "{{ pki_ca_renew_days }}"
-      loop: "{{ pki_authorities }}"
+      loop: "{{ pki_cas }}"
       loop_control:
         label: "{{ item.common_name }}"
-      when: pki_step == 'trusted' and not pki_is_changing
+      when: pki_step == 'trusted' and not pki_is_rotating
 
     - name: make a new key for tokens
       key_pair:
         path: "{{ pki_dir }}/next/sa.key"
         public_path: "{{ pki_dir }}/next/sa.pub"
-      when: pki_step == 'trusted' and not pki_is_changing
+      when: pki_step == 'trusted' and not pki_is_rotating
 
     - name: "{{ {'trusted': 'trust both', 'tokens': 'let the new key sign tokens', 'sign': 'let the new ones sign', 'forgotten': 'trust the new ones only', 'done': 'all is as ever'}[pki_step] }}"
       guard: none
-      script: rotate-ca.sh {{ pki_step }} {{ pki_dir | quote }} {{ pki_authorities | map(attribute='file') | join(' ') }}
-      register: pki_succession
-      changed_when: pki_succession.stdout != ''
+      script: rotate-ca.sh {{ pki_step }} {{ pki_dir | quote }} {{ pki_cas | map(attribute='file') | join(' ') }}
+      register: pki_rotation
+      changed_when: pki_rotation.stdout != ''

@@ -1,15 +1,15 @@
-pki_authorities:
+pki_cas:
   - { file: ca, common_name: kubernetes }
   - { file: etcd/ca, common_name: etcd-ca }
   - { file: front-proxy-ca, common_name: front-proxy-ca }
 
 # What a host needs, of each group that it is in.
-pki_of_member: "{{ inventory_hostname in groups['etcds'] | default([]) }}"
-pki_of_master: "{{ inventory_hostname in groups['masters'] | default([]) }}"
-pki_of_node: "{{ pki_of_master or inventory_hostname in groups['nodes'] | default([]) }}"
+pki_is_etcd_member: "{{ inventory_hostname in groups['etcds'] | default([]) }}"
+pki_is_control_plane: "{{ inventory_hostname in groups['masters'] | default([]) }}"
+pki_is_node: "{{ pki_is_control_plane or inventory_hostname in groups['nodes'] | default([]) }}"
 pki_leaves: >-
-  {{ (pki_member_leaves if pki_of_member else []) + (pki_master_leaves if pki_of_master else []) + (pki_node_leaves if pki_of_node else []) }}
-pki_kubeconfigs: "{{ (pki_master_kubeconfigs if pki_of_master else []) + (pki_node_kubeconfigs if pki_of_node else []) }}"
+  {{ (pki_member_leaves if pki_is_etcd_member else []) + (pki_master_leaves if pki_is_control_plane else []) + (pki_node_leaves if pki_is_node else []) }}
+pki_kubeconfigs: "{{ (pki_master_kubeconfigs if pki_is_control_plane else []) + (pki_node_kubeconfigs if pki_is_node else []) }}"
 
 # What is issued, by which authority, for whom. Members dial one another with the certificate they serve: it is both a server's and a client's.
 pki_member_leaves:
@@ -58,12 +58,12 @@ pki_written: "{{ [] if kube_pattern == 'adopted' else pki_kubeconfigs | map(attr
 
 # Whom the hosts trust: while authorities change hands, both the old and the new ones.
 pki_trusted: "{{ pki_dir ~ '/trusted' if (pki_dir ~ '/trusted') is directory else pki_dir }}"
-pki_is_changing: "{{ (pki_dir ~ '/trusted') is directory }}"
+pki_is_rotating: "{{ (pki_dir ~ '/trusted') is directory }}"
 
 # Of pods.yml: all workloads; those that replace a pod only when somebody deletes it; and which of these are no components of the cluster.
 pki_running: "{{ pki_workloads.results | map(attribute='resources') | flatten }}"
-pki_by_hand: "{{ pki_running | selectattr('spec.updateStrategy', 'defined') | selectattr('spec.updateStrategy.type', 'eq', 'OnDelete') | list }}"
-pki_left: "{{ pki_by_hand | map(attribute='metadata.name') | difference(['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'kube-proxy', 'flannel']) }}"
+pki_on_delete_workloads: "{{ pki_running | selectattr('spec.updateStrategy', 'defined') | selectattr('spec.updateStrategy.type', 'eq', 'OnDelete') | list }}"
+pki_manual_restarts: "{{ pki_on_delete_workloads | map(attribute='metadata.name') | difference(['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'kube-proxy', 'flannel']) }}"
 
 # What API servers have been told so far (encrypt.yaml). They read with all providers, and write with the first.
 pki_encryption_stages: >-

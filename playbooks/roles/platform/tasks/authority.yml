@@ -3,7 +3,7 @@
   include_role:
     name: pki
     tasks_from: cluster-name
-  when: cluster_folder is not defined
+  when: cluster_pki_name is not defined
 
 - name: keep the platform's authority
   delegate_to: localhost

@@ -11,6 +11,6 @@ preflight_ports: >-
 # Checks whose errors are only warnings, by the names in docs/getting-started/requirements.md: [vip-in-use].
 preflight_ignore: []
 # Whether etcd may be founded afterwards; off where hosts join a cluster that runs.
-preflight_founds: true
+preflight_may_bootstrap: true
 # Said for the hosts of [etcds], perhaps for them alone.
 preflight_etcd: "{{ hostvars[groups['etcds'][0]].etcd_version }}"

@@ -1,4 +1,4 @@
-# Collects what tasks/report.yml checks, and sets preflight_seen on each host.
+# Collects what tasks/report.yml checks, and sets preflight_facts on each host.
 - name: Inspect the host
   cluster_inspect:
     etcd_data_dir: "{{ etcd_data_dir | default('/var/etcd/data') }}"
@@ -23,7 +23,7 @@
 
     - name: Record the host's inspection and settings
       set_fact:
-        preflight_seen: "{{ preflight_inspection.seen }}"
+        preflight_facts: "{{ preflight_inspection.seen }}"
         preflight_host: "{{ preflight_settings }}"
 
 - name: Choose the connections to probe

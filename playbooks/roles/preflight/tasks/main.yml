@@ -29,13 +29,13 @@
   include_role:
     name: etcd
     tasks_from: check-inventory
-  when: inventory_hostname in groups['etcds'] and preflight_seen.etcd_data == 'yes' and preflight_founds | bool
+  when: inventory_hostname in groups['etcds'] and preflight_facts.etcd_data == 'yes' and preflight_may_bootstrap | bool
 
 - name: refuse a version that etcd cannot go to
   include_role:
     name: etcd
     tasks_from: check-version-change
-  when: inventory_hostname in groups['etcds'] and preflight_seen.etcd_data == 'yes' and preflight_founds | bool
+  when: inventory_hostname in groups['etcds'] and preflight_facts.etcd_data == 'yes' and preflight_may_bootstrap | bool
 
 - name: refuse a version that etcd should not begin with
   include_role:
@@ -46,4 +46,4 @@
     versions_wanted: "{{ preflight_etcd }}"
     versions_running: []
     versions_subject: a new cluster cannot go to {{ preflight_etcd }}
-  when: preflight_founds | bool and 'yes' not in groups['etcds'] | map('extract', hostvars, ['preflight_seen', 'etcd_data'])
+  when: preflight_may_bootstrap | bool and 'yes' not in groups['etcds'] | map('extract', hostvars, ['preflight_facts', 'etcd_data'])

@@ -31,10 +31,10 @@
 
 - name: refuse certificates that end before somebody looks again
   assert:
-    that: preflight_ending | length == 0
-    fail_msg: "{{ preflight_ending | join(', ') }} on {{ inventory_hostname }} ends within {{ preflight_min_days }} days: kplay run renew.yaml first"
+    that: preflight_expiring | length == 0
+    fail_msg: "{{ preflight_expiring | join(', ') }} on {{ inventory_hostname }} ends within {{ preflight_min_days }} days: kplay run renew.yaml first"
   vars:
-    preflight_ending: >-
+    preflight_expiring: >-
       {{ (preflight_certificate.certificates | default([])) | selectattr('days_left', 'lt', preflight_min_days) | map(attribute='path') | map('basename') | list }}
 
 # API servers count requests for what is to go, from their start on: https://kubernetes.io/docs/reference/using-api/deprecation-guide/
@@ -50,12 +50,12 @@
 
 - name: refuse to take away what somebody still asks for
   assert:
-    that: preflight_removed_apis == 'accept' or preflight_missed | length == 0
+    that: preflight_removed_apis == 'accept' or preflight_removed_in_use | length == 0
     fail_msg: >-
-      Kubernetes {{ kube_version }} has no {{ preflight_missed | join(', ') }} any more, and somebody has asked the API server on {{ inventory_hostname }} for it since it was
+      Kubernetes {{ kube_version }} has no {{ preflight_removed_in_use | join(', ') }} any more, and somebody has asked the API server on {{ inventory_hostname }} for it since it was
       started: find out who (audit log, managedFields), and bring that up to date first. If nobody needs it: -e preflight_removed_apis=accept. Nothing was changed
   vars:
-    preflight_missed: "{{ lookup('template', 'missed.j2').split() }}"
+    preflight_removed_in_use: "{{ lookup('template', 'missed.j2').split() }}"
   when: inventory_hostname in groups['masters']
 
 # Whoever creates pods waits for it in vain, as do the drains of an upgrade.
@@ -81,10 +81,10 @@
 
 - name: refuse while one of them has nobody who answers
   assert:
-    that: preflight_mute | length == 0
+    that: preflight_unavailable_webhooks | length == 0
     fail_msg: >-
-      {{ preflight_mute | join(', ') }} must agree to what is created, and nobody answers there: pods that an upgrade moves could not start elsewhere. Bring it back, or
+      {{ preflight_unavailable_webhooks | join(', ') }} must agree to what is created, and nobody answers there: pods that an upgrade moves could not start elsewhere. Bring it back, or
       delete its configuration. Nothing was changed
   run_once: true
   vars:
-    preflight_mute: "{{ lookup('template', 'mute.j2').split() | unique }}"
+    preflight_unavailable_webhooks: "{{ lookup('template', 'mute.j2').split() | unique }}"

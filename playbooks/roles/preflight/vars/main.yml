@@ -18,7 +18,7 @@ preflight_settings:
   artifact_problems: "{{ artifacts_problems | default([]) }}"
 
 preflight_cluster:
-  operation: "{{ 'upgrade' if preflight_upgrades | default(false) else 'bootstrap' if preflight_founds | bool else 'join' }}"
+  operation: "{{ 'upgrade' if preflight_upgrades | default(false) else 'bootstrap' if preflight_may_bootstrap | bool else 'join' }}"
   # Set by migrate.yaml.
   migrates: "{{ preflight_migrates | default(false) }}"
   defaults: "{{ kube_defaults }}"

@@ -63,7 +63,7 @@
     tasks_from: keepalived
   vars:
     loadbalancer_dir: "{{ registry_dir }}"
-    loadbalancer_holder: keepalived-registry
+    loadbalancer_keepalived_name: keepalived-registry
     loadbalancer_hosts: "{{ registry_hosts }}"
     loadbalancer_address: "{{ registry_address }}"
     loadbalancer_router_id: "{{ registry_router_id }}"
@@ -71,7 +71,7 @@
     # A move breaks the pulls of that moment, so a host that is only busy keeps the address.
     loadbalancer_check_seconds: 10
     loadbalancer_advert_seconds: 1
-    loadbalancer_shares: "{{ registry_shares_address }}"
+    loadbalancer_has_duplicate_vip: "{{ registry_shares_address }}"
     component_pattern: "{{ registry_pattern if loadbalancer_keepalived_image else 'systemd' }}"
     component_unpacked: "{{ registry_unpacked }}"
 

@@ -3,7 +3,7 @@
   include_role:
     name: pki
     tasks_from: cluster-name
-  when: cluster_folder is not defined
+  when: cluster_pki_name is not defined
 
 - name: trust the registry, once it has an authority
   when: (platform_ca ~ '.crt') is file

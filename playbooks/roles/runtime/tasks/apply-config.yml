@@ -13,13 +13,13 @@
     for file in /etc/systemd/system/{{ runtime_unit }}.service.d/*.conf; do
       case $known in *"$file"*) ;; *) [ ! -e "$file" ] || echo "$file" ;; esac
     done
-  register: runtime_unread
+  register: runtime_unapplied
   changed_when: false
   check_mode: false
 
 - name: have {{ runtime_unit }} read it
   systemd:
     name: "{{ runtime_unit }}"
-    state: "{{ runtime_how }}"
+    state: "{{ runtime_unit_state }}"
     daemon_reload: true
-  when: runtime_is_new or runtime_unread.stdout != ''
+  when: runtime_is_new or runtime_unapplied.stdout != ''

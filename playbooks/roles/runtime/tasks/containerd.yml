@@ -12,7 +12,7 @@
   vars:
     runtime_unit: containerd
     runtime_file: /etc/containerd/config.toml
-    runtime_how: restarted
+    runtime_unit_state: restarted
     runtime_is_new: "{{ artifacts_containerd is changed }}"
 
 # Docker may take seconds to find a containerd that was restarted. The mark comes when the plugins are on the disk: a power cut leaves empty files.

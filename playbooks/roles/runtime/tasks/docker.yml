@@ -2,13 +2,13 @@
 - name: see what Docker is told
   slurp:
     src: /etc/docker/daemon.json
-  register: runtime_told
+  register: runtime_daemon_json
   failed_when: false
 
 - name: let Docker pull from the registry
   when: runtime_registry_scheme == 'http' and runtime_registry_host not in runtime_insecure
   vars:
-    runtime_before: "{{ runtime_told.content | default('e30=', true) | b64decode | from_json }}"
+    runtime_before: "{{ runtime_daemon_json.content | default('e30=', true) | b64decode | from_json }}"
     runtime_insecure: "{{ runtime_before['insecure-registries'] | default([]) }}"
   block:
     - name: make a folder for what Docker is told
@@ -62,5 +62,5 @@
   vars:
     runtime_unit: docker
     runtime_file: /etc/docker/daemon.json
-    runtime_how: reloaded
+    runtime_unit_state: reloaded
     runtime_is_new: "{{ runtime_written is changed }}"

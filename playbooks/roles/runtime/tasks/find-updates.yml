@@ -1,4 +1,4 @@
-# runtime_outdated: packages that have a newer version, held ones among them. runtime_wants_boot: another kernel than the newest one runs.
+# runtime_outdated: packages that have a newer version, held ones among them. runtime_needs_reboot: another kernel than the newest one runs.
 - name: Find the packages that have a newer version
   include_role:
     name: host
@@ -21,4 +21,4 @@
 - name: Record the pending upgrades and reboot
   set_fact:
     runtime_outdated: "{{ host_upgradable.stdout_lines }}"
-    runtime_wants_boot: "{{ runtime_boot.stdout == 'due' }}"
+    runtime_needs_reboot: "{{ runtime_boot.stdout == 'due' }}"

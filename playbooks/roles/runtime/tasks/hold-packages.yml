@@ -13,7 +13,7 @@
         case $excluded in *" $package "*) ;; *) echo "$package" ;; esac
       done | sort -u
     fi
-  register: runtime_loose
+  register: runtime_unheld
   changed_when: false
   check_mode: false
 
@@ -21,7 +21,7 @@
 - name: Hold the container runtime's packages
   shell: |
     set -e
-    packages={{ runtime_loose.stdout_lines | join(' ') | quote }} file=/etc/dnf/dnf.conf
+    packages={{ runtime_unheld.stdout_lines | join(' ') | quote }} file=/etc/dnf/dnf.conf
     if [ -s /var/lib/dpkg/status ]; then
       printf '%s hold\n' $packages | dpkg --set-selections
       exit
@@ -32,7 +32,7 @@
     else
       sed -i --follow-symlinks "/^\[main\]/a excludepkgs=$packages" $file
     fi
-  when: runtime_loose.stdout_lines | length > 0
+  when: runtime_unheld.stdout_lines | length > 0
 
 # A host that has a guard's permit may be here before the others.
 - name: Report the packages that are now held
@@ -44,4 +44,4 @@
   when: runtime_held | length > 0
   vars:
     runtime_held: "{{ runtime_held_there.split() | unique | sort }}"
-    runtime_held_there: "{% for host in ansible_play_hosts %}{{ (hostvars[host].runtime_loose | default({})).stdout | default('') }} {% endfor %}"
+    runtime_held_there: "{% for host in ansible_play_hosts %}{{ (hostvars[host].runtime_unheld | default({})).stdout | default('') }} {% endfor %}"

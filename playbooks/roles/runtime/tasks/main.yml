@@ -1,7 +1,7 @@
 # Preflight checks the same, but not every runbook or tag includes it.
 - name: Check that the host needs no migration
   include_tasks: check-migrated.yml
-  when: kube_upstream and preflight_seen is not defined
+  when: kube_upstream and preflight_facts is not defined
 
 # Before the first change: a source that cannot be reached stops the run here.
 - name: Lock the artifacts

@@ -67,7 +67,7 @@
   vars:
     runtime_unit: containerd
     runtime_file: /etc/containerd/config.toml /etc/systemd/system/containerd.service
-    runtime_how: restarted
+    runtime_unit_state: restarted
     runtime_is_new: "{{ artifacts_containerd is changed or runtime_unit_written is changed }}"
   when: not ansible_check_mode or runtime_unit_written is not changed
 

@@ -18,7 +18,7 @@ status_node_certificates: >-
 status_is_adopted: "{{ kube_pattern == 'adopted' }}"
 
 # Components, each with how bad it is when it does not run.
-status_components: "{{ status_all | dict2items | rejectattr('key', 'in', kube_elsewhere) | items2dict }}"
+status_components: "{{ status_all | dict2items | rejectattr('key', 'in', kube_unmanaged_components) | items2dict }}"
 status_all: "{{ (status_of_member if status_is_member else {}) | combine(status_of_master if status_is_master else {}, status_of_node if status_is_node else {}) }}"
 status_of_member: { etcd: 10 }
 status_of_master: { kube-apiserver: 14, haproxy: 16, keepalived: 16, kube-controller-manager: 20, kube-scheduler: 20 }

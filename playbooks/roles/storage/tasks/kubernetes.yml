@@ -6,8 +6,8 @@
 
 - name: refuse to begin between versions
   assert:
-    that: node_runs == kube_version or storage_served != [] or not kube_storage
-    fail_msg: "the kubelet of {{ inventory_hostname }} is {{ node_runs or 'not there' }}, and kube_version {{ kube_version }}: site.yaml or upgrade.yaml first"
+    that: node_running_version == kube_version or storage_served != [] or not kube_storage
+    fail_msg: "the kubelet of {{ inventory_hostname }} is {{ node_running_version or 'not there' }}, and kube_version {{ kube_version }}: site.yaml or upgrade.yaml first"
     quiet: true
 
 - name: run the controller manager
@@ -20,4 +20,4 @@
   include_role:
     name: node
     tasks_from: kubelet
-  when: node_runs == kube_version
+  when: node_running_version == kube_version

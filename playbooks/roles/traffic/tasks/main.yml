@@ -24,7 +24,7 @@
     name: component
   vars:
     component_name: haproxy-{{ traffic_name }}
-    component_again: "{{ traffic_read.status != 200 }}"
+    component_force_restart: "{{ traffic_read.status != 200 }}"
     component_pattern: "{{ traffic_pattern }}"
     component_unpacked: "{{ traffic_unpacked }}"
     component_image: "{{ loadbalancer_haproxy_image }}"
@@ -42,12 +42,12 @@
     tasks_from: keepalived
   vars:
     loadbalancer_dir: "{{ traffic_dir }}"
-    loadbalancer_holder: keepalived-{{ traffic_name }}
+    loadbalancer_keepalived_name: keepalived-{{ traffic_name }}
     loadbalancer_hosts: "{{ traffic_hosts }}"
     loadbalancer_address: "{{ traffic_address }}"
     loadbalancer_router_id: "{{ traffic_router_id }}"
     loadbalancer_alive_port: "{{ traffic_status_port }}"
-    loadbalancer_shares: false
+    loadbalancer_has_duplicate_vip: false
     component_pattern: "{{ traffic_pattern if loadbalancer_keepalived_image else 'systemd' }}"
     component_unpacked: "{{ traffic_unpacked }}"
   when: traffic_address != ''
