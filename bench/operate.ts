@@ -11,7 +11,7 @@ import { parseArgs } from 'node:util';
 import pLimit from 'p-limit';
 import { Kubernetes, NODES } from '../src/cluster/kubernetes/client.ts';
 import type { Manifest } from '../src/cluster/kubernetes/manifest.ts';
-import type { Hands } from '../src/app/operator/cluster-operator.ts';
+import type { ClusterDriver } from '../src/app/operator/cluster-operator.ts';
 import { operate } from '../src/app/operator/operate.ts';
 import { asNode } from '../src/app/operator/plan.ts';
 import { answering, type Cluster, program, startCluster } from '../test/cluster/kubernetes/_cluster.ts';
@@ -51,7 +51,7 @@ const runOperator = async (kubeconfig: string): Promise<void> => {
     await api.apply(ref, nodeNamed(name), { fieldManager: 'bench', force: true, dryRun: false });
     await answering(() => isNodeReady(api.get(ref)));
   };
-  const hands: Hands = {
+  const driver: ClusterDriver = {
     connect: (_cluster, signal) => Kubernetes.connect(lineHere({ signal }), { kubeconfig }),
     busyWith: async () => undefined,
     async run(_cluster, { runbook, vars, machines }) {
@@ -63,7 +63,7 @@ const runOperator = async (kubeconfig: string): Promise<void> => {
     },
   };
   const lease = { name: 'kplay-operate', namespace: 'default', identity: 'bench' };
-  await operate({ api, namespace: 'default', lease, hands, log: line => console.log(line) });
+  await operate({ api, namespace: 'default', lease, driver, log: line => console.log(line) });
 };
 
 /** Without Leases: the operator reads none, and 500 renewals a second are more than a small machine's API server takes. */

@@ -2,17 +2,17 @@ import { createHash } from 'node:crypto';
 import type { Plain } from '../../model/module.ts';
 import type { Cluster, Machine } from './resources.ts';
 
-/** The cluster's Machines but spare ones, those of before first: the order of masters is keepalived's. */
+/** The cluster's Machines, oldest first: the order of control plane nodes sets their keepalived priority. */
 export const machinesOf = (cluster: Cluster, machines: Iterable<Machine>): readonly Machine[] =>
   [...machines]
     .filter(({ metadata, spec }) => spec.cluster === cluster.metadata.name && metadata.namespace === cluster.metadata.namespace)
     .toSorted((one, other) => (rankOf(one) < rankOf(other) ? -1 : 1));
 const rankOf = ({ metadata: { creationTimestamp, name } }: Machine): string => `${creationTimestamp} ${name}`;
 
-/** Those of a cluster, which runbooks name. They are there without hosts, too. */
+/** The groups that runbooks refer to. They exist in the inventory even when empty. */
 export const GROUPS = ['etcds', 'masters', 'nodes'];
 
-/** What an inventory script prints (https://docs.ansible.com/ansible/latest/dev_guide/developing_inventory.html). */
+/** The output of an inventory script (https://docs.ansible.com/ansible/latest/dev_guide/developing_inventory.html). */
 export const inventoryOf = (cluster: Cluster, machines: readonly Machine[]): Plain => {
   const used = machines.filter(({ allGroups }) => allGroups.length > 0);
   const named = new Set([...GROUPS, ...used.flatMap(machine => machine.allGroups)]);
@@ -38,8 +38,8 @@ export const inventoryOf = (cluster: Cluster, machines: readonly Machine[]): Pla
 };
 
 /**
- * Tells apart what a cluster as a whole is declared to be: its variables, and who its masters and members of etcd are. Other hosts come and go without it, and so
- * does its version: they have runbooks of their own.
+ * A digest of the cluster-wide spec: its variables, control plane nodes and etcd members. Workers and the version are left out, because
+ * changes to them have their own runbooks.
  */
 export const digestOf = ({ spec }: Cluster, machines: readonly Machine[]): string => {
   const central = machines
@@ -47,7 +47,7 @@ export const digestOf = ({ spec }: Cluster, machines: readonly Machine[]): strin
     .map(({ metadata: { name }, allGroups, spec: { address, vars } }) => [name, allGroups.toSorted(), address, vars]);
   return digest([spec.vars, central]);
 };
-/** Tells apart what a Machine's own roles are to do. */
+/** A digest of a Machine's custom roles and their variables. */
 export const rolesDigestOf = ({ spec: { roles, vars } }: Machine): string => digest([roles, vars]);
 
 const digest = (declared: unknown): string => createHash('sha256').update(JSON.stringify(declared)).digest('hex').slice(0, 16);

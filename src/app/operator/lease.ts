@@ -12,37 +12,37 @@ const schema = z.object({
     .prefault({}),
 });
 
-/** Who has not renewed it for so long has lost it to the next one who asks. */
+/** A lease that is not renewed for this long can be acquired by another replica. */
 const DURATION_SECONDS = 60;
 const RENEW_MS = 15_000;
-/** How often others look whether it is free. */
-const LOOK_MS = 2_000;
-/** Who cannot renew it for so long gives up, before anybody else begins. */
-const PATIENCE_MS = 45_000;
+/** How often standby replicas check whether the lease is free. */
+const RETRY_MS = 2_000;
+/** A leader that cannot renew for this long stops, before the lease expires and another replica starts. */
+const RENEW_DEADLINE_MS = 45_000;
 
 export interface LeaseOptions {
   readonly name: string;
   readonly namespace: string;
-  /** Tells this process from all others. */
+  /** Unique to this process. */
   readonly identity: string;
 }
 
 /**
- * Does the work while nobody else anywhere does it. Its signal is aborted when that is no longer sure. How long another one has been silent is measured by this
- * machine's own clock, as clocks differ. (https://kubernetes.io/docs/concepts/architecture/leases/)
+ * Leader election: runs the work while this process holds the lease, and aborts the work's signal when the lease may be lost. Expiry is
+ * measured with the local clock, because clocks differ. (https://kubernetes.io/docs/concepts/architecture/leases/)
  */
 export const whileLeading = async (api: Kubernetes, options: LeaseOptions, work: (signal: AbortSignal) => Promise<void>): Promise<void> => {
   const lease = new Lease(api, options);
-  await lease.take();
+  await lease.acquire();
   const lost = new AbortController();
   const over = new AbortController();
-  const renewing = lease.keep(AbortSignal.any([api.tunnel.signal, over.signal])).catch((error: unknown) => lost.abort(error));
+  const renewing = lease.renew(AbortSignal.any([api.tunnel.signal, over.signal])).catch((error: unknown) => lost.abort(error));
   try {
     await work(AbortSignal.any([api.tunnel.signal, lost.signal]));
   } finally {
     over.abort();
     await renewing;
-    if (!lost.signal.aborted) await lease.leave();
+    if (!lost.signal.aborted) await lease.release();
   }
   lost.signal.throwIfAborted();
 };
@@ -59,8 +59,8 @@ class Lease {
     this.#identity = identity;
   }
 
-  /** Waits until nobody has it. */
-  async take(): Promise<void> {
+  /** Waits until the lease is free or has expired. */
+  async acquire(): Promise<void> {
     const { clock, signal } = this.#api.tunnel;
     for (let [seen, since] = ['', clock.tick()]; ;) {
       const found = schema.optional().parse(await this.#api.get(this.#ref));
@@ -70,34 +70,34 @@ class Lease {
       const isFree = !holderIdentity || clock.tick() - since >= leaseDurationSeconds * 1000;
       const fields = { acquireTime: this.#now(), leaseTransitions: leaseTransitions + 1 };
       if (isFree && (await this.#write(version, fields))) return;
-      await clock.wait(LOOK_MS, signal);
+      await clock.wait(RETRY_MS, signal);
     }
   }
 
-  /** Fails once it may be lost. */
-  async keep(signal: AbortSignal): Promise<void> {
+  /** Renews the lease periodically. Rejects when it may be lost. */
+  async renew(signal: AbortSignal): Promise<void> {
     const { clock } = this.#api.tunnel;
     for (let renewed = clock.tick(); ;) {
       await clock.wait(RENEW_MS, signal).catch(() => undefined);
       if (signal.aborted) return;
-      const end = renewed + PATIENCE_MS;
-      const isKept = await this.#write(this.#version, {}, this.#api.withLimits({ end })).catch((error: unknown) => {
+      const end = renewed + RENEW_DEADLINE_MS;
+      const isRenewed = await this.#write(this.#version, {}, this.#api.withLimits({ end })).catch((error: unknown) => {
         if (clock.tick() < end) return undefined;
         throw error;
       });
-      if (isKept === false) throw new KplayError('E_BUSY', 'another operator has taken over');
-      if (isKept) renewed = clock.tick();
+      if (isRenewed === false) throw new KplayError('E_BUSY', 'lost leadership: another operator replica holds the lease');
+      if (isRenewed) renewed = clock.tick();
     }
   }
 
-  /** For the next one, who need not wait then. */
-  async leave(): Promise<void> {
+  /** Lets the next leader start without waiting for expiry. */
+  async release(): Promise<void> {
     const { signal } = new AbortController();
     const api = this.#api.withLimits({ signal, end: this.#api.tunnel.clock.tick() });
     await api.patch(this.#ref, { metadata: { resourceVersion: this.#version }, spec: { holderIdentity: '' } }, this.#identity);
   }
 
-  /** False where somebody else was faster. */
+  /** False on a conflict with another replica. */
   async #write(resourceVersion: string, fields: Manifest, api = this.#api): Promise<boolean> {
     const { apiVersion, kind } = LEASES;
     const { name, namespace = '' } = this.#ref;
@@ -106,7 +106,7 @@ class Lease {
       const manifest = { apiVersion, kind, metadata: { name, namespace }, spec };
       const written =
         resourceVersion === ''
-          ? // Somebody else's fields are not overwritten.
+          ? // Without force, a lease that another replica has just created is a conflict.
             await api.apply(this.#ref, manifest, { fieldManager: this.#identity, force: false, dryRun: false })
           : await api.patch(this.#ref, { metadata: { resourceVersion }, spec }, this.#identity);
       this.#version = schema.parse(written).metadata.resourceVersion;

@@ -17,13 +17,13 @@ export const DEFINITIONS: Resource = {
 
 /** Keeps a Machine until its host has left the cluster. */
 export const FINALIZER = `${GROUP}/machine`;
-/** On a Cluster: the reason why nothing is done to it. */
+/** On a Cluster: suspends reconciliation. The value is the reason. */
 const PAUSED = `${GROUP}/paused`;
-/** On a Cluster: the consent that most of its Machines leave at once. */
-const MOST_LEAVE = `${GROUP}/most-leave`;
-/** On a Machine: the one whose place it takes. */
+/** On a Cluster: confirms the removal of more than half of its Machines at once. */
+export const MOST_LEAVE = `${GROUP}/most-leave`;
+/** On a Machine: the name of the Machine that it replaces. */
 export const REPLACES = `${GROUP}/replaces`;
-/** On a Machine: why it is not taken as a spare one. */
+/** On a Machine: why it must not be used as a spare. */
 export const BROKEN = `${GROUP}/broken`;
 
 /** A Machine with the label `groups.kplay.dev/masters` is in that group, too. */
@@ -56,7 +56,7 @@ const condition = z.object({
 });
 const vars = z.record(z.string(), z.json()).default({});
 
-/** A run that failed, so that nobody repeats it at once: not even another replica. */
+/** The last failed run, stored so that the backoff survives a change of leader. */
 const failure = z.object({
   runbook: z.string(),
   about: z.string(),
@@ -78,7 +78,7 @@ const cluster = z.object({
   status: z
     .object({
       founded: z.boolean().default(false),
-      /** A digest of what was declared when all of it was last applied. */
+      /** The digest of the spec that site.yaml or upkeep.yaml last applied. */
       applied: z.string().optional(),
       appliedAt: z.string().optional(),
       failure: failure.nullish(),
@@ -102,9 +102,9 @@ const machine = z
     status: z
       .object({
         version: z.string().optional(),
-        /** What its host has become, as far as a run has ended. */
+        /** The groups that the host has joined, as of the last completed run. */
         groups: z.array(z.string()).optional(),
-        /** A digest of its own roles as they were last run. */
+        /** The digest of the custom roles that were last applied. */
         roles: z.string().optional(),
         conditions: z.array(condition).default([]),
       })
@@ -112,7 +112,7 @@ const machine = z
   })
   .transform(object => {
     const groups = groupsOf(object.spec.groups, Object.keys(object.metadata.labels));
-    /** A host stays in a group for as long as it has what belongs to it. */
+    /** A host stays in a group that it has joined, even if the spec no longer lists the group. */
     return { ...object, groups, allGroups: [...new Set([...groups, ...(object.status.groups ?? [])])] };
   });
 export type Machine = z.output<typeof machine>;
@@ -185,24 +185,24 @@ const definition = ({ kind, plural }: Resource, { spec, required, status, column
   },
 });
 
-/** What `kubectl explain` tells of both kinds. */
+/** The CustomResourceDefinitions. `kubectl explain` prints the descriptions. */
 export const definitions: readonly Manifest[] = [
   definition(CLUSTERS, {
     required: ['version'],
     spec: {
-      version: text('The version of Kubernetes that it is to run: kube_version.'),
-      vars: anyVars('Variables of all its hosts, as in an inventory.'),
+      version: text('The desired Kubernetes version (kube_version).'),
+      vars: anyVars('Inventory variables for all hosts of the cluster.'),
       lostAfterSeconds: {
         type: 'integer',
         minimum: 0,
         default: DEFAULT_LOST_SECONDS,
-        description: 'How long a node may be away before a spare Machine takes its place; 0: for ever.',
+        description: 'How long a Node may be NotReady before a spare Machine replaces it. 0 disables replacement.',
       },
       upkeepHours: {
         type: 'integer',
         minimum: 0,
         default: DEFAULT_UPKEEP_HOURS,
-        description: 'How often drift is repaired and certificates are renewed; 0: never.',
+        description: 'The interval at which drift is corrected and certificates are renewed. 0 disables both.',
       },
     },
     status: {
@@ -216,19 +216,21 @@ export const definitions: readonly Manifest[] = [
   definition(MACHINES, {
     required: ['cluster'],
     spec: {
-      cluster: text('The name of its Cluster, in the same namespace.'),
+      cluster: text('The name of the Cluster, in the same namespace.'),
       groups: {
         type: 'array',
         items: { type: 'string', minLength: 1 },
-        description: `The groups of the inventory that it is in: etcds, masters, nodes. So do labels say it, ${GROUP_LABEL}masters. Without any it is a spare one.`,
+        description:
+          `The host's inventory groups: etcds, masters, nodes. A label such as ${GROUP_LABEL}masters also adds a group. ` +
+          'A Machine without groups is a spare.',
       },
       roles: {
         type: 'array',
         items: { type: 'string', minLength: 1 },
-        description: 'Roles of your own that its host gets, in this order.',
+        description: 'Custom roles to apply to the host, in order.',
       },
-      address: text('Where it is reached: ansible_host. Without it, by its name.'),
-      vars: anyVars("The host's variables, as in an inventory."),
+      address: text('The SSH address of the host (ansible_host). Defaults to the name of the Machine.'),
+      vars: anyVars('Inventory variables for the host.'),
     },
     status: { version: { type: 'string' }, groups: { type: 'array', items: { type: 'string' } }, roles: { type: 'string' } },
     columns: [column('Cluster', '.spec.cluster'), column('Groups', '.status.groups'), column('Version', '.status.version')],

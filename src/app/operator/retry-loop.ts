@@ -1,14 +1,14 @@
 import type { Clock } from '../../model/clock.ts';
 import { KplayError } from '../../model/errors.ts';
 
-/** How long what does not answer is left alone. */
+/** The delay between attempts. */
 export const PAUSE_MS = 5_000;
 
-/** Does some work over and over until the signal is aborted, also after a failure, which is told. An error that nobody foresaw ends it. */
-export const again = async (
+/** Repeats the work until the signal is aborted. A KplayError is reported and retried; any other error ends the loop. */
+export const retryLoop = async (
   clock: Clock,
   signal: AbortSignal,
-  tell: (message: string) => void,
+  report: (message: string) => void,
   work: () => Promise<void>,
 ): Promise<void> => {
   while (!signal.aborted) {
@@ -17,7 +17,7 @@ export const again = async (
     } catch (error) {
       if (signal.aborted) return;
       if (!(error instanceof KplayError)) throw error;
-      tell(error.message);
+      report(error.message);
     }
     await clock.wait(PAUSE_MS, signal).catch(() => undefined);
   }

@@ -6,7 +6,7 @@ import { Kubernetes, NODES } from '../../cluster/kubernetes/client.ts';
 import { KplayError } from '../../model/errors.ts';
 import type { Event } from '../../model/event.ts';
 import type { Connection } from '../../model/session.ts';
-import type { Hands } from './cluster-operator.ts';
+import type { ClusterDriver } from './cluster-operator.ts';
 import type { Cluster } from './resources.ts';
 import { sh } from '../../hosts/shell/sh.ts';
 import { realClock } from '../clock.ts';
@@ -24,12 +24,12 @@ import { tunnelOver } from '../connections/api-tunnel.ts';
 import { withoutControls } from '../../model/text/controls.ts';
 import { redactText } from '../report/redact.ts';
 
-interface HandsOptions {
+interface SshDriverOptions {
   readonly flags: OperateFlags;
   readonly config: Config;
   readonly system: System;
   readonly io: Io;
-  /** The folder that has one for each cluster. */
+  /** The directory with one subdirectory for each cluster. */
   readonly inventories: string;
   readonly kubeconfig: string;
   readonly namespace: string;
@@ -39,8 +39,8 @@ interface HandsOptions {
 const KUBECONFIG = '/etc/kubernetes/admin.conf';
 const KEPT_LOGS = { ageMs: 30 * 86_400_000 };
 
-/** Reaches clusters over SSH, and runs kplay's runbooks on them, with the inventory that anybody else would use. */
-export const handsOf = (options: HandsOptions): Hands => {
+/** Connects to clusters over SSH and runs kplay's runbooks on them, with the same inventory that manual runs use. */
+export const sshDriver = (options: SshDriverOptions): ClusterDriver => {
   const { flags, config, system, io, log } = options;
   return {
     async connect(cluster, signal) {
@@ -49,7 +49,7 @@ export const handsOf = (options: HandsOptions): Hands => {
       const project = new Project(settings);
       const [connector, addresses] = [connectorOf(settings, io), new Addresses(connectionDefaults(settings))];
       const keyword = (): undefined => undefined;
-      let wrong: unknown = new KplayError('E_INVENTORY', 'the inventory has no masters');
+      let lastError: unknown = new KplayError('E_INVENTORY', 'the inventory has no hosts in the group masters');
       try {
         for (const master of project.inventory.match('masters').hosts) {
           const scope = project.hostScope(master, dirname(inventory[0]!));
@@ -58,10 +58,10 @@ export const handsOf = (options: HandsOptions): Hands => {
           try {
             return await apiOver(await connector.connect(address, signal), { host: master.name, become, signal });
           } catch (error) {
-            wrong = error;
+            lastError = error;
           }
         }
-        throw wrong;
+        throw lastError;
       } finally {
         project.close();
       }
@@ -100,7 +100,7 @@ const apiOver = async (connection: Connection, where: Parameters<typeof tunnelOv
   const close = (): void => void connection.close().catch(() => undefined);
   try {
     const api = await Kubernetes.connect(tunnelOver(connection, where), { kubeconfig: KUBECONFIG });
-    // A master may be there without its API.
+    // The host may be reachable while its API server is down.
     await api.resource(NODES.apiVersion, NODES.kind);
     where.signal.addEventListener('abort', () => (api[Symbol.dispose](), close()), { once: true });
     return api;
@@ -110,7 +110,7 @@ const apiOver = async (connection: Connection, where: Parameters<typeof tunnelOv
   }
 };
 
-/** The first thing that went wrong in a run says most. */
+/** Keeps the first error of a run: later ones are usually its consequences. */
 class Failures {
   first: string | undefined;
   add(message: string): void {
@@ -124,10 +124,10 @@ class Failures {
 }
 
 /**
- * The cluster's inventory: a script that prints its Machines, for everybody who works on the cluster. group_vars, host_vars and its authorities lie beside it. It
- * is written where there is none.
+ * The cluster's inventory: a script that prints its Machines, created on first use. Manual runs use it too, and group_vars, host_vars and
+ * the CAs are stored beside it.
  */
-const inventoryFile = ({ metadata: { name } }: Cluster, { inventories, kubeconfig, namespace, system }: HandsOptions): string => {
+const inventoryFile = ({ metadata: { name } }: Cluster, { inventories, kubeconfig, namespace, system }: SshDriverOptions): string => {
   const file = join(inventories, name, 'machines');
   if (existsSync(file)) return file;
   makeDirectory(dirname(file), 0o700);

@@ -4,28 +4,28 @@ import pLimit from 'p-limit';
 import { ApiError } from '../../cluster/kubernetes/api-error.ts';
 import type { Kubernetes, ObjectRef, Resource } from '../../cluster/kubernetes/client.ts';
 import type { Manifest } from '../../cluster/kubernetes/manifest.ts';
-import type { State } from './plan.ts';
+import type { Condition } from './plan.ts';
 import { asMachine, type Cluster, CLUSTERS, FINALIZER, type Machine, MACHINES } from './resources.ts';
 
 const MANAGER = 'kplay-operate';
 const EVENTS: Resource = { apiVersion: 'v1', kind: 'Event', plural: 'events', namespaced: true };
-/** The longest that an Event takes. */
+/** The API's limit for the message of an Event. */
 const MAX_MESSAGE = 1024;
-/** Of thousands of requests at once the last ones would wait for longer than an answer may take. */
-const AT_ONCE = 64;
+/** Without a limit, the last of thousands of concurrent requests would time out. */
+const MAX_CONCURRENT_PATCHES = 64;
 
-type Declared = Cluster | Machine;
-const resourceOf = (object: Declared): Resource => ('version' in object.spec ? CLUSTERS : MACHINES);
+type CustomResource = Cluster | Machine;
+const resourceOf = (object: CustomResource): Resource => ('version' in object.spec ? CLUSTERS : MACHINES);
 
-/** Writes to declared objects, and tells of them. Who is gone, or has just been changed by somebody else, is looked at again anyway. */
-export class Teller {
+/** Updates Clusters and Machines and records Events. Conflicts and missing objects are ignored: they trigger another reconciliation. */
+export class StatusWriter {
   readonly #api: Kubernetes;
-  readonly #limit = pLimit(AT_ONCE);
+  readonly #limit = pLimit(MAX_CONCURRENT_PATCHES);
   constructor(api: Kubernetes) {
     this.#api = api;
   }
 
-  async patch(object: Declared, patch: Manifest, part: '' | '/status' = ''): Promise<void> {
+  async patch(object: CustomResource, patch: Manifest, part: '' | '/status' = ''): Promise<void> {
     const { name, namespace } = object.metadata;
     const ref: ObjectRef = { resource: resourceOf(object), name, namespace };
     await this.#limit(() => this.#api.patch(ref, patch, MANAGER, part)).catch((error: unknown) => {
@@ -33,14 +33,14 @@ export class Teller {
     });
   }
 
-  /** The whole list is replaced, so nobody else may have changed it. */
-  async setFinalizers(object: Declared, finalizers: readonly string[]): Promise<void> {
+  /** A merge patch replaces the whole list, so the resourceVersion guards against concurrent changes. */
+  async setFinalizers(object: CustomResource, finalizers: readonly string[]): Promise<void> {
     const { resourceVersion } = object.metadata;
     await this.patch(object, { metadata: { finalizers, resourceVersion } });
   }
 
-  /** The condition Ready, and more of the status. Nothing is sent where the object says so already. */
-  async state(object: Declared, { status, reason, message }: State, more: Manifest = {}): Promise<void> {
+  /** Sets the Ready condition and other status fields. Sends nothing if they are unchanged. */
+  async setCondition(object: CustomResource, { status, reason, message }: Condition, more: Manifest = {}): Promise<void> {
     const before = object.status.conditions.find(({ type }) => type === 'Ready');
     const isSame = before?.status === status && before.reason === reason && before.message === message;
     if (isSame && Object.entries(more).every(([key, value]) => isDeepStrictEqual((object.status as Manifest)[key], value))) return;
@@ -52,14 +52,14 @@ export class Teller {
     );
   }
 
-  /** A Machine whose Cluster there is not: nobody cares for its host, so it may go. */
-  async alone(machine: Machine): Promise<void> {
+  /** Handles a Machine whose Cluster does not exist: its host is not managed, so nothing blocks its deletion. */
+  async handleOrphan(machine: Machine): Promise<void> {
     if (machine.metadata.deletionTimestamp !== undefined) return await this.release(machine);
-    const message = `there is no Cluster ${machine.spec.cluster}`;
-    await this.state(machine, { status: 'False', reason: 'NoCluster', message });
+    const message = `Cluster ${machine.spec.cluster} does not exist`;
+    await this.setCondition(machine, { status: 'False', reason: 'NoCluster', message });
   }
 
-  /** Lets go of a Machine that is to be deleted. Telling how it is, and a run, have changed it since it was seen. */
+  /** Removes the finalizer of a deleted Machine. Refetches it first, because status updates have changed its resourceVersion. */
   async release({ metadata: { name, namespace } }: Machine): Promise<void> {
     const found = await this.#api.get({ resource: MACHINES, name, namespace });
     if (found === undefined) return;
@@ -70,7 +70,7 @@ export class Teller {
   }
 
   /** For `kubectl get events`. */
-  async event(object: Declared, reason: string, message: string, type: 'Normal' | 'Warning' = 'Normal'): Promise<void> {
+  async event(object: CustomResource, reason: string, message: string, type: 'Normal' | 'Warning' = 'Normal'): Promise<void> {
     const { name, namespace, uid } = object.metadata;
     const { apiVersion, kind } = resourceOf(object);
     const [event, now] = [`${name}.${randomBytes(8).toString('hex')}`, this.#now()];

@@ -21,12 +21,15 @@ export const operateClusters = async (flags: OperateFlags, system: System): Prom
   const { namespace, inventories = resolve(system.cwd, 'inventories') } = flags;
   const kubeconfig = kubeconfigOf(flags, system.env);
   return await withReports(settings, 'none', system, async io => {
-    const [{ operate }, { handsOf }] = await Promise.all([import('../../app/operator/operate.ts'), import('../../app/operator/ssh-driver.ts')]);
+    const [{ operate }, { sshDriver }] = await Promise.all([
+      import('../../app/operator/operate.ts'),
+      import('../../app/operator/ssh-driver.ts'),
+    ]);
     const log = (message: string): void => io.write(`${realClock.now().toISOString()} ${escapeControls(message)}\n`);
-    const hands = handsOf({ flags, config, system, io, inventories, kubeconfig, namespace, log });
+    const driver = sshDriver({ flags, config, system, io, inventories, kubeconfig, namespace, log });
     const identity = `${hostname()}-${process.pid}-${randomBytes(3).toString('hex')}`;
     await withDeclared(kubeconfig, io.signal, api =>
-      operate({ api, namespace, lease: { name: 'kplay-operate', namespace, identity }, hands, log }),
+      operate({ api, namespace, lease: { name: 'kplay-operate', namespace, identity }, driver, log }),
     );
     return 0;
   });

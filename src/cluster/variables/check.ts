@@ -13,7 +13,7 @@ export interface Mistake {
 const partAt = (value: unknown, path: readonly PropertyKey[]): unknown =>
   path.reduce((part, key) => (typeof part === 'object' && part !== null ? (Reflect.get(part, key) as unknown) : part), value);
 
-/** What is wrong with a value. The message never quotes it, as it may be a secret or come from an encrypted file. */
+/** Validates a value. The message never quotes it, as it may be a secret or come from an encrypted file. */
 export const mistakeIn = (name: string, { schema, expected, choices = [] }: VariableType, value: unknown): Mistake | undefined => {
   const issues = (schema.safeParse(value).error?.issues ?? []).filter(({ path }) => partAt(value, path) !== UNKNOWN);
   if (issues.length === 0) return undefined;

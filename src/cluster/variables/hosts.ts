@@ -9,7 +9,7 @@ export const artifactVariables = (type: VariableTypes): Variables => ({
       `a dict of projects (${Object.keys(DEFAULT_VERSIONS).join(', ')}), each with its version as a string`,
       z.partialRecord(z.enum(Object.keys(DEFAULT_VERSIONS)), z.string()),
     ),
-    'Versions that replace those of the defaults: `{containerd: 2.4.2}`.',
+    'Overrides of the default versions: `{containerd: 2.4.2}`.',
   ),
   artifact_mirror: variable(type.orEmpty(type.url), 'One URL prefix that mirrors all images and release files.'),
   artifact_mirrors: variable(
@@ -22,11 +22,14 @@ export const artifactVariables = (type: VariableTypes): Variables => ({
       'a dict of hosts, each with username and password',
       z.record(z.string(), z.strictObject({ username: type.text.schema, password: type.text.schema })),
     ),
-    'Logins by `host[:port]`. Keep the passwords in a vault.',
+    'Credentials by `host[:port]`. Keep the passwords in a vault.',
   ),
   artifact_proxy: variable(type.orEmpty(type.url), 'An HTTP proxy for downloads and image pulls.'),
   artifact_no_proxy: variable(type.list('hosts, domains and networks', type.text), 'Destinations that bypass the proxy.'),
-  artifact_bundle: variable(type.orEmpty(type.path), 'A directory on the controller that `kplay bundle` wrote, for offline installation.'),
+  artifact_bundle: variable(
+    type.orEmpty(type.path),
+    'A directory on the controller that `kplay bundle` wrote, for offline (air-gapped) installation.',
+  ),
   artifact_lock: variable(type.orEmpty(type.path), 'The lock file with checksums and image digests.', {
     default: '`.NAME.lock.json` beside the inventory',
   }),
@@ -34,17 +37,17 @@ export const artifactVariables = (type: VariableTypes): Variables => ({
 
 export const imageVariables = (type: VariableTypes): Variables => ({
   registry: variable(type.matching('HOST[:PORT][/PATH], without a scheme', /^(?!\w+:\/\/)\S+$/), 'The registry of your own images.', {
-    default: 'required with defaults 1',
+    default: 'required with `kube_defaults: 1`',
   }),
-  kube_image: variable(type.image, 'The one image of all Kubernetes components with defaults 1.'),
+  kube_image: variable(type.image, 'With `kube_defaults: 1`, the single image of all Kubernetes components.'),
   etcd_image: variable(type.image, 'The image of etcd.'),
   flannel_image: variable(type.image, 'The image of flannel.'),
   coredns_image: variable(type.image, 'The image of CoreDNS.'),
   loadbalancer_haproxy_image: variable(type.image, 'The image of HAProxy.'),
   loadbalancer_keepalived_image: variable(type.orEmpty(type.image), "The image of keepalived. Empty: the distribution's package."),
   runtime_pause_image: variable(type.image, 'The image of pod sandboxes.'),
-  runtime_cni_image: variable(type.image, 'The image that has the CNI plugins with defaults 1.'),
-  kube_web_image: variable(type.image, 'A server on port 8080, for the smoke test and for canary pods.'),
+  runtime_cni_image: variable(type.image, 'With `kube_defaults: 1`, the image that contains the CNI plugins.'),
+  kube_web_image: variable(type.image, 'The image of an HTTP server on port 8080, for the smoke test and for canary pods.'),
   kube_web_args: variable(type.list('arguments', type.text), 'The arguments of that server.'),
   node_canary_image: variable(type.image, 'The image of the canary pod on an upgraded node.', { default: '`kube_web_image`' }),
   smoke_image: variable(type.image, 'The image of the smoke test.', { default: '`kube_web_image`' }),

@@ -23,7 +23,7 @@ export const clusterVariables = (type: VariableTypes): Variables => ({
   ),
   kube_layers: variable(
     type.list('loadbalancer, proxy, network and dns', type.choice('loadbalancer', 'proxy', 'network', 'dns')),
-    'The layers that kplay installs. Leave one out to bring your own.',
+    'The layers that kplay installs. Leave one out to bring your own, such as `network` for another CNI plugin.',
   ),
   kube_flags: variable(
     type.dict('a dict of components, each with a dict of flags', z.record(z.string(), flags())),
@@ -33,7 +33,7 @@ export const clusterVariables = (type: VariableTypes): Variables => ({
   kube_dir: variable(type.absolutePath, 'The directory on the hosts for kubeconfigs and configuration.'),
   kube_pki: variable(type.absolutePath, 'The directory on the hosts from which components read their certificates.'),
   kube_client_env: variable(type.dict(), 'Environment variables of the components that are API clients.'),
-  kube_custom_variables: variable(type.list('variable names', type.text), 'Your own variables that are not to be reported as misspelt.'),
+  kube_custom_variables: variable(type.list('variable names', type.text), 'Your own variables that must not be reported as misspelled.'),
   machine_roles: variable(type.list('role names', type.text), 'Your own roles, which `machine-roles.yaml` applies to the host.'),
   adopted_dir: variable(type.path, 'The directory on the controller with the manifests of an adopted cluster.', {
     default: 'written by `adopt.yaml`',
@@ -50,8 +50,11 @@ export const networkVariables = (type: VariableTypes): Variables => ({
     default: '`https://KUBE_VIP:KUBE_VIP_PORT`',
   }),
   kube_domain: variable(type.host, 'The DNS domain of the cluster.'),
-  kube_pod_cidr: variable(type.cidr, 'The pod network.'),
-  kube_service_cidr: variable(type.cidr, 'The Service network. Its first address is the Service `kubernetes`.'),
+  kube_pod_cidr: variable(type.cidr, 'The pod CIDR: the network of all pod IPs.'),
+  kube_service_cidr: variable(
+    type.cidr,
+    'The Service CIDR: the network of all cluster IPs. Its first address is the Service `kubernetes`.',
+  ),
   kube_dns_address: variable(type.host, 'The address of the DNS Service.', { default: 'the tenth address of `kube_service_cidr`' }),
   flannel_port: variable(type.port, "The UDP port of flannel's VXLAN."),
   coredns_replicas: variable(type.count, 'The number of CoreDNS pods.'),
@@ -67,9 +70,13 @@ export const networkVariables = (type: VariableTypes): Variables => ({
 
 export const nodeVariables = (type: VariableTypes): Variables => ({
   node_name: variable(type.text, "The host's Node name.", { default: 'its name in the inventory' }),
-  node_address: variable(type.host, 'The address at which the other hosts reach this one. With defaults 2, an IPv4 address of the host.', {
-    default: '`ansible_host`, else its name',
-  }),
+  node_address: variable(
+    type.host,
+    'The address at which the other hosts reach this one. With `kube_defaults: 2`, an IPv4 address of the host.',
+    {
+      default: '`ansible_host`, else its name',
+    },
+  ),
   node_interface: variable(type.orEmpty(type.text), 'The network interface for the VIP and the pod network.', {
     default: 'the interface that has `node_address`',
   }),
@@ -104,7 +111,7 @@ export const etcdVariables = (type: VariableTypes): Variables => ({
   }),
   etcd_pulls_at_once: variable(type.count, 'How many members pull the image at a time; 0 is all.'),
   etcd_health_tries: variable(type.positive, 'How many health checks, a second apart, a member gets to become healthy.'),
-  etcd_max_clock_skew: variable(type.seconds, "How far a member's clock may be from the controller's at bootstrap."),
+  etcd_max_clock_skew: variable(type.seconds, 'The maximum clock skew between a member and the controller at bootstrap.'),
   etcd_anew: variable(type.boolean, 'Confirm bootstrapping an empty cluster after all members have lost their data.'),
   etcd_backup_dir: variable(type.absolutePath, 'The directory on the members for snapshots.'),
   etcd_backup_to: variable(type.path, 'The directory on the controller for snapshots.', { default: '`backups` beside the inventory' }),
@@ -117,10 +124,10 @@ export const pkiVariables = (type: VariableTypes): Variables => ({
   }),
   pki_config_dir: variable(type.absolutePath, 'The directory on the hosts to which kubeconfigs are written.'),
   pki_hosts_dir: variable(type.absolutePath, 'The directory on the hosts to which certificates are written.'),
-  pki_ca_days: variable(type.positive, 'Days for which a CA is valid.'),
-  pki_ca_renew_days: variable(type.count, 'A CA is renewed when it has fewer days left.'),
-  pki_days: variable(type.positive, 'Days for which a certificate is valid.'),
-  pki_renew_days: variable(type.count, 'A certificate is renewed when it has fewer days left.'),
+  pki_ca_days: variable(type.positive, 'The validity of a CA, in days.'),
+  pki_ca_renew_days: variable(type.count, 'A CA is rotated when it expires in fewer than this many days.'),
+  pki_days: variable(type.positive, 'The validity of a certificate, in days.'),
+  pki_renew_days: variable(type.count, 'A certificate is renewed when it expires in fewer than this many days.'),
   pki_all: variable(type.boolean, 'Renew every certificate that was not issued today.'),
   pki_key_type: variable(type.choice('ECDSA-P256', 'RSA-2048'), 'The type of new keys.'),
   pki_foreign: variable(type.choice('refuse', 'replace'), 'What to do when a host has certificates of another CA.'),

@@ -1,7 +1,7 @@
 import { type Variable, variable, type Variables, type VariableType, type VariableTypes } from './types.ts';
 
 export const checkVariables = (type: VariableTypes): Variables => ({
-  preflight_max_clock_skew: variable(type.seconds, "How far a host's clock may be from the controller's."),
+  preflight_max_clock_skew: variable(type.seconds, 'The maximum clock skew between a host and the controller.'),
   preflight_min_free_mb: variable(type.count, 'Megabytes of disk space that each host must have free.'),
   preflight_min_days: variable(type.count, 'Days that certificates must have left before an upgrade.'),
   preflight_removed_apis: variable(type.choice('refuse', 'accept'), 'Whether an upgrade may remove APIs that clients still request.'),
@@ -12,8 +12,11 @@ export const checkVariables = (type: VariableTypes): Variables => ({
   smoke_replicas: variable(type.positive, 'The number of pods in the smoke test.'),
   smoke_address: variable(type.host, "The address of the smoke test's Service.", { default: 'the 80th address of `kube_service_cidr`' }),
   smoke_external_name: variable(type.orEmpty(type.host), 'An external name that CoreDNS must resolve in the smoke test, if the host does.'),
-  status_certificate_days: variable(type.count, '`kplay status` reports certificates that have fewer days left.'),
-  status_disk_percent: variable(type.between(0, 100), '`kplay status` reports disks that are fuller.'),
+  status_certificate_days: variable(type.count, '`kplay status` reports certificates that expire in fewer than this many days.'),
+  status_disk_percent: variable(
+    type.between(0, 100),
+    '`kplay status` reports filesystems with at least this percentage of blocks or inodes in use.',
+  ),
   status_settled_seconds: variable(type.count, 'Seconds after which `kplay status` stops reporting that a component has restarted.'),
 });
 
@@ -56,7 +59,7 @@ export const runbookArguments = (type: VariableTypes): Variables => {
     new: argument('scale-out', type.text, 'The hosts that join, separated by commas.'),
     leaving: argument('scale-in', type.text, 'The hosts that leave, separated by commas.'),
     lost: argument('replace', type.text, 'The host that is dead or was reinstalled.'),
-    by: argument('replace', type.text, 'The host that takes its place.', '`lost`'),
+    by: argument('replace', type.text, 'The host that replaces it.', '`lost`'),
     member: argument('etcd-replace', type.text, 'The etcd member to recreate.'),
     force: argument('etcd-replace', type.boolean, 'Recreate the member although it is healthy.', '`false`'),
     snapshot: argument('etcd-restore', type.text, 'A snapshot, or a member whose data is restored.', 'the snapshots are listed'),

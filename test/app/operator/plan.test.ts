@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { digestOf } from '../../../src/app/operator/inventory.ts';
-import { failureOf, type Plan, planFor, type Seen, unkept } from '../../../src/app/operator/plan.ts';
+import { failureOf, type Plan, planFor, type Observed, withoutFinalizer } from '../../../src/app/operator/plan.ts';
 import type { Machine } from '../../../src/app/operator/resources.ts';
 import { cluster, LEAVING, machine, NOW, nodes } from './_fixtures.ts';
 
@@ -9,7 +9,7 @@ const H2 = machine('h2');
 const H3 = machine('h3');
 const MINUTE = 60_000;
 
-const plan = (seen: Partial<Seen> & { machines: readonly Machine[] }): Plan => {
+const plan = (seen: Partial<Observed> & { machines: readonly Machine[] }): Plan => {
   const declared = seen.cluster ?? cluster();
   const { status } = declared;
   const applied = status.applied ?? digestOf(declared, seen.machines);
@@ -133,7 +133,7 @@ test('a machine that no cluster has goes at once, and others are kept until thei
     machine('h3', ['nodes'], { finalizers: ['other'] }),
   ];
   expect(plan({ machines: [spare, known, fresh], nodes: nodes({}) }).released).toEqual([spare]);
-  expect(unkept([spare, known, fresh])).toEqual([fresh]);
+  expect(withoutFinalizer([spare, known, fresh])).toEqual([fresh]);
 });
 
 const lost = (minutes: number): { isReady: false; since: number } => ({ isReady: false, since: NOW - minutes * MINUTE });
@@ -141,11 +141,11 @@ const SPARE = machine('h9', []);
 
 test('a spare one takes the place of one that stays away', () => {
   const seen = { machines: [MASTER, H2, SPARE], nodes: nodes({ h1: {}, h2: lost(11) }) };
-  expect(plan(seen).replacement).toMatchObject({ lost: H2, by: SPARE, reason: 'h2 has been away for 11 min: h9 takes its place' });
+  expect(plan(seen).replacement).toMatchObject({ lost: H2, by: SPARE, reason: 'h2 has been NotReady for 11 min: replacing it with h9' });
   const early = plan({ ...seen, nodes: nodes({ h1: {}, h2: lost(9) }) });
   expect(early.replacement).toBeUndefined();
   expect(early.cluster).toMatchObject({ reason: 'MachinesNotReady', message: 'not ready: h2' });
-  expect(early.againAt).toBe(NOW + MINUTE);
+  expect(early.requeueAt).toBe(NOW + MINUTE);
   expect(plan({ ...seen, cluster: cluster({ spec: { lostAfterSeconds: 0 } }) }).replacement).toBeUndefined();
   // Somebody has switched it off to mend it.
   expect(plan({ ...seen, nodes: nodes({ h1: {}, h2: { ...lost(99), isCordoned: true } }) }).replacement).toBeUndefined();
@@ -175,14 +175,14 @@ test('a run that failed is repeated later and later, an upgrade only when someth
   const joining = { machines: [MASTER, H2], nodes: nodes({ h1: {} }) };
   const { run: join } = plan(joining);
   expect(doing(plan({ ...joining, cluster: after(join, 0.5) }))).toBe('RunFailed');
-  expect(plan({ ...joining, cluster: after(join, 0.5) }).againAt).toBe(NOW + MINUTE / 2);
+  expect(plan({ ...joining, cluster: after(join, 0.5) }).requeueAt).toBe(NOW + MINUTE / 2);
   expect(doing(plan({ ...joining, cluster: after(join, 1) }))).toBe('scale-out.yaml h2');
   expect(doing(plan({ ...joining, cluster: after(join, 3, 1, 3) }))).toBe('RunFailed');
   expect(doing(plan({ ...joining, cluster: after(join, 60, 1, 30) }))).toBe('scale-out.yaml h2');
   const upgrading = { machines: [MASTER, H2], nodes: nodes({ h1: { version: '1.33.1' }, h2: { version: '1.33.1' } }) };
   const { run: upgrade } = plan(upgrading);
   const rolledBack = plan({ ...upgrading, nodes: nodes({ h1: {}, h2: { version: '1.33.1' } }), cluster: after(upgrade, 600) });
-  expect([doing(rolledBack), rolledBack.againAt]).toEqual(['RunFailed', undefined]);
+  expect([doing(rolledBack), rolledBack.requeueAt]).toEqual(['RunFailed', undefined]);
   expect(doing(plan({ ...upgrading, cluster: after(upgrade, 600, 2) }))).toBe('upgrade.yaml');
 });
 
