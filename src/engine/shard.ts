@@ -3,7 +3,7 @@ import { KplayError } from '../model/errors.ts';
 import type { Source } from '../model/source.ts';
 import { isSet } from '../ansible/playbook/fields.ts';
 import type { Play, Task } from '../ansible/playbook/types.ts';
-import { moduleOf } from '../ansible/playbook/whose-module.ts';
+import { moduleOf } from '../ansible/playbook/module-choice.ts';
 import type { Value } from '../ansible/value/value.ts';
 
 /** One of several processes that run the same playbooks, each on its own hosts (docs/guides/shards.md). */

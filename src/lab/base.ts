@@ -7,7 +7,7 @@ import { mirror } from './images/archive.ts';
 import { keyOf } from './images/cache.ts';
 import type { Lab } from './lab.ts';
 import { lockInTurn } from './lock.ts';
-import { exists, maySysResource } from './machine.ts';
+import { exists, maySysResource } from './prerequisites.ts';
 import { unmountUnder } from './mounts.ts';
 import { run } from './run.ts';
 

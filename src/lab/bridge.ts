@@ -3,7 +3,7 @@ import { networkInterfaces } from 'node:os';
 import { KplayError } from '../model/errors.ts';
 import type { Lab } from './lab.ts';
 import { isInside } from './lab.ts';
-import { exists } from './machine.ts';
+import { exists } from './prerequisites.ts';
 import { run } from './run.ts';
 
 /** Hosts reach each other and this machine, and nothing else, whether or not the machine forwards. */

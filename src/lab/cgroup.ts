@@ -1,7 +1,7 @@
 import { readdir, readFile, rmdir, writeFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { makeDirectory } from '../model/files/make-directory.ts';
-import { exists } from './machine.ts';
+import { exists } from './prerequisites.ts';
 import { until } from './wait.ts';
 
 /** Where PID 1 is systemd, systemd-nspawn asks it for a scope; elsewhere the lab makes the control groups. */

@@ -4,7 +4,7 @@ import { addressNumber } from '../cluster/ipv4.ts';
 import { sh } from '../hosts/shell/sh.ts';
 import { kindOf } from './kinds/index.ts';
 import type { Host, Lab } from './lab.ts';
-import { exists, requireMachine } from './machine.ts';
+import { exists, requireMachine } from './prerequisites.ts';
 import { detach, kill, processesWith } from './processes.ts';
 import { run } from './run.ts';
 import { until } from './wait.ts';

@@ -10,7 +10,7 @@ import { kindNamed, recordKind, repositoryUrl } from './kinds/index.ts';
 import type { KindName } from './kinds/names.ts';
 import type { Host, Lab } from './lab.ts';
 import { hostnameOf, keyOf, registryOf } from './lab.ts';
-import { exists, maySysResource } from './machine.ts';
+import { exists, maySysResource } from './prerequisites.ts';
 import { mountsUnder } from './mounts.ts';
 import { run } from './run.ts';
 import { RUNC_WRAPPER } from './runc.ts';

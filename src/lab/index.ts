@@ -15,7 +15,7 @@ import type { KindName } from './kinds/names.ts';
 import type { Host, Lab } from './lab.ts';
 import { asRecorded, hostOf, keyOf, labHere, recordHost, recordNetwork } from './lab.ts';
 import { withLock } from './lock.ts';
-import { exists, requireMachine } from './machine.ts';
+import { exists, requireMachine } from './prerequisites.ts';
 import { mirrorServices, serveMirror, stopServingMirror } from './mirror/mirror.ts';
 import { unmountUnder } from './mounts.ts';
 import { packagesService, servePackages } from './images/packages.ts';

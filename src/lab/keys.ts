@@ -1,5 +1,5 @@
 import { basename } from 'node:path';
-import { exists } from './machine.ts';
+import { exists } from './prerequisites.ts';
 import { run } from './run.ts';
 
 /** Makes a key pair of the type that the file is named for, unless there is one. */

@@ -5,7 +5,7 @@ import { kubeadmRecipes, kubernetesRecipes, kwokRecipes } from './kubernetes/rec
 import type { Lab } from './lab.ts';
 import { registryOf } from './lab.ts';
 import { withLock } from './lock.ts';
-import { requireMachine } from './machine.ts';
+import { requireMachine } from './prerequisites.ts';
 import { ADDONS } from './platform/addons.ts';
 import { DELIVERY } from './platform/delivery.ts';
 import { INGRESS } from './platform/ingress.ts';

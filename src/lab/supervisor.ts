@@ -6,7 +6,7 @@ import { isGuest, isGuestRunning, startGuest, stopGuest } from './guest.ts';
 import { DATA } from './host.ts';
 import type { Host, Lab } from './lab.ts';
 import { hostnameOf } from './lab.ts';
-import { exists } from './machine.ts';
+import { exists } from './prerequisites.ts';
 import { childrenOf, detach, kill, processesWith } from './processes.ts';
 import { until } from './wait.ts';
 

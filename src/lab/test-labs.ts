@@ -6,7 +6,7 @@ import { KplayError } from '../model/errors.ts';
 import { down, type Progress } from './index.ts';
 import { type Env, type Lab, labDirOf, labHere, parseNetwork } from './lab.ts';
 import { tryLock } from './lock.ts';
-import { exists, requireMachine } from './machine.ts';
+import { exists, requireMachine } from './prerequisites.ts';
 import { run } from './run.ts';
 
 // Each test has a lab of its own: a part of the tests' network, and a folder named for it beside that of the user's lab. Who holds the lock of the part

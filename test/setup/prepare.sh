@@ -8,7 +8,7 @@ set -euo pipefail
 cd "$(dirname "$0")/../.."
 
 packages=(
-  # the lab (src/lab/machine.ts names them where they are missing)
+  # the lab (src/lab/prerequisites.ts names them where they are missing)
   systemd-container debootstrap openssh-client iproute2 iptables docker-registry dpkg busybox-static
   # its mirror
   nginx-light dnsmasq-base openssl libcap2-bin wget build-essential pkgconf libseccomp-dev

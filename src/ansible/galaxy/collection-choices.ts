@@ -1,4 +1,4 @@
-import { withoutLogin } from './address.ts';
+import { withoutLogin } from './url-credentials.ts';
 import type { CollectionFiles } from './collection-files.ts';
 import { type InstalledCollection, fetchCollections, fetchPublished, installedCollection, originNote } from './collections.ts';
 import type { Installation } from './installation.ts';

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { KplayError } from '../../model/errors.ts';
-import { withoutLogin } from './address.ts';
+import { withoutLogin } from './url-credentials.ts';
 import { readArchive } from './archive.ts';
 import { type CollectionFiles, type CollectionInfo, builtFiles, collectionInfo, publishedFiles } from './collection-files.ts';
 import { type Surroundings, download } from './download.ts';

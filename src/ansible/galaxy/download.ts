@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { checkLimit, LIMITS } from '../../model/limits/limits.ts';
 import type { Clock } from '../../model/clock.ts';
 import { KplayError } from '../../model/errors.ts';
-import { loginOf, withoutLogin } from './address.ts';
+import { loginOf, withoutLogin } from './url-credentials.ts';
 
 /** What everything needs that fetches something. */
 export interface Surroundings {

@@ -7,7 +7,7 @@ import type { Writable } from 'node:stream';
 import { buffer, text } from 'node:stream/consumers';
 import { KplayError } from '../../model/errors.ts';
 import { reasonIn } from '../../model/text/reason.ts';
-import { loginOf, withoutLogin } from './address.ts';
+import { loginOf, withoutLogin } from './url-credentials.ts';
 import type { Surroundings } from './download.ts';
 
 /** A clone of a repository, with one of its versions checked out. It goes when it is disposed of. */

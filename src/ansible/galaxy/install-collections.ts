@@ -3,7 +3,7 @@ import { CollectionChoices } from './collection-choices.ts';
 import { folderOf, noteFolder, noteFolders } from './collections.ts';
 import type { Installation } from './installation.ts';
 import { type Entries, type LockEntry, refuseOther } from './lock.ts';
-import type { Placement } from './place.ts';
+import type { Placement } from './staged-install.ts';
 import type { CollectionRequirement } from './requirements.ts';
 import { resolveVersions } from './resolve.ts';
 import { type Tree, digestOf } from './tree.ts';

@@ -1,9 +1,9 @@
 import { join } from 'node:path';
 import { KplayError } from '../../model/errors.ts';
-import { withoutLogin } from './address.ts';
+import { withoutLogin } from './url-credentials.ts';
 import type { Installation } from './installation.ts';
 import { type Entries, type LockEntry, refuseOther, wantedKey } from './lock.ts';
-import type { Placement } from './place.ts';
+import type { Placement } from './staged-install.ts';
 import type { RoleRequirement } from './requirements.ts';
 import { dependenciesOf, fetchRole, installedRole, isRole, withInstallInfo } from './roles.ts';
 import { type Tree, digestOf } from './tree.ts';

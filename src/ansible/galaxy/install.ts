@@ -1,7 +1,7 @@
 import { installCollections } from './install-collections.ts';
 import { installRoles } from './install-roles.ts';
 import type { Lock } from './lock.ts';
-import { Placement } from './place.ts';
+import { Placement } from './staged-install.ts';
 import type { Requirements } from './requirements.ts';
 import type { Installation } from './installation.ts';
 

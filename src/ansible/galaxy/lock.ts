@@ -2,7 +2,7 @@ import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import * as z from 'zod';
 import { KplayError } from '../../model/errors.ts';
 import { parseJson } from '../../model/json.ts';
-import { withoutCredentials } from './address.ts';
+import { withoutCredentials } from './url-credentials.ts';
 
 const ENTRY = z.strictObject({
   /** The requirement as it was when this was chosen; absent for what only others need. */

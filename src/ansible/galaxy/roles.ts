@@ -5,7 +5,7 @@ import { compareVersions } from '../template/version.ts';
 import { str } from '../value/repr.ts';
 import { parseYaml } from '../yaml/parse.ts';
 import { readArchive, refuseLinksOutside } from './archive.ts';
-import { withoutLogin } from './address.ts';
+import { withoutLogin } from './url-credentials.ts';
 import { type Surroundings, download } from './download.ts';
 import { checkOut } from './git.ts';
 import type { LockEntry } from './lock.ts';

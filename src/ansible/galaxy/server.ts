@@ -2,7 +2,7 @@ import * as z from 'zod';
 import { checkLimit } from '../../model/limits/limits.ts';
 import { KplayError } from '../../model/errors.ts';
 import { parseJson } from '../../model/json.ts';
-import { loginOf, withoutLogin } from './address.ts';
+import { loginOf, withoutLogin } from './url-credentials.ts';
 import { type Surroundings, ask, basicLogin, download } from './download.ts';
 
 /** A Galaxy server, and how to log in there. */

@@ -14,7 +14,7 @@ import type { Holder } from './keywords.ts';
 import { loopOf } from './loop.ts';
 import { isStatement } from './modules.ts';
 import { NO_KEYWORDS, checkKeywords, inheritKeywords, varsOf } from './inherit.ts';
-import { isAnsibles } from './whose-module.ts';
+import { isAnsibles } from './module-choice.ts';
 import type { Block, Located, Node, Role, Task } from './types.ts';
 
 const BLOCK = ['block', 'rescue', 'always'] as const;

@@ -11,9 +11,9 @@ import { type Scope, ScopeDict } from '../value/scope.ts';
 import type { Value } from '../value/value.ts';
 import type { AnsibleCore, Worker } from './ansible-core.ts';
 import type { FoundAction } from './finder.ts';
-import { HeldMappings, type HeldQuestion } from './held.ts';
+import { HeldMappings, type HeldQuestion } from './lazy-mappings.ts';
 import { foreignInfo } from './info.ts';
-import { changesIn } from './outcome.ts';
+import { changesIn } from './module-output.ts';
 import { pack, unpack, type Wire } from './wire.ts';
 
 /** A module by its full name and file. */

@@ -7,7 +7,7 @@ import type { NamedArguments } from '../value/call.ts';
 import { messageOf } from '../value/errors.ts';
 import { markTainted, type Scope, ScopeDict } from '../value/scope.ts';
 import type { Value } from '../value/value.ts';
-import { HeldMappings, type HeldQuestion } from './held.ts';
+import { HeldMappings, type HeldQuestion } from './lazy-mappings.ts';
 import type { InstalledAnsible } from './installation.ts';
 import { LineProcess } from './process.ts';
 import { pack, unpack, type Wire } from './wire.ts';

@@ -6,7 +6,7 @@ import { raw, sh } from '../../hosts/shell/sh.ts';
 import { noteHostFolder, TEMP_PREFIX } from '../../hosts/shell/temp-files.ts';
 import type { Archive } from './archive.ts';
 import { PYTHONS } from './host-python.ts';
-import type { Printed } from './outcome.ts';
+import type { Printed } from './module-output.ts';
 
 /** Finds or makes the user's folder of archives, where no other user can put any. The names are long because a module sees exported variables. */
 const LIBRARY = `kplay_is_ours() {

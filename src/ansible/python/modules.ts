@@ -12,7 +12,7 @@ import { ansibleVersion, type FoundAction, type FoundModule, type ModuleFinder, 
 import { documentedOptions } from './documentation.ts';
 import { foreignInfo } from './info.ts';
 import { givenInterpreter } from './host-python.ts';
-import { changesIn, fieldsIn, type Printed } from './outcome.ts';
+import { changesIn, fieldsIn, type Printed } from './module-output.ts';
 import { commonArchive, moduleArchive } from './packing.ts';
 import { scriptKind, scriptStep } from './script.ts';
 

@@ -10,7 +10,7 @@ import type { Clock } from '../../model/clock.ts';
 import { evaluationError, messageOf } from '../value/errors.ts';
 import { isVaulted } from '../vault/envelope.ts';
 import { Vault } from '../vault/vault.ts';
-import { fileVariables } from './about-file.ts';
+import { fileVariables } from './file-variables.ts';
 import type { FileKind, TemplateIo } from './io.ts';
 import { webRequest } from './web-request.ts';
 

@@ -1,5 +1,5 @@
 import type { Value } from '../value/value.ts';
-import type { FileNames } from './about-file.ts';
+import type { FileNames } from './file-variables.ts';
 
 export type FileKind = 'file' | 'directory' | 'link' | 'other';
 

@@ -1,6 +1,6 @@
 import { basename } from 'node:path';
 import { KplayError } from '../../model/errors.ts';
-import { type Ending, EndingBuilder, metricsText } from '../report/published/ending.ts';
+import { type Ending, EndingBuilder, metricsText } from '../report/published/webhook-payload.ts';
 import type { Write } from '../report/report.ts';
 import { EXIT } from '../exit-codes.ts';
 import { exitCodeOf } from '../errors.ts';

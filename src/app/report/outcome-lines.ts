@@ -2,7 +2,7 @@ import type { Outcome, Status } from '../../model/event.ts';
 import type { Fields, Plain } from '../../model/module.ts';
 import { hostLabel } from './failure.ts';
 import type { Paint, Tone } from './paint.ts';
-import { asJson, type ResultFormat } from './callbacks/result-format.ts';
+import { asJson, type ResultFormat } from './result-format.ts';
 
 interface LineOptions {
   /** How many -v. */

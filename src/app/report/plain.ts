@@ -9,7 +9,7 @@ import { type Paint, painter } from './paint.ts';
 import { customStatsLines, recapLines } from './recap.ts';
 import type { Report, Write } from './report.ts';
 import { pythonJson } from './python-json.ts';
-import type { ResultFormat } from './callbacks/result-format.ts';
+import type { ResultFormat } from './result-format.ts';
 import { Warnings } from './warnings.ts';
 import { fileName, hasFailed, interruptedText, taskHostKey, warningText } from './event-text.ts';
 

@@ -101,7 +101,8 @@ const galaxyInstall = (kind: 'roles' | 'collections' | undefined): CommandDefini
   usage: 'install [names...]',
   summary: `install ${kind ?? 'roles and collections'} with what they need`,
   options: [galaxy.galaxyInstall, galaxy.galaxyServer],
-  run: async (system, names: string[], flags: GalaxyFlags) => (await import('../commands/galaxy.ts')).installFromGalaxy(names, kind, flags, system),
+  run: async (system, names: string[], flags: GalaxyFlags) =>
+    (await import('../commands/galaxy.ts')).installFromGalaxy(names, kind, flags, system),
 });
 const galaxyList = (kind: 'roles' | 'collections' | undefined): CommandDefinition => ({
   usage: 'list [name]',
@@ -193,7 +194,8 @@ export const COMMANDS: readonly CommandDefinition[] = [
     usage: 'converge <playbook...>',
     summary: 'run playbooks by cron or a timer: look for drift, and repair it',
     options: [vaultPasswords, hosts, connection, becoming, tasks, lines, job, jobReports],
-    run: async (system, names: string[], flags: Options) => (await import('../commands/converge.ts')).convergePlaybooks(names, flags, system),
+    run: async (system, names: string[], flags: Options) =>
+      (await import('../commands/converge.ts')).convergePlaybooks(names, flags, system),
   },
   {
     usage: 'runs [words...]',
@@ -277,13 +279,15 @@ export const COMMANDS: readonly CommandDefinition[] = [
     usage: 'render <file>',
     summary: 'print a template as a task would render it',
     options: [command.rendering, ...reaching],
-    run: async (system, file: string, flags: Options & { host: string }) => (await import('../commands/host.ts')).printRendered(file, flags, system),
+    run: async (system, file: string, flags: Options & { host: string }) =>
+      (await import('../commands/host.ts')).printRendered(file, flags, system),
   },
   {
     usage: 'inventory [group]',
     summary: 'show hosts, groups and variables',
     options: [vaultPasswords, hosts, command.inventoryView, command.inventoryFormat, verbose],
-    run: async (system, group: string | undefined, flags: Options) => (await import('../commands/inventory.ts')).printInventory(group, flags, system),
+    run: async (system, group: string | undefined, flags: Options) =>
+      (await import('../commands/inventory.ts')).printInventory(group, flags, system),
   },
   {
     usage: 'doc [module...]',

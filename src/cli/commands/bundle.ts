@@ -20,7 +20,9 @@ export const writeBundle = async (output: string, { arch = ['amd64'], ...flags }
   const directory = resolve(system.cwd, output);
   const extraVars = [...(flags.extraVars ?? []), JSON.stringify({ bundle_output: directory, bundle_architectures: arch })];
   const settings = await runSettings(['bundle.yaml'], { ...flags, extraVars }, await loadConfig(system.cwd, system.env), system);
-  const code = await withReports(settings, 'lines', system, async io => (await import('../../app/run/playbooks.ts')).runPlaybooks(settings, io));
+  const code = await withReports(settings, 'lines', system, async io =>
+    (await import('../../app/run/playbooks.ts')).runPlaybooks(settings, io),
+  );
   if (code === 0 && !existsSync(bundleLockPath(directory)))
     throw new KplayError('E_INVENTORY', 'no bundle was written: the inventory has no hosts in the group masters', {
       hint: "name the cluster's inventory with -i",

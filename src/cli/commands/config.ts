@@ -1,4 +1,4 @@
-import { withoutLogins } from '../../ansible/galaxy/address.ts';
+import { withoutLogins } from '../../ansible/galaxy/url-credentials.ts';
 import { configWithOrigins } from '../../app/settings/config.ts';
 import type { configDump } from '../../app/settings/definitions/commands.ts';
 import { OPTIONS, type Options } from '../../app/settings/definitions/index.ts';

@@ -1,7 +1,7 @@
 import { setImmediate } from 'node:timers/promises';
 import { isSet } from '../../ansible/playbook/fields.ts';
 import type { Task } from '../../ansible/playbook/types.ts';
-import { moduleOf } from '../../ansible/playbook/whose-module.ts';
+import { moduleOf } from '../../ansible/playbook/module-choice.ts';
 import { needsOneProcess, onController, type Shard, whyNotTaskInShards } from '../shard.ts';
 import type { Result } from '../task/result/result.ts';
 import type { Batch } from './batch.ts';

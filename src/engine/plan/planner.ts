@@ -7,7 +7,7 @@ import type { TaskRunner } from '../task/task-runner.ts';
 import { KplayError } from '../../model/errors.ts';
 import type { Plan, Until } from '../../model/plan.ts';
 import type { Node, Task } from '../../ansible/playbook/types.ts';
-import { moduleOf } from '../../ansible/playbook/whose-module.ts';
+import { moduleOf } from '../../ansible/playbook/module-choice.ts';
 import type { VariableSources } from '../../ansible/vars/precedence.ts';
 import { Forecast } from './forecast.ts';
 import { Forecasts } from './forecasts.ts';

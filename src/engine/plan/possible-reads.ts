@@ -9,7 +9,7 @@ import { fileAt } from '../../model/file-at.ts';
 import { compileInclude } from '../../ansible/playbook/include.ts';
 import { findFile, findIncludedTasks } from '../../ansible/playbook/paths.ts';
 import type { Node, RawVars, Task } from '../../ansible/playbook/types.ts';
-import { moduleOf } from '../../ansible/playbook/whose-module.ts';
+import { moduleOf } from '../../ansible/playbook/module-choice.ts';
 import type { Value } from '../../ansible/value/value.ts';
 import type { LayeredScope } from '../../ansible/vars/layered.ts';
 import { type Evaluate, filesMatching, namesOfExpression, namesOfTemplate, referencesIn, stringsIn } from './file-names.ts';

@@ -2,7 +2,7 @@ import { isNotYetKnown } from '../task/overseer.ts';
 import type { TaskRun } from '../task/task-run.ts';
 import type { TaskRunner } from '../task/task-runner.ts';
 import { KplayError } from '../../model/errors.ts';
-import { moduleOf } from '../../ansible/playbook/whose-module.ts';
+import { moduleOf } from '../../ansible/playbook/module-choice.ts';
 import { type Stat, stat } from '../../hosts/probes/stat.ts';
 import { str } from '../../ansible/value/repr.ts';
 import { destinationOf, EVERYTHING, literal, onlyLooks, writesFiles, writesOf } from './effects.ts';

@@ -1,7 +1,7 @@
 import type { AnyModule, Catalog } from '../../model/catalog.ts';
 import type { TaskInfo } from '../../model/event.ts';
 import type { Task } from '../../ansible/playbook/types.ts';
-import { moduleOf } from '../../ansible/playbook/whose-module.ts';
+import { moduleOf } from '../../ansible/playbook/module-choice.ts';
 import { withTaint } from '../../ansible/value/scope.ts';
 import type { Value } from '../../ansible/value/value.ts';
 import type { LayeredScope } from '../../ansible/vars/layered.ts';

@@ -16,7 +16,7 @@ import type { ExecutionContext } from '../remote/targets.ts';
 import type { TaskRunner } from './task-runner.ts';
 import type { Templating } from './templating.ts';
 import type { TaskRun } from './task-run.ts';
-import { moduleOf } from '../../ansible/playbook/whose-module.ts';
+import { moduleOf } from '../../ansible/playbook/module-choice.ts';
 
 const MOST_PROBES = 1_000;
 const MOST_ITEMS = 200;

@@ -8,7 +8,7 @@ import { place, type Source } from '../../model/source.ts';
 import type { TaskInfo } from '../../model/event.ts';
 import { isForeign } from '../../model/catalog.ts';
 import type { Task } from '../../ansible/playbook/types.ts';
-import { moduleOf } from '../../ansible/playbook/whose-module.ts';
+import { moduleOf } from '../../ansible/playbook/module-choice.ts';
 import { Addresses } from '../remote/address.ts';
 import { Checks } from './arguments.ts';
 import type { AsyncJob } from '../remote/async-job.ts';

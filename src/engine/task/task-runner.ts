@@ -40,7 +40,7 @@ import { journalled } from './resume/step.ts';
 import { AFRESH, type Start, withRetries } from './retries.ts';
 import type { TaskRun } from './task-run.ts';
 import type { Variables } from './variables.ts';
-import { moduleOf } from '../../ansible/playbook/whose-module.ts';
+import { moduleOf } from '../../ansible/playbook/module-choice.ts';
 
 /** Runs tasks of one play on single hosts: loop, `when`, arguments, retries, and what counts as changed and failed. */
 export class TaskRunner {

@@ -20,7 +20,7 @@ import { createLoginContext, type LoginContext } from './ssh/login.ts';
 import { connectOpenssh } from './ssh/openssh.ts';
 import { type RouteOptions, routeTo } from './ssh/route.ts';
 import { connectSsh } from './ssh/ssh.ts';
-import { type Tell, told } from './told.ts';
+import { type Tell, told } from './session-log.ts';
 
 export interface ConnectorOptions {
   readonly clock: Clock;

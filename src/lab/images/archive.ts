@@ -4,7 +4,7 @@ import { makeDirectory } from '../../model/files/make-directory.ts';
 import { KplayError } from '../../model/errors.ts';
 import type { Lab } from '../lab.ts';
 import { lockInTurn } from '../lock.ts';
-import { exists } from '../machine.ts';
+import { exists } from '../prerequisites.ts';
 import { run } from '../run.ts';
 
 /** A package of the archive, `name` or `name=version`; the version may be a glob. */

@@ -3,7 +3,7 @@ import { mkdir, mkdtemp, rename, rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { makeDirectory } from '../../model/files/make-directory.ts';
 import { lockInTurn } from '../lock.ts';
-import { exists } from '../machine.ts';
+import { exists } from '../prerequisites.ts';
 
 /** The name under which the cache keeps what was made of a recipe: a hash, so that another recipe makes another thing. */
 export const keyOf = (recipe: unknown): string => createHash('sha256').update(JSON.stringify(recipe)).digest('hex').slice(0, 12);

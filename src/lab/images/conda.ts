@@ -6,7 +6,7 @@ import { pipeline } from 'node:stream/promises';
 import { createZstdDecompress } from 'node:zlib';
 import { KplayError } from '../../model/errors.ts';
 import type { Lab } from '../lab.ts';
-import { requireMachine } from '../machine.ts';
+import { requireMachine } from '../prerequisites.ts';
 import { run } from '../run.ts';
 import { cached } from './cache.ts';
 

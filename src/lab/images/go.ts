@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { KplayError } from '../../model/errors.ts';
 import { cached, keyOf } from './cache.ts';
 import type { Lab } from '../lab.ts';
-import { requireMachine } from '../machine.ts';
+import { requireMachine } from '../prerequisites.ts';
 import type { Variables } from '../run.ts';
 import { run } from '../run.ts';
 import { goCompiler } from './toolchain.ts';

@@ -1,7 +1,7 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Lab } from '../lab.ts';
-import { requireMachine } from '../machine.ts';
+import { requireMachine } from '../prerequisites.ts';
 import { run } from '../run.ts';
 import { cached, keyOf } from './cache.ts';
 

@@ -9,7 +9,7 @@ import { cached, keyOf } from './cache.ts';
 import type { Lab } from '../lab.ts';
 import { PACKAGES_PORT } from '../lab.ts';
 import { withLock } from '../lock.ts';
-import { requireMachine } from '../machine.ts';
+import { requireMachine } from '../prerequisites.ts';
 import { run } from '../run.ts';
 import type { Service } from '../service.ts';
 import { serve, stopServing } from '../service.ts';

@@ -11,7 +11,7 @@ import { goPrograms } from './go.ts';
 import type { Image } from './image.ts';
 import { packImage, readImage, writeImage } from './image.ts';
 import type { Lab } from '../lab.ts';
-import { exists } from '../machine.ts';
+import { exists } from '../prerequisites.ts';
 import type { Artifact } from './maven.ts';
 import { mavenJars } from './maven.ts';
 import { run } from '../run.ts';

@@ -1,7 +1,7 @@
 import { constants } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Lab } from '../lab.ts';
-import { exists, requireMachine } from '../machine.ts';
+import { exists, requireMachine } from '../prerequisites.ts';
 import { run } from '../run.ts';
 
 /** Oldest Go that compiles every module the lab builds: etcd's ask for it. */

@@ -2,7 +2,7 @@ import { readFile, rm, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { makeDirectory } from '../../model/files/make-directory.ts';
 import type { Host, Lab } from '../lab.ts';
-import { exists } from '../machine.ts';
+import { exists } from '../prerequisites.ts';
 import { type Service, serve } from '../service.ts';
 import { debian12, debian13 } from './debian.ts';
 import type { Build, Kind } from './kind.ts';

@@ -4,7 +4,7 @@ import { isUp, requireBehind } from '../bridge.ts';
 import { registryService, startRegistry } from '../images/registry.ts';
 import type { Lab } from '../lab.ts';
 import { withLock } from '../lock.ts';
-import { requireMachine } from '../machine.ts';
+import { requireMachine } from '../prerequisites.ts';
 import type { Service } from '../service.ts';
 import { stopServing } from '../service.ts';
 import { contentsFor } from './contents.ts';

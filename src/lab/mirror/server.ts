@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { makeDirectory } from '../../model/files/make-directory.ts';
 import type { Registry } from '../images/registry.ts';
 import type { Lab } from '../lab.ts';
-import { exists } from '../machine.ts';
+import { exists } from '../prerequisites.ts';
 import { run } from '../run.ts';
 import type { Service } from '../service.ts';
 import { serve } from '../service.ts';

@@ -1,7 +1,7 @@
 import type * as z from 'zod';
 import { KplayError } from '../../model/errors.ts';
 import type { Controller, Fields } from '../../model/module.ts';
-import { differenceSubject, difference } from '../../hosts/probes/difference.ts';
+import { differenceSubject, difference } from '../../hosts/probes/tree-difference.ts';
 import { literalPath } from '../../hosts/shell/path.ts';
 import { type Stat, stat } from '../../hosts/probes/stat.ts';
 import { noteFolder, TEMP_PREFIX, makeTempFolder } from '../../hosts/shell/temp-files.ts';

@@ -1,6 +1,6 @@
 import type { Change, Changes, Plain } from '../../model/module.ts';
 import { type Container, dig, type Inspected } from '../../hosts/probes/docker.ts';
-import type { RunLine } from './line.ts';
+import type { RunLine } from './run-line.ts';
 import type { ComparisonBase } from './option.ts';
 import { isSupported, OPTIONS } from './options.ts';
 

@@ -4,8 +4,8 @@ import type { Plain } from '../../model/module.ts';
 import { any, argsOf, bool, choice, dict, float, int, list, optional, str } from '../arguments/args.ts';
 import { definePrepared } from '../arguments/define.ts';
 import { checkValues, type Comparison } from './compare.ts';
-import type { RunLine } from './line.ts';
-import { analyze, disturbs, observe, result, type ContainerSeen, steps, type ContainerSpec } from './manage.ts';
+import type { RunLine } from './run-line.ts';
+import { analyze, disturbs, observe, result, type ContainerSeen, steps, type ContainerSpec } from './container.ts';
 import { imageName } from './values.ts';
 import { shlexSplit } from '../../ansible/value/text/shlex.ts';
 

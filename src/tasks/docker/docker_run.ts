@@ -1,8 +1,8 @@
 import { KplayError } from '../../model/errors.ts';
 import { argsOf, bool, choice, float, int, optional, str } from '../arguments/args.ts';
 import { definePrepared } from '../arguments/define.ts';
-import { parseLine, type RunLine } from './line.ts';
-import { analyze, disturbs, observe, PULLS, result, type ContainerSeen, STATES, steps, type ContainerSpec } from './manage.ts';
+import { parseLine, type RunLine } from './run-line.ts';
+import { analyze, disturbs, observe, PULLS, result, type ContainerSeen, STATES, steps, type ContainerSpec } from './container.ts';
 import { checkValues } from './compare.ts';
 import { imageName } from './values.ts';
 

@@ -2,7 +2,7 @@ import { posix } from 'node:path';
 import type * as z from 'zod';
 import type { Fields } from '../../model/module.ts';
 import { content } from '../../hosts/probes/content.ts';
-import { empty } from '../../hosts/probes/empty.ts';
+import { empty } from '../../hosts/probes/empty-directory.ts';
 import { joinLiteral } from '../../hosts/shell/path.ts';
 import { stat } from '../../hosts/probes/stat.ts';
 import { treeSubject, tree } from '../../hosts/probes/tree.ts';
@@ -11,7 +11,7 @@ import { accountProbes, attributeArgs, nodeFields, printedNode } from './attribu
 import { defineModule } from '../arguments/define.ts';
 import { writesPathIn } from '../arguments/writes.ts';
 import { type FileSeen, planState, type StatePlan } from './file-states.ts';
-import { type FutureOwners, futureOwnerProbes, ownerWarnings, warning } from './future-owners.ts';
+import { type FutureOwners, futureOwnerProbes, ownerWarnings, warning } from './missing-owners.ts';
 import { foreseeState } from './foresight.ts';
 import { stateStep } from './state-step.ts';
 import { parseTimestamp, timestampProbe } from './timestamps.ts';

@@ -2,7 +2,7 @@ import { hash } from 'node:crypto';
 import { posix } from 'node:path';
 import { CONFLICT_MESSAGE, CONFLICT_STATUS } from '../../hosts/shell/conflict.ts';
 import type { Step } from '../../model/module.ts';
-import type { FolderFile } from '../../hosts/probes/folder.ts';
+import type { FolderFile } from '../../hosts/probes/directory-files.ts';
 import type { Node, Stat } from '../../hosts/probes/stat.ts';
 import { raw, sh } from '../../hosts/shell/sh.ts';
 

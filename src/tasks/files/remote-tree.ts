@@ -1,7 +1,7 @@
 import { basename } from 'node:path/posix';
 import type { Change, Changes, Fields, Output, Step } from '../../model/module.ts';
 import type { Probes } from '../../model/probe.ts';
-import { differenceSubject, type Difference, difference } from '../../hosts/probes/difference.ts';
+import { differenceSubject, type Difference, difference } from '../../hosts/probes/tree-difference.ts';
 import { joinLiteral } from '../../hosts/shell/path.ts';
 import { type Node, type Stat, stat } from '../../hosts/probes/stat.ts';
 import { noteFolder, TEMP_PREFIX } from '../../hosts/shell/temp-files.ts';

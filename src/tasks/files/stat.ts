@@ -1,7 +1,7 @@
 import { KplayError } from '../../model/errors.ts';
 import type { Fields } from '../../model/module.ts';
 import { ALGORITHMS, digests } from '../../hosts/probes/digest.ts';
-import { flags, mime } from '../../hosts/probes/extras.ts';
+import { flags, mime } from '../../hosts/probes/stat-extras.ts';
 import { type Node, type Stat, stat as statKind } from '../../hosts/probes/stat.ts';
 import { argsOf, bool, choice, path } from '../arguments/args.ts';
 import { defineModule } from '../arguments/define.ts';

@@ -2,7 +2,7 @@ import { posix } from 'node:path';
 import type * as z from 'zod';
 import { KplayError } from '../../model/errors.ts';
 import type { Change, Output, Step } from '../../model/module.ts';
-import { type FolderFile, folderFiles } from '../../hosts/probes/folder.ts';
+import { type FolderFile, folderFiles } from '../../hosts/probes/directory-files.ts';
 import type { Node } from '../../hosts/probes/stat.ts';
 import { argsOf, bool, choice, int, mode, optional, str } from '../arguments/args.ts';
 import { defineModule } from '../arguments/define.ts';

@@ -1,4 +1,4 @@
-import type { FolderFile } from '../../hosts/probes/folder.ts';
+import type { FolderFile } from '../../hosts/probes/directory-files.ts';
 import { linesWithEnds } from '../../ansible/value/text/lines.ts';
 import type { Precondition } from '../files/precondition.ts';
 

@@ -1,6 +1,6 @@
 import type * as z from 'zod';
 import type { Change, Step } from '../../model/module.ts';
-import { folderFiles, type FolderFile } from '../../hosts/probes/folder.ts';
+import { folderFiles, type FolderFile } from '../../hosts/probes/directory-files.ts';
 import { loaded, LOADED } from '../../hosts/probes/kernel.ts';
 import { raw, sh } from '../../hosts/shell/sh.ts';
 import { argsOf, choice, str } from '../arguments/args.ts';

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { onTestFinished } from 'vitest';
 import { builtFiles } from '../../../src/ansible/galaxy/collection-files.ts';
-import { Placement } from '../../../src/ansible/galaxy/place.ts';
+import { Placement } from '../../../src/ansible/galaxy/staged-install.ts';
 import { serve } from '../../hosts/http/_server.ts';
 
 export type Files = Readonly<Record<string, string>>;

@@ -7,7 +7,7 @@ import { json } from 'node:stream/consumers';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { withInventoryLock } from '../../../src/app/run/inventory-lock.ts';
 import { postJson } from '../../../src/app/converge/webhook.ts';
-import type { Ending } from '../../../src/app/report/published/ending.ts';
+import type { Ending } from '../../../src/app/report/published/webhook-payload.ts';
 import { folder, kplay, started } from '../../cli/_kplay.ts';
 
 const site = (task: string): string => `- hosts: all\n  gather_facts: false\n  tasks:\n    - ${task}\n`;

@@ -8,7 +8,7 @@ import { probeScript } from '../../../src/engine/remote/probe-script.ts';
 import type { ProbeKind } from '../../../src/model/probe.ts';
 import { content } from '../../../src/hosts/probes/content.ts';
 import { digests } from '../../../src/hosts/probes/digest.ts';
-import { flags, mime } from '../../../src/hosts/probes/extras.ts';
+import { flags, mime } from '../../../src/hosts/probes/stat-extras.ts';
 import { glob } from '../../../src/hosts/probes/glob.ts';
 import { stat } from '../../../src/hosts/probes/stat.ts';
 import { execute, shells } from '../../tasks/_converge.ts';

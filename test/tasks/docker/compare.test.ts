@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { Plain } from '../../../src/model/module.ts';
 import type { Container, Inspected } from '../../../src/hosts/probes/docker.ts';
 import { differences } from '../../../src/tasks/docker/compare.ts';
-import { parseLine } from '../../../src/tasks/docker/line.ts';
+import { parseLine } from '../../../src/tasks/docker/run-line.ts';
 import { dockerRun } from '../../../src/tasks/docker/docker_run.ts';
 
 /** Lines as they were run by Docker 20.10.24, with what docker inspect and docker info said then. */

@@ -8,7 +8,7 @@ import { didYouMean } from '../../../model/text/nearest.ts';
 import { unresolvedMessage } from '../action.ts';
 import { argumentMessage } from '../arguments/argument-message.ts';
 import type { Task } from '../types.ts';
-import { canonical, literal, moduleOf } from '../whose-module.ts';
+import { canonical, literal, moduleOf } from '../module-choice.ts';
 import type { Visit } from './report.ts';
 import { sourceOfArgument } from './location.ts';
 import { certainlyRuns, report } from './report.ts';

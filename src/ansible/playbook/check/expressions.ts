@@ -9,7 +9,7 @@ import type { Located, Play, Task } from '../types.ts';
 import { sourceInValue } from './location.ts';
 import { certainlyRuns, loopCertainlyRuns, report } from './report.ts';
 import type { Visit } from './report.ts';
-import { moduleOf } from '../whose-module.ts';
+import { moduleOf } from '../module-choice.ts';
 
 /** A template or condition of a task that could be looked at. */
 export interface InspectedExpression {

@@ -16,7 +16,7 @@ import { sourceInFile, sourceOfWord } from './location.ts';
 import { certainlyRuns } from './report.ts';
 import type { Survey } from './survey.ts';
 import type { Visit } from './report.ts';
-import { moduleOf } from '../whose-module.ts';
+import { moduleOf } from '../module-choice.ts';
 
 /** Every name that anything in the playbook may define; undefined when something may define names that cannot be seen. */
 export const definitions = (

@@ -5,7 +5,7 @@ import type { Value } from '../../value/value.ts';
 import type { EvaluationContext } from '../evaluation.ts';
 import type { Lookup } from '../evaluation.ts';
 import { readText } from './search.ts';
-import { wordsOf } from './words.ts';
+import { wordsOf } from './inline-options.ts';
 
 /** Rows as Python's csv module reads them: RFC 4180, any end of line, a quote in the middle of a field stands for itself. */
 const csvRows = (text: string, delimiter: string): string[][] => {

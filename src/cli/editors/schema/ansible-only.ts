@@ -1,5 +1,5 @@
 /**
- * What Ansible's module of the same name takes and kplay's does not. kplay hands such a task to Ansible's (src/ansible/playbook/whose-module.ts), so it is no mistake,
+ * What Ansible's module of the same name takes and kplay's does not. kplay hands such a task to Ansible's (src/ansible/playbook/module-choice.ts), so it is no mistake,
  * though an editor has no Ansible to ask. `name=value` is one more choice. A test holds this against the documentation of the Ansibles that kplay is compared with.
  */
 const DOCKER = `api_version ca_cert ca_path cacert_path cert_path client_cert client_key debug docker_api_version docker_host docker_url key_path

@@ -9,7 +9,7 @@ import type { HostState } from '../host-state.ts';
 import { registered, type Result } from './result.ts';
 import type { RunContext } from '../run-context.ts';
 import type { TaskRunner } from '../task-runner.ts';
-import { moduleOf } from '../../../ansible/playbook/whose-module.ts';
+import { moduleOf } from '../../../ansible/playbook/module-choice.ts';
 
 /** The fact by which Ansible's `gathering: smart` knows a host whose facts were gathered. */
 export const GATHERED = '_ansible_facts_gathered';

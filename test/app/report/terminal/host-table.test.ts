@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { Event, Status, Untimed } from '../../../src/model/event.ts';
-import { LiveModel } from '../../../src/app/report/live-model.ts';
-import { painter } from '../../../src/app/report/paint.ts';
-import { ended, play, started, task } from './_events.ts';
+import type { Event, Status, Untimed } from '../../../../src/model/event.ts';
+import { LiveModel } from '../../../../src/app/report/terminal/host-table.ts';
+import { painter } from '../../../../src/app/report/paint.ts';
+import { ended, play, started, task } from '../_events.ts';
 
 const START = Date.UTC(2026, 0, 1);
 const board = (hosts: readonly string[], events: readonly Untimed<Event>[]): LiveModel => {

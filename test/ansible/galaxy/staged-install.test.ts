@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, readFileSync, readdirSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { Placement } from '../../../src/ansible/galaxy/place.ts';
+import { Placement } from '../../../src/ansible/galaxy/staged-install.ts';
 import type { Tree } from '../../../src/ansible/galaxy/tree.ts';
 import { folderWith } from './_sources.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { changesIn, fieldsIn } from '../../../src/ansible/python/outcome.ts';
+import { changesIn, fieldsIn } from '../../../src/ansible/python/module-output.ts';
 
 const printed = (stdout: string, more: object = {}) => fieldsIn({ rc: 0, stdout, stderr: '', ...more });
 

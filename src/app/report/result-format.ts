@@ -1,5 +1,5 @@
-import type { Fields, Plain } from '../../../model/module.ts';
-import { pythonJson } from '../python-json.ts';
+import type { Fields, Plain } from '../../model/module.ts';
+import { pythonJson } from './python-json.ts';
 
 /** Writes the result of a task behind its `=>`; `isLong`: on several lines, where that is a matter of taste. */
 export type ResultFormat = (fields: Fields, isLong: boolean) => string;

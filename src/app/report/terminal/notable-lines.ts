@@ -1,14 +1,14 @@
-import type { Event, Outcome } from '../../model/event.ts';
-import { wrapText } from '../../model/text/wrap-text.ts';
-import { diffText } from './diff.ts';
-import { counted, hasFailed, taskHostKey } from './event-text.ts';
-import { failureOf } from './failure.ts';
-import { FEW_HOSTS, hostNames, NAMES_WIDTH, withoutHost } from './host-names.ts';
-import { shortName, shownFields } from './outcome-lines.ts';
-import { painter } from './paint.ts';
-import { type PlainOptions, plainReport } from './plain.ts';
-import { fittedRecapLines } from './recap.ts';
-import type { Report, Write } from './report.ts';
+import type { Event, Outcome } from '../../../model/event.ts';
+import { wrapText } from '../../../model/text/wrap-text.ts';
+import { diffText } from '../diff.ts';
+import { counted, hasFailed, taskHostKey } from '../event-text.ts';
+import { failureOf } from '../failure.ts';
+import { FEW_HOSTS, hostNames, NAMES_WIDTH, withoutHost } from '../host-names.ts';
+import { shortName, shownFields } from '../outcome-lines.ts';
+import { painter } from '../paint.ts';
+import { type PlainOptions, plainReport } from '../plain.ts';
+import { fittedRecapLines } from '../recap.ts';
+import type { Report, Write } from '../report.ts';
 
 type Told = Extract<Event, { type: 'item' | 'outcome' }>;
 

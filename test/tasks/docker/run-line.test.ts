@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { parseLine, parseWords, formatLine, type RunLine } from '../../../src/tasks/docker/line.ts';
+import { parseLine, parseWords, formatLine, type RunLine } from '../../../src/tasks/docker/run-line.ts';
 import { OPTIONS } from '../../../src/tasks/docker/options.ts';
 
 const read = (text: string): unknown => {

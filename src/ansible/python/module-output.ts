@@ -1,6 +1,6 @@
 import { isFields, parsePlain } from '../../model/json.ts';
 import type { Change, Changes, Fields, Plain } from '../../model/module.ts';
-import { withoutSummaries } from './summaries.ts';
+import { withoutSummaries } from './error-summaries.ts';
 
 /** What a module has printed and how it ended. */
 export interface Printed {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import type { Event, Untimed } from '../../../src/model/event.ts';
-import { LiveLines } from '../../../src/app/report/live-lines.ts';
-import { counts, ended, feed, fleet, item, play, started, task } from './_events.ts';
+import type { Event, Untimed } from '../../../../src/model/event.ts';
+import { LiveLines } from '../../../../src/app/report/terminal/notable-lines.ts';
+import { counts, ended, feed, fleet, item, play, started, task } from '../_events.ts';
 
 const printed = (events: readonly Untimed<Event>[], columns = 80): { lines: LiveLines; text: () => string } => {
   let text = '';

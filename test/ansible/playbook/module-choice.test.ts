@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { ForeignPlaces } from '../../../src/model/catalog.ts';
-import { isAnsibles } from '../../../src/ansible/playbook/whose-module.ts';
+import { isAnsibles } from '../../../src/ansible/playbook/module-choice.ts';
 import { catalog } from '../../../src/tasks/index.ts';
 
 const OPTIONS = new Map([

@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { requireMachine } from '../../src/lab/machine.ts';
+import { requireMachine } from '../../src/lab/prerequisites.ts';
 
 afterEach(() => vi.restoreAllMocks());
 const as = (uid: number): void => void vi.spyOn(process, 'getuid').mockReturnValue(uid);

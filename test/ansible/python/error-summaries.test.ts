@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { withoutSummaries } from '../../../src/ansible/python/summaries.ts';
+import { withoutSummaries } from '../../../src/ansible/python/error-summaries.ts';
 
 const summary = (kind: string, event: object, more: object = {}) => ({ __ansible_type: `${kind}Summary`, event, ...more }) as never;
 const chained = { msg: 'copy failed.', chain: { msg_reason: 'why', follow: true, event: { msg: 'disk full' } } };

@@ -1,9 +1,9 @@
 import { PassThrough } from 'node:stream';
 import { stripVTControlCharacters } from 'node:util';
 import { expect, test } from 'vitest';
-import { liveReport } from '../../../src/app/report/live.ts';
-import { counts, ended, feed, play, started, task } from './_events.ts';
-import { eventfulRun } from './_run.ts';
+import { liveReport } from '../../../../src/app/report/terminal/host-table-report.ts';
+import { counts, ended, feed, play, started, task } from '../_events.ts';
+import { eventfulRun } from '../_run.ts';
 
 const screen = () => {
   let text = '';

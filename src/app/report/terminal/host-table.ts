@@ -1,10 +1,10 @@
 import { stripVTControlCharacters } from 'node:util';
-import type { Event, Outcome, Status, TaskInfo } from '../../model/event.ts';
-import { showUnseen } from '../../model/unseen.ts';
-import { durationText } from './duration.ts';
-import { taskTitle } from './failure.ts';
-import type { Paint, Tone } from './paint.ts';
-import { counted, hasFailed } from './event-text.ts';
+import type { Event, Outcome, Status, TaskInfo } from '../../../model/event.ts';
+import { showUnseen } from '../../../model/unseen.ts';
+import { durationText } from '../duration.ts';
+import { taskTitle } from '../failure.ts';
+import type { Paint, Tone } from '../paint.ts';
+import { counted, hasFailed } from '../event-text.ts';
 
 /** What one host has done, does, and waits for. */
 interface LiveHost {

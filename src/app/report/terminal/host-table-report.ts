@@ -1,10 +1,10 @@
 import { Listr, ListrLogger, ProcessOutput } from 'listr2';
-import type { Event } from '../../model/event.ts';
-import { LiveLines } from './live-lines.ts';
-import { LiveModel } from './live-model.ts';
-import { forTerminal, painter, terminalWriter } from './paint.ts';
-import type { PlainOptions } from './plain.ts';
-import type { Report } from './report.ts';
+import type { Event } from '../../../model/event.ts';
+import { LiveLines } from './notable-lines.ts';
+import { LiveModel } from './host-table.ts';
+import { forTerminal, painter, terminalWriter } from '../paint.ts';
+import type { PlainOptions } from '../plain.ts';
+import type { Report } from '../report.ts';
 
 /** A terminal. */
 type Screen = NodeJS.WriteStream;

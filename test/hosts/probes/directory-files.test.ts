@@ -2,7 +2,7 @@ import { chmodSync, mkdirSync, mkdtempSync, symlinkSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { folderFiles } from '../../../src/hosts/probes/folder.ts';
+import { folderFiles } from '../../../src/hosts/probes/directory-files.ts';
 import { lookAll, shells } from '../../tasks/_converge.ts';
 
 test.for(shells)('the files of folders in $name', shell => {

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { Fields } from '../../../../src/model/module.ts';
+import type { Fields } from '../../../src/model/module.ts';
 import {
   asHeadedYaml,
   asJson,
@@ -8,11 +8,11 @@ import {
   type ResultFormat,
   withStreamsBelow,
   type WriteYaml,
-} from '../../../../src/app/report/callbacks/result-format.ts';
-import { toYaml } from '../../../../src/ansible/template/yaml/emitter.ts';
-import { str } from '../../../../src/ansible/value/repr.ts';
-import { fromPlain } from '../../../../src/ansible/value/value.ts';
-import { askOracle, oracleBin } from '../../../ansible/yaml/_oracle.ts';
+} from '../../../src/app/report/result-format.ts';
+import { toYaml } from '../../../src/ansible/template/yaml/emitter.ts';
+import { str } from '../../../src/ansible/value/repr.ts';
+import { fromPlain } from '../../../src/ansible/value/value.ts';
+import { askOracle, oracleBin } from '../../ansible/yaml/_oracle.ts';
 
 const writeYaml: WriteYaml = (value, layout) =>
   toYaml(fromPlain(value), { ...layout, sortKeys: true, flow: 'none', explicitStart: false, explicitEnd: false });

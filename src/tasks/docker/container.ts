@@ -3,7 +3,7 @@ import type { Change, Changes, Fields, Mode, Output, Plain, Step } from '../../m
 import type { Probes } from '../../model/probe.ts';
 import { type Container, containerProbe, dig, type Inspected, registryDigest } from '../../hosts/probes/docker.ts';
 import { type Comparison, differences } from './compare.ts';
-import { formatLine, type RunLine } from './line.ts';
+import { formatLine, type RunLine } from './run-line.ts';
 import * as act from './replace.ts';
 import { ambiguousNames, bytes } from './values.ts';
 
