@@ -1,7 +1,5 @@
 import { withRuntimeLimits } from '../model/limits/limits.ts';
 import { type ErrorCode, KplayError } from '../model/errors.ts';
-import { place } from '../model/source.ts';
-import { sourceExcerpt } from './report/diagnostics.ts';
 import { EXIT } from './exit-codes.ts';
 
 /** As ansible-playbook has them (ansible/errors, ansible/cli). */
@@ -23,21 +21,3 @@ export const asKplayError = (thrown: unknown): KplayError => {
   if (error instanceof KplayError) return error;
   throw error;
 };
-
-/** Why, unless the message says it itself. */
-const causeOf = (message: string, cause: unknown): string =>
-  cause instanceof Error && !message.includes(cause.message) ? cause.message : '';
-
-/** A known error for people: short text, as Ansible begins it, place, everything known, what to do. */
-export const errorText = ({ message, at, detail, hint, cause }: KplayError, read: (file: string) => string | undefined): string =>
-  [
-    `ERROR! ${message}`,
-    ...(at === undefined ? [] : [`  at: ${place(at)}`, ...sourceExcerpt(read(at.file), at.line, at.col)]),
-    ...(detail ?? causeOf(message, cause))
-      .trimEnd()
-      .split('\n')
-      .filter(line => line !== '')
-      .map(line => `  ${line}`),
-    ...(hint === undefined ? [] : [`  hint: ${hint}`]),
-    '',
-  ].join('\n');

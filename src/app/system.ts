@@ -1,11 +1,10 @@
-import type { AskPassphrase } from '../hosts/transport/ssh/credentials.ts';
 import type { AnswerEnd } from '../model/question.ts';
-import type { KeeperClient } from './daemon/connections/client.ts';
+import type { CreateDaemonClient } from '../hosts/transport/daemon-client.ts';
 import type { Signals } from './signals.ts';
 
 export type Env = Readonly<Record<string, string | undefined>>;
 
-/** What a command sees of its process. Tests and the keeper give it another one. */
+/** What a command sees of its process. Tests and the daemon give it another one. */
 export interface System {
   readonly env: Env;
   readonly cwd: string;
@@ -17,8 +16,8 @@ export interface System {
   readonly signals: Signals;
   readonly terminal: Terminal;
   processUsage(): ProcessUsage;
-  /** Set where the keeper runs the command. */
-  readonly keeper?: KeeperContext;
+  /** Set where the daemon runs the command. */
+  readonly daemon?: DaemonContext;
 }
 
 /** Where the user who typed the command can be asked. */
@@ -36,9 +35,9 @@ export interface ProcessUsage {
   readonly processorMs: number;
 }
 
-interface KeeperContext {
-  /** Connects the command to the connections that this keeper holds. */
-  readonly createClient: (askPassphrase: AskPassphrase | undefined) => KeeperClient;
+interface DaemonContext {
+  /** Connects the command to the connections that this daemon holds. */
+  readonly createClient: CreateDaemonClient;
   /** Ends the command before it has done anything: the process that handed it over then runs it itself. */
   decline(): never;
 }

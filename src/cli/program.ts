@@ -1,6 +1,7 @@
 import { Command, CommanderError, Option } from 'commander';
 import { escapeControls } from '../model/text/controls.ts';
-import { COMMANDS, type CommandDefinition, nameOf } from './command-tree/index.ts';
+import { COMMANDS, nameOf } from './command-tree/index.ts';
+import type { CommandDefinition } from './command.ts';
 import { EXAMPLES, EXIT_CODES, PURPOSE } from './docs/about.ts';
 import { EXIT } from '../app/exit-codes.ts';
 import { addOptions } from './command-line.ts';
@@ -25,9 +26,10 @@ export const runCli = async (argv: readonly string[], system: System): Promise<n
   } catch (error) {
     if (error instanceof VersionAsked) return await (await import('./commands/version.ts')).printVersion(error.command, system);
     if (error instanceof CommanderError) return error.exitCode === 0 ? 0 : EXIT.wrongCommandLine;
-    const [{ extendError }, { asKplayError, errorText, exitCodeOf }, { readSource }] = await Promise.all([
+    const [{ extendError }, { asKplayError, exitCodeOf }, { errorText }, { readSource }] = await Promise.all([
       import('../model/errors.ts'),
       import('../app/errors.ts'),
+      import('../app/output/error-text.ts'),
       import('../app/output/read-source.ts'),
     ]);
     const known = asKplayError(error);

@@ -1,5 +1,5 @@
 import { EXIT } from '../app/exit-codes.ts';
-import { keeperFolder } from '../app/daemon/directory.ts';
+import { daemonDirectory } from '../app/daemon/directory.ts';
 import { bundleLoader } from './load-bundle.ts';
 import { packageInfo } from '../app/package-info.ts';
 import type { System } from '../app/system.ts';
@@ -9,10 +9,10 @@ import { processUsageSince } from '../app/process-usage.ts';
 const { existsSync, writeSync } = process.getBuiltinModule('node:fs');
 const { isatty } = process.getBuiltinModule('node:tty');
 
-/** Commands that a keeper of connections runs when there is one. */
-const KEEPER_COMMANDS = ['run', 'exec'];
+/** Commands that a connection daemon runs when there is one. */
+const DAEMON_COMMANDS = ['run', 'exec'];
 
-/** Runs the command line of this process, here or in the keeper, and gives its exit code. */
+/** Runs the command line of this process, here or in the daemon, and gives its exit code. */
 export const start = async (argv: readonly string[]): Promise<number> => {
   // Scripts ask for it often, so nothing is loaded.
   if (argv.length === 1 && argv[0] === '--version') {
@@ -21,9 +21,9 @@ export const start = async (argv: readonly string[]): Promise<number> => {
   }
   const load = bundleLoader(process.env);
   const system = currentSystem(load);
-  if (KEEPER_COMMANDS.includes(argv[0] ?? '') && existsSync(keeperFolder(system.env))) {
-    const { runInKeeper } = await import('../app/daemon/client.ts');
-    const code = await runInKeeper(argv, system);
+  if (DAEMON_COMMANDS.includes(argv[0] ?? '') && existsSync(daemonDirectory(system.env))) {
+    const { runInDaemon } = await import('../app/daemon/client.ts');
+    const code = await runInDaemon(argv, system);
     if (code !== undefined) return code;
   }
   const { runCli } = await load();

@@ -1,5 +1,5 @@
 // What the table of commands says in commander's notation, taken apart.
-import type { CommandDefinition } from './command-tree/index.ts';
+import type { CommandDefinition } from './command.ts';
 import type { Option } from '../app/settings/option.ts';
 
 /** `<name>`, `[name]` or `<name...>`. */

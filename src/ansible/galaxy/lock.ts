@@ -1,8 +1,9 @@
-import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import * as z from 'zod';
 import { KplayError } from '../../model/errors.ts';
 import { parseJson } from '../../model/json.ts';
 import { withoutCredentials } from './url-credentials.ts';
+import { writeAtomically } from '../../model/files/replace-file.ts';
 
 const ENTRY = z.strictObject({
   /** The requirement as it was when this was chosen; absent for what only others need. */
@@ -72,10 +73,8 @@ export const readLock = (file: string): Lock => {
 export const writeLock = (file: string, lock: Lock): void => {
   const text = `${JSON.stringify({ kplay_galaxy_lock: 1, ...publicLock(lock) }, undefined, 2)}\n`;
   if (existsSync(file) && readFileSync(file, 'utf8') === text) return;
-  const fresh = `${file}.${process.pid}.new`;
   try {
-    writeFileSync(fresh, text);
-    renameSync(fresh, file);
+    writeAtomically(file, text);
   } catch (cause) {
     throw new KplayError('E_FILE', `all is installed, but the lock file ${file} cannot be written`, { cause });
   }

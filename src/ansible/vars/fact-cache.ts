@@ -1,4 +1,4 @@
-import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { makeDirectory } from '../../model/files/make-directory.ts';
 import { withReadListener } from '../../model/files/reads.ts';
@@ -7,6 +7,7 @@ import { fromJson, toJson } from '../value/json.ts';
 import { VaultedText } from '../value/vaulted.ts';
 import type { Value } from '../value/value.ts';
 import type { Vars } from './layered.ts';
+import { PRIVATE, writeAtomically } from '../../model/files/replace-file.ts';
 
 export interface FactCacheSettings {
   /** Made when the first facts are kept. */
@@ -63,11 +64,10 @@ export class FactCache {
     if (file === undefined || !this.#isWritable) return;
     const kept = this.#withoutSecrets(facts);
     const { folder, warn } = this.#settings;
-    const unfinished = join(folder, `.${process.pid}.new`);
     try {
       makeDirectory(folder);
-      writeFileSync(unfinished, toJson(kept, { indent: 4, sortKeys: true }), { mode: 0o600 });
-      renameSync(unfinished, file);
+      // Not flushed: one fsync for each host would slow the run, and lost facts are gathered again.
+      writeAtomically(file, toJson(kept, { indent: 4, sortKeys: true }), { mode: PRIVATE, flush: false });
     } catch (error) {
       this.#isWritable = false;
       warn(`facts are kept for this run only: ${file} cannot be written: ${whyOf(error)}`);

@@ -4,25 +4,35 @@ import { connector } from '../../hosts/transport/connector.ts';
 import type { HostKeyPolicy } from '../../hosts/transport/ssh/host-keys.ts';
 import { realClock } from '../clock.ts';
 import type { Io } from '../io.ts';
-import { keeperLocation } from '../daemon/location.ts';
+import { daemonLocation } from '../daemon/location.ts';
 import type { Settings } from '../settings/settings.ts';
+import type { CreateDaemonClient } from '../../hosts/transport/daemon-client.ts';
+import { SocketDaemonClient } from '../daemon/connections/client.ts';
 
 /** Connects to hosts as the settings say. */
-export const connectorOf = (settings: Settings, { emit, terminal, keeper }: Pick<Io, 'emit' | 'terminal' | 'keeper'>): Connector =>
+export const connectorOf = (settings: Settings, { emit, terminal, daemon }: Pick<Io, 'emit' | 'terminal' | 'daemon'>): Connector =>
   connector({
     clock: realClock,
     hostKeyPolicy: hostKeyPolicy(settings),
     keepaliveMs: 15_000,
     tell: (host, command) => emit({ type: 'session', host, command }),
-    keeper: {
-      warn: message => emit({ type: 'warning', message }),
+    daemon: {
+      createClient: daemon?.createClient ?? socketClient(emit),
       ...(settings.keepMs !== undefined && { keepMs: settings.keepMs }),
-      location: () => keeperLocation(process.env),
-      ...(keeper && { createClient: keeper.createClient }),
     },
     askPassphrase: async file => (terminal.stderr ? terminal.ask(`Enter passphrase for key '${file}': `, true) : undefined),
     ...(process.env['SSH_AUTH_SOCK'] && { agentSocket: process.env['SSH_AUTH_SOCK'] }),
   });
+
+const socketClient =
+  (emit: Io['emit']): CreateDaemonClient =>
+  askPassphrase =>
+    new SocketDaemonClient({
+      clock: realClock,
+      location: () => daemonLocation(process.env),
+      warn: message => emit({ type: 'warning', message }),
+      askPassphrase,
+    });
 
 /** ssh's arguments in the order of the variables that override them: ansible_ssh_args, -common_args, -extra_args. */
 export const connectionDefaults = ({ sshArgs, sshCommonArgs, sshExtraArgs, ...settings }: Settings): ConnectionDefaults => {

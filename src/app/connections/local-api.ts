@@ -3,22 +3,22 @@ import { join } from 'node:path';
 import { Kubernetes } from '../../cluster/kubernetes/client.ts';
 import { connectLocal } from '../../hosts/transport/local.ts';
 import { realClock } from '../clock.ts';
-import type { declaredObjects } from '../settings/definitions/commands.ts';
+import type { managementCluster } from '../settings/definitions/commands.ts';
 import type { ValuesOf } from '../settings/option.ts';
 import type { Env } from '../system.ts';
 import { tunnelOver } from './api-tunnel.ts';
 
 /** The namespace has a default on the command line. */
-export type DeclaredFlags = ValuesOf<typeof declaredObjects.options> & { readonly namespace: string };
+export type KubeconfigOptions = ValuesOf<typeof managementCluster.options> & { readonly namespace: string };
 
 const TIMEOUT_MS = 10_000;
 
 /** kubectl's own order. */
-export const kubeconfigOf = ({ kubeconfig }: Pick<DeclaredFlags, 'kubeconfig'>, env: Env): string =>
+export const kubeconfigOf = ({ kubeconfig }: Pick<KubeconfigOptions, 'kubeconfig'>, env: Env): string =>
   kubeconfig ?? (env['KUBECONFIG'] || join(homedir(), '.kube/config'));
 
 /** Does some work with the API that has Clusters and Machines, reached from this machine. */
-export const withDeclared = async <T>(kubeconfig: string, signal: AbortSignal, work: (api: Kubernetes) => Promise<T>): Promise<T> => {
+export const withLocalApi = async <T>(kubeconfig: string, signal: AbortSignal, work: (api: Kubernetes) => Promise<T>): Promise<T> => {
   const here = { name: 'this machine', connection: 'local', host: 'localhost', timeoutMs: TIMEOUT_MS } as const;
   const connection = await connectLocal(here, realClock);
   try {

@@ -8,8 +8,8 @@ import type { jobReports } from '../settings/definitions/reports.ts';
 import type { ValuesOf } from '../settings/option.ts';
 import { useProxy } from '../proxy.ts';
 import type { System } from '../system.ts';
-import { atomicFileWriter } from '../output/report-file.ts';
-import { whoAndWhere } from '../run/origin.ts';
+import { reportFileWriter } from '../output/report-file.ts';
+import { controllerIdentity } from '../run/origin.ts';
 import { type Listener, stoppedBy } from '../output/published-reports.ts';
 import { postJson, readWebhookUrl } from './webhook.ts';
 
@@ -19,7 +19,7 @@ const FOR_EVERYBODY = 0o644;
 const UNTOLD: Readonly<Record<string, readonly Ending['status'][]>> = { change: ['converged'], failure: ['converged', 'repaired'] };
 
 /** Does the job, and tells the textfile and the webhook how it ended, whatever ended it. Neither has a say in the exit code once the job has begun. */
-export const announcingEnd = async (
+export const withNotifications = async (
   playbooks: readonly string[],
   { textfile, webhookFile, webhookOn = 'end' }: ValuesOf<typeof jobReports.options>,
   system: System,
@@ -33,7 +33,7 @@ export const announcingEnd = async (
   try {
     // Each of them is told if the other is wrong.
     try {
-      if (textfile !== undefined) writeMetrics = atomicFileWriter(textfile, warn, FOR_EVERYBODY);
+      if (textfile !== undefined) writeMetrics = reportFileWriter(textfile, warn, FOR_EVERYBODY);
     } finally {
       if (webhookFile !== undefined) url = readWebhookUrl(webhookFile);
     }
@@ -45,7 +45,7 @@ export const announcingEnd = async (
     throw error;
   } finally {
     const ended = new Date().toISOString();
-    const ending = builder.ending({ exitCode, playbooks, ...whoAndWhere(), version: system.version, started, ended });
+    const ending = builder.ending({ exitCode, playbooks, ...controllerIdentity(), version: system.version, started, ended });
     writeMetrics?.(metricsText(ending, basename(textfile!, '.prom')));
     if (url && !UNTOLD[webhookOn]?.includes(ending.status)) {
       useProxy(system);

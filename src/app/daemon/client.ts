@@ -1,15 +1,15 @@
 import type { Socket } from 'node:net';
-import { connectToKeeper } from './connections/location.ts';
+import { connectToDaemon } from './connections/location.ts';
 import { frameReader, FRAMES, type Greeting, toLine } from './connections/protocol.ts';
 import { EXIT } from '../exit-codes.ts';
 import { STOP_SIGNALS } from '../signals.ts';
 import type { System } from '../system.ts';
-import { keeperLocation } from './location.ts';
+import { daemonLocation } from './location.ts';
 import {
   type ClientEvent,
   COMMAND_FRAMES,
   type CommandEnd,
-  type KeeperCommand,
+  type DaemonCommand,
   processContext,
   type Question,
   terminalInfo,
@@ -24,13 +24,13 @@ const WRITABLE_AGAIN = ['drain', 'error', 'close'] as const;
 const PER_PROCESS_FILE = /\/(?:dev|proc)\//;
 
 /**
- * Lets the keeper run a command, if there is one: it has already loaded and compiled what this process would have to. Resolves with the exit code. Resolves
+ * Lets the daemon run a command, if there is one: it has already loaded and compiled what this process would have to. Resolves with the exit code. Resolves
  * with undefined if nothing was done yet and this process has to run the command itself.
  */
-export const runInKeeper = async (argv: readonly string[], system: CommandSystem): Promise<number | undefined> => {
+export const runInDaemon = async (argv: readonly string[], system: CommandSystem): Promise<number | undefined> => {
   if (argv.some(arg => PER_PROCESS_FILE.test(arg))) return undefined;
-  const keeper = await connectToKeeper(keeperLocation(system.env));
-  return keeper && (await relayCommand(keeper.socket, argv, system));
+  const daemon = await connectToDaemon(daemonLocation(system.env));
+  return daemon && (await relayCommand(daemon.socket, argv, system));
 };
 
 const relayCommand = async (socket: Socket, argv: readonly string[], system: CommandSystem): Promise<number | undefined> => {
@@ -41,7 +41,7 @@ const relayCommand = async (socket: Socket, argv: readonly string[], system: Com
   const onSignal = (signal: NodeJS.Signals): void => {
     send({ type: 'signal', signal });
     signalCount += 1;
-    // The keeper may be too busy to react. It ends the command when it finds that this process is gone.
+    // The daemon may be too busy to react. It ends the command when it finds that this process is gone.
     if (signalCount > 1 && signal !== 'SIGHUP') setTimeout(() => resolve(EXIT.interrupted), 1000).unref();
   };
   const onOutputLost = (): void => send({ type: 'signal', signal: 'SIGHUP' });
@@ -76,13 +76,13 @@ const relayCommand = async (socket: Socket, argv: readonly string[], system: Com
     .on('error', () => undefined)
     .on('end', () => socket.destroy())
     .on('close', () => {
-      if (isStarted) stderr.write(KEEPER_GONE);
+      if (isStarted) stderr.write(DAEMON_GONE);
       resolve(isStarted ? 1 : undefined);
     });
   for (const name of STOP_SIGNALS) process.on(name, onSignal);
   stdout.on('resize', onResize).on('error', onOutputLost);
   const terminals = { stdin: terminal.stdin, stdout: terminalInfo(stdout), stderr: terminalInfo(stderr) };
-  const command: KeeperCommand = { argv, cwd, env, umask: process.umask(), processContext: processContext(), ...terminals };
+  const command: DaemonCommand = { argv, cwd, env, umask: process.umask(), processContext: processContext(), ...terminals };
   socket.write(toLine({ type: 'command', command } satisfies Greeting));
   try {
     return await promise;
@@ -93,6 +93,6 @@ const relayCommand = async (socket: Socket, argv: readonly string[], system: Com
   }
 };
 
-const KEEPER_GONE = `kplay: the keeper of connections ended while it ran this command; what it was at on the hosts was cut off.
+const DAEMON_GONE = `kplay: the keeper of connections ended while it ran this command; what it was at on the hosts was cut off.
 Run it again; with --keep-connections 0s it runs in a process of its own.
 `;

@@ -11,7 +11,7 @@ import { type ClientEvent, COMMAND_FRAMES, type CommandEnd, type TerminalInfo } 
 /** The contents of one frame. The client prints a frame only when all of it has arrived. */
 const MAX_FRAME_BYTES = 1 << 16;
 
-/** The process that was asked for a command, seen from the keeper. Its signals are the command's signals. If it ends, the command gets SIGHUP. */
+/** The process that was asked for a command, seen from the daemon. Its signals are the command's signals. If it ends, the command gets SIGHUP. */
 export class CommandClient extends EventEmitter implements Signals {
   readonly #socket: Socket;
   #answer: PromiseWithResolvers<string> | undefined;

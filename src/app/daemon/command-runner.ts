@@ -1,34 +1,40 @@
 import type { Socket } from 'node:net';
 import { finished } from 'node:stream/promises';
-import type { KeeperClient } from './connections/client.ts';
+import type { CreateDaemonClient } from '../../hosts/transport/daemon-client.ts';
 import { FRAMES } from './connections/protocol.ts';
 import type { CommandRunner } from './connections/server.ts';
-import type { AskPassphrase } from '../../hosts/transport/ssh/credentials.ts';
 import { processUsageSince } from '../process-usage.ts';
 import type { System } from '../system.ts';
 import { CommandClient } from './command-client.ts';
-import { COMMAND_FRAMES, type CommandEnd, type KeeperCommand, processContext } from './protocol.ts';
+import { COMMAND_FRAMES, type CommandEnd, type DaemonCommand, processContext } from './protocol.ts';
 
-/** A keeper that has grown larger than this runs no more commands. Starting them anew is better than keeping what they leave in memory. */
+/** A daemon that has grown larger than this runs no more commands. Starting them anew is better than keeping what they leave in memory. */
 const MAX_RSS_BYTES = 1 << 29;
 
 /** Thrown when a command has to run in the process that was asked for it. Not a failure. */
 class Declined extends Error {}
 
+/** The command line that the daemon runs for its clients. */
+export interface Program extends Pick<System, 'home' | 'version'> {
+  run(argv: readonly string[], system: System): Promise<number>;
+  /** Loads what commands are going to need. */
+  preload(): Promise<unknown>;
+}
+
 /** Runs commands for other processes, one at a time, each with the environment, folder and terminal of its process. */
-export class KeeperCommandRunner implements CommandRunner {
-  readonly #program: Pick<System, 'home' | 'version'>;
+export class DaemonCommandRunner implements CommandRunner {
+  readonly #program: Program;
   #isBusy = false;
-  constructor(program: Pick<System, 'home' | 'version'>) {
+  constructor(program: Program) {
     this.#program = program;
   }
 
   async prepare(): Promise<void> {
-    await Promise.all([import('../../cli/commands/run.ts'), import('../run/playbooks.ts'), import('../report/plain.ts')]);
+    await this.#program.preload();
   }
 
-  async run(socket: Socket, message: unknown, createClient: (ask: AskPassphrase | undefined) => KeeperClient): Promise<void> {
-    const command = message as KeeperCommand;
+  async run(socket: Socket, message: unknown, createClient: CreateDaemonClient): Promise<void> {
+    const command = message as DaemonCommand;
     const client = new CommandClient(socket);
     const isDeclined = this.#isBusy || process.memoryUsage.rss() > MAX_RSS_BYTES || command.processContext !== processContext();
     if (isDeclined || !changeFolder(command.cwd)) return client.end({});
@@ -47,9 +53,9 @@ export class KeeperCommandRunner implements CommandRunner {
   }
 
   async #execute(
-    { argv, env, cwd, stdin, ...terminals }: KeeperCommand,
+    { argv, env, cwd, stdin, ...terminals }: DaemonCommand,
     client: CommandClient,
-    createClient: (ask: AskPassphrase | undefined) => KeeperClient,
+    createClient: CreateDaemonClient,
   ): Promise<CommandEnd> {
     const stdout = client.outputStream(FRAMES.stdout, terminals.stdout);
     const stderr = client.outputStream(FRAMES.stderr, terminals.stderr);
@@ -58,7 +64,8 @@ export class KeeperCommandRunner implements CommandRunner {
       throw new Declined();
     };
     const system: System = {
-      ...this.#program,
+      home: this.#program.home,
+      version: this.#program.version,
       env,
       cwd,
       stdout,
@@ -66,12 +73,11 @@ export class KeeperCommandRunner implements CommandRunner {
       signals: client,
       terminal: { stdin, stderr: terminals.stderr.isTTY === true, ask: (...question) => client.ask(...question) },
       processUsage: processUsageSince(performance.now(), process.cpuUsage()),
-      keeper: { createClient, decline },
+      daemon: { createClient, decline },
     };
     client.send(COMMAND_FRAMES.start);
     try {
-      const { runCli } = await import('../../cli/program.ts');
-      return { code: await runCli(argv, system) };
+      return { code: await this.#program.run(argv, system) };
     } catch (error) {
       if (error instanceof Declined) return {};
       // A bug in kplay. Printed as Node.js would print it.
@@ -93,7 +99,7 @@ const changeFolder = (folder: string): boolean => {
   }
 };
 
-const setEnv = (env: KeeperCommand['env']): void => {
+const setEnv = (env: DaemonCommand['env']): void => {
   for (const name of Object.keys(process.env)) if (!(name in env)) delete process.env[name];
   Object.assign(process.env, env);
 };

@@ -2,11 +2,11 @@ import type { AnswerEnd } from '../../model/question.ts';
 import { readlinkSync, statSync } from 'node:fs';
 
 /**
- * A command that the keeper should run. It is part of the first line on a socket (transport/keeper/protocol.ts). Then the process that was asked for the
- * command sends a `ClientEvent` for each thing that happens there, one JSON object a line. The keeper answers in frames: what to print, what to ask the
+ * A command that the daemon should run. It is part of the first line on a socket (transport/daemon/protocol.ts). Then the process that was asked for the
+ * command sends a `ClientEvent` for each thing that happens there, one JSON object a line. The daemon answers in frames: what to print, what to ask the
  * user, and how the command ended.
  */
-export interface KeeperCommand {
+export interface DaemonCommand {
   readonly argv: readonly string[];
   readonly cwd: string;
   readonly env: Readonly<Record<string, string | undefined>>;
@@ -36,7 +36,7 @@ export interface Question {
   readonly hidden: boolean;
   readonly end?: AnswerEnd | undefined;
 }
-/** Without a code, the keeper declined the command and has done nothing. */
+/** Without a code, the daemon declined the command and has done nothing. */
 export interface CommandEnd {
   readonly code?: number;
 }
@@ -46,7 +46,7 @@ export const terminalInfo = ({ isTTY, columns, rows }: NodeJS.WriteStream): Term
 const NAMESPACES = ['cgroup', 'ipc', 'mnt', 'net', 'pid', 'user', 'uts'];
 
 /**
- * What a process cannot take over from another one: user, groups, namespaces(7) and the root folder. The keeper only runs commands of processes that have the
+ * What a process cannot take over from another one: user, groups, namespaces(7) and the root folder. The daemon only runs commands of processes that have the
  * same as itself.
  */
 export const processContext = (): string => {

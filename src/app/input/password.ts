@@ -92,9 +92,9 @@ export class LineEditor {
 /** As in Ansible: the trimmed content of the file, the output of the program if it is executable, or stdin for `-`; without the mark of UTF-8. Fails with E_FILE. */
 export const readPassword = (file: string): string => new TextDecoder().decode(readSecret(file));
 
-/** Only the process that the user started has stdin, and a terminal on which a password program may ask. So a keeper hands such a command back to it. */
-export const declineInKeeper = ({ keeper }: System, files: readonly (string | undefined)[]): void => {
-  if (keeper && files.some(file => file !== undefined && (file === '-' || isExecutable(file)))) keeper.decline();
+/** Only the process that the user started has stdin, and a terminal on which a password program may ask. So a daemon hands such a command back to it. */
+export const declineInDaemon = ({ daemon }: System, files: readonly (string | undefined)[]): void => {
+  if (daemon && files.some(file => file !== undefined && (file === '-' || isExecutable(file)))) daemon.decline();
 };
 
 /** The same in bytes. A program gets `args`. */

@@ -10,22 +10,23 @@ import type { ClusterDriver } from './cluster-operator.ts';
 import type { Cluster } from './resources.ts';
 import { sh } from '../../hosts/shell/sh.ts';
 import { realClock } from '../clock.ts';
-import type { OperateFlags } from '../../cli/commands/operate.ts';
 import type { Io } from '../io.ts';
 import type { Config } from '../settings/config.ts';
 import { hostSettings, runSettings } from '../settings/settings.ts';
 import { runPlaybooks } from '../run/playbooks.ts';
 import { connectionDefaults, connectorOf } from '../connections/connector.ts';
-import { othersAt, withInventoryLock } from '../run/inventory-lock.ts';
+import { inventoryLockHolder, withInventoryLock } from '../run/inventory-lock.ts';
 import { Project } from '../project/project.ts';
-import { removeOldLogs, runLog } from '../output/run-logs.ts';
+import { runLog } from '../output/run-logs.ts';
+import { removeOldLogs } from '../../engine/journal/retention.ts';
 import type { System } from '../system.ts';
 import { tunnelOver } from '../connections/api-tunnel.ts';
 import { withoutControls } from '../../model/text/controls.ts';
 import { redactText } from '../report/redact.ts';
+import type { Options } from '../settings/definitions/index.ts';
 
 interface SshDriverOptions {
-  readonly flags: OperateFlags;
+  readonly flags: Options;
   readonly config: Config;
   readonly system: System;
   readonly io: Io;
@@ -66,7 +67,7 @@ export const sshDriver = (options: SshDriverOptions): ClusterDriver => {
         project.close();
       }
     },
-    busyWith: cluster => othersAt(inventoryFile(cluster, options)),
+    busyWith: cluster => inventoryLockHolder(inventoryFile(cluster, options)),
     async run(cluster, { runbook, vars }, signal) {
       const inventory = [inventoryFile(cluster, options)];
       const logs = join(dirname(inventory[0]!), 'runs');

@@ -14,10 +14,10 @@ import type { PluginUse } from './callbacks.ts';
 export const openPlugins = (
   settings: Settings,
   { lines, folders }: PluginUse,
-  { env, stdout, stderr, keeper }: System,
+  { env, stdout, stderr, daemon }: System,
 ): Report | undefined => {
   // What plugins do besides printing is done where kplay was typed.
-  keeper?.decline();
+  daemon?.decline();
   const warn = (message: string): void => void stderr.write(`[WARNING]: ${escapeControls(message)}\n`);
   const { python } = new InstalledAnsible(env, settings.ansiblePython);
   if (python === undefined) {

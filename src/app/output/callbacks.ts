@@ -21,7 +21,7 @@ import type { Settings } from '../settings/settings.ts';
 import { fromHome, yesNo } from '../settings/value-types.ts';
 import { writePrivately } from '../private-file.ts';
 import type { System } from '../system.ts';
-import { holdsPlugins } from '../project/plugin-directory.ts';
+import { hasPlugins } from '../project/plugin-directory.ts';
 import { logFile } from './run-logs.ts';
 
 const writeYaml: WriteYaml = (value, layout) =>
@@ -54,7 +54,7 @@ export const pluginUse = (settings: Settings & { readonly playbooks?: readonly s
   const folders = [...new Set(playbooks.map(file => dirname(file)))];
   const additional =
     callbacksEnabled.some(name => !OWN.includes(name)) ||
-    [...callbackPlugins, ...folders.map(folder => join(folder, 'callback_plugins'))].some(holdsPlugins);
+    [...callbackPlugins, ...folders.map(folder => join(folder, 'callback_plugins'))].some(hasPlugins);
   const lines = !json && !OWN_LINES.includes(stdoutCallback);
   return lines || additional ? { lines, folders } : undefined;
 };

@@ -6,23 +6,23 @@ import type { Report } from '../report/report.ts';
 import { mapTexts, redacted } from '../report/redact.ts';
 import type { Settings } from '../settings/settings.ts';
 import type { System } from '../system.ts';
-import { atomicFileWriter } from './report-file.ts';
+import { reportFileWriter } from './report-file.ts';
 
 export type Listener = Pick<Report, 'handle'>;
 
 /** The reports that others read, as one. They learn of errors as a `stopped` event, lest yesterday's green file stand for today's run. */
-export interface SharedReports extends Report {
+export interface PublishedReports extends Report {
   diagnosed(diagnostics: readonly Diagnostic[]): void;
   failed(error: unknown): void;
 }
 
 /** Neither they nor the `listener` see a secret that kplay knows. Fails with E_FILE. */
-export const openSharedReports = async (settings: Settings, { stderr }: System, listener?: Listener): Promise<SharedReports> => {
+export const openPublishedReports = async (settings: Settings, { stderr }: System, listener?: Listener): Promise<PublishedReports> => {
   const { report, junit } = settings;
   const warn = (message: string): void => void stderr.write(`[WARNING]: ${message}\n`);
   const reports = [
-    ...(report === undefined ? [] : [(await import('../report/published/html.ts')).htmlReport(atomicFileWriter(report, warn))]),
-    ...(junit === undefined ? [] : [(await import('../report/published/junit.ts')).junitReport(atomicFileWriter(junit, warn))]),
+    ...(report === undefined ? [] : [(await import('../report/published/html.ts')).htmlReport(reportFileWriter(report, warn))]),
+    ...(junit === undefined ? [] : [(await import('../report/published/junit.ts')).junitReport(reportFileWriter(junit, warn))]),
   ];
   const show = (event: Event): void => {
     // Once more: a colour code may have stood in the middle of a secret.

@@ -8,7 +8,7 @@ import { PRIVATE, replaceFile } from '../../model/files/replace-file.ts';
  * Replaces the file in one step, so that no reader gets half of it. Fails at once with E_FILE if it cannot be written; a disk that is full by the end of the
  * run is only warned of.
  */
-export const atomicFileWriter = (name: string, warn: (message: string) => void, mode = PRIVATE): Write => {
+export const reportFileWriter = (name: string, warn: (message: string) => void, mode = PRIVATE): Write => {
   const file = writableFile(name);
   return text => {
     try {

@@ -31,7 +31,7 @@ export const withReports = async (
 ): Promise<number> => {
   const plugins = style === 'none' ? undefined : (await import('./callbacks.ts')).pluginUse(settings, style === 'lines');
   const isShared = (settings.report ?? settings.junit ?? listener) !== undefined;
-  const shared = isShared ? await (await import('./published-reports.ts')).openSharedReports(settings, system, listener) : undefined;
+  const shared = isShared ? await (await import('./published-reports.ts')).openPublishedReports(settings, system, listener) : undefined;
   const reports = await openReports(settings, style, plugins, system);
   const emit: Emit = untimed => {
     const event = { time: new Date().toISOString(), ...untimed } as Event;
@@ -39,7 +39,7 @@ export const withReports = async (
     if (style !== 'changes') shared?.handle(event);
   };
   const warn = (message: string): void => emit({ type: 'warning', message });
-  const { signals, keeper, version } = system;
+  const { signals, daemon, version } = system;
   const terminal = withAside(system.terminal, reports);
   const { signal, dispose } = listenForInterruption(signals, warn, system.stdout);
   const print = await diagnosticsPrinter(system, settings.color);
@@ -50,7 +50,7 @@ export const withReports = async (
   try {
     const resultsUnread = plugins === undefined && areResultsUnread(settings, style);
     const write: Write = text => void system.stdout.write(text);
-    return await work({ emit, resultsUnread, signal, diagnose, write, terminal, version, ...(keeper && { keeper }) }, shared);
+    return await work({ emit, resultsUnread, signal, diagnose, write, terminal, version, ...(daemon && { daemon }) }, shared);
   } catch (error) {
     shared?.failed(error);
     throw error;

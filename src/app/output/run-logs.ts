@@ -1,4 +1,4 @@
-import { accessSync, constants, closeSync, readdirSync, rmSync, statSync, writeSync } from 'node:fs';
+import { accessSync, constants, closeSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
 import { makeDirectory } from '../../model/files/make-directory.ts';
 import { KplayError } from '../../model/errors.ts';
@@ -9,14 +9,8 @@ import { jsonReport } from '../report/json.ts';
 import { type PlainOptions, plainReport } from '../report/plain.ts';
 import { redacted } from '../report/redact.ts';
 import type { Report } from '../report/report.ts';
-import type { Retention } from '../settings/value-types.ts';
 import { openPrivately } from '../private-file.ts';
-
-/** `2026-11-21T03-00-00Z-<run>`, so that names sort by time. */
-const NAME = /^(\d{4}-\d\d-\d\dT)(\d\d)-(\d\d)-(\d\dZ)-[0-9a-f]+\.(?:ndjson|log|html)$/;
-export const isLogName = (name: string): boolean => NAME.test(name) && name.endsWith('.ndjson');
-export const nameOf = (time: string, run: string): string => `${time.replace(/\.\d+/, '').replaceAll(':', '-')}-${run}`;
-const startTimeOf = (run: string): number => Date.parse(`${run}.log`.replace(NAME, '$1$2:$3:$4'));
+import { logName } from '../../engine/journal/retention.ts';
 
 type LogOptions = Pick<PlainOptions, 'verbosity' | 'diff'> & { readonly secrets: Secrets };
 
@@ -43,7 +37,7 @@ export const runLog = (dir: string, { secrets, ...options }: LogOptions, warn: (
   return {
     handle(event) {
       unwritten.push(event);
-      if (files.length === 0 && event.type === 'run-start') open(nameOf(event.time, event.run));
+      if (files.length === 0 && event.type === 'run-start') open(logName(event.time, event.run));
       if (files.length === 0) return;
       for (const one of unwritten.splice(0)) for (const report of reports) report.handle(one);
     },
@@ -87,14 +81,3 @@ export const logFile = (path: string, warn: (message: string) => void, flags = '
     close,
   };
 };
-
-/** Removes logs that are too old, or more than are to be kept. Other files in the folder stay. */
-export const removeOldLogs = (dir: string, keep: Retention, now: Date): void => {
-  const logs = readdirSync(dir).filter(name => NAME.test(name));
-  // Names do not tell which of two runs of one second is the later.
-  const writtenAt = (run: string): number => statSync(join(dir, `${run}.ndjson`), { throwIfNoEntry: false })?.mtimeMs ?? 0;
-  const runs = [...new Set(logs.map(withoutExtension))].toSorted((a, b) => startTimeOf(b) - startTimeOf(a) || writtenAt(b) - writtenAt(a));
-  const old = new Set('runs' in keep ? runs.slice(keep.runs) : runs.filter(run => startTimeOf(run) < now.getTime() - keep.ageMs));
-  for (const name of logs) if (old.has(withoutExtension(name))) rmSync(join(dir, name), { force: true });
-};
-const withoutExtension = (name: string): string => name.replace(/\.\w+$/, '');

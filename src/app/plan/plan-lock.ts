@@ -3,7 +3,7 @@ import { mkdirSync, rmdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { KplayError } from '../../model/errors.ts';
 import { type PlanFile, planJson, readPlan } from '../../engine/plan/file.ts';
-import { keptRuns } from '../../engine/journal/read.ts';
+import { recordedRuns } from '../../engine/journal/read.ts';
 import { followed, PRIVATE, replaceFile } from '../../model/files/replace-file.ts';
 
 export const writePlan = (path: string, plan: PlanFile): void => replaceFile(followed(path), planJson(plan), PRIVATE);
@@ -13,13 +13,13 @@ export const runIdOf = ({ salt }: PlanFile): string => hash('sha256', salt).slic
 
 /** Throws E_PLAN if the plan was run. `journals`: their directory, if any are kept. */
 export const refuseApplied = (path: string, plan: PlanFile, journals?: string): void => {
-  const [run] = journals === undefined ? [] : keptRuns(journals, runIdOf(plan));
+  const [run] = journals === undefined ? [] : recordedRuns(journals, runIdOf(plan));
   const time = plan.appliedAt ?? run?.head.time;
   if (time !== undefined) throw refusal(`${path} was run already, at ${time}`);
 };
 
 /** Marks the plan as run. Of several processes exactly one succeeds, also across machines that share the directory; the others get E_PLAN. */
-export const claimPlan = (path: string, plan: PlanFile, journals: string | undefined): void => {
+export const markPlanApplied = (path: string, plan: PlanFile, journals: string | undefined): void => {
   // Named for the plan: a lock that a killed process left does not block the next plan.
   const lock = join(dirname(followed(path)), `.kplay-plan-${runIdOf(plan)}.lock`);
   try {

@@ -13,13 +13,13 @@ import { EXIT } from '../exit-codes.ts';
 import type { Io } from '../io.ts';
 import type { RunSettings } from '../settings/settings.ts';
 import { runPlaybooks } from '../run/playbooks.ts';
-import { claimPlan } from './plan-lock.ts';
+import { markPlanApplied } from './plan-lock.ts';
 
 const MOST_DEVIATIONS = 5;
 
 /** Runs playbooks in check mode for a plan; there is none if they do not parse, or the user has stopped it. Only warnings are reported. */
 export const makePlan = async (
-  { journalling: _journalling, ...settings }: RunSettings,
+  { journaling: _journalling, ...settings }: RunSettings,
   options: PlannerOptions,
   io: Io,
 ): Promise<{ readonly exitCode: number; readonly plan?: Plan; readonly shown?: Plan }> => {
@@ -50,7 +50,7 @@ export const makePlan = async (
 };
 
 /** `kplay run --plan`: plans once more, and only if that gives the same plan does it run, task by task held to it. */
-export const followPlan = async (
+export const applyPlan = async (
   path: string,
   plan: PlanFile,
   inputs: Inputs,
@@ -73,7 +73,7 @@ export const followPlan = async (
   const { redactShort: hide } = settings.secrets;
   const changed = inputs.changedSince(plan.inputs ?? {}).map(hide);
   if (deviations.length > 0 || changed.length > 0) throw refusal(path, deviations, changed, cwd);
-  claimPlan(path, plan, settings.journalling?.folder);
+  markPlanApplied(path, plan, settings.journaling?.folder);
   if (!plan.inputs) io.emit({ type: 'warning', message: `${path} was made by an earlier kplay, which did not record all input files` });
   const explain = (deviation: Deviation): KplayError =>
     new KplayError('E_PLAN', hide(`not as planned: ${deviationLines(deviation, cwd).join('\n')}`), {

@@ -8,7 +8,7 @@ import type { Value } from '../../ansible/value/value.ts';
 import { HostVariables } from '../../ansible/vars/host.ts';
 import { mergedVars } from '../../ansible/vars/merge.ts';
 import type { InventorySettings } from '../settings/settings.ts';
-import { tellRemarks } from './inventory-warnings.ts';
+import { reportInventoryMessages } from './inventory-warnings.ts';
 import { Project } from './project.ts';
 
 export type InventoryView =
@@ -36,7 +36,7 @@ export const inventoryText = (settings: InventorySettings, view: InventoryView, 
     settings,
     playbookDir === undefined ? {} : { folders: [playbookDir] },
   );
-  tellRemarks(inventory, settings.verbosity, {
+  reportInventoryMessages(inventory, settings.verbosity, {
     emit: event => event.type === 'warning' && output.warn(warningText(event)),
     write: output.write,
   });

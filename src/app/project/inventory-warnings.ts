@@ -8,7 +8,7 @@ const EMPTY = "provided hosts list is empty, only localhost is available. Note t
 type Output = Pick<Io, 'emit' | 'write'>;
 
 /** What reading its sources had to say. */
-export const tellRemarks = ({ remarks }: Inventory, verbosity: number, { emit, write }: Output): void => {
+export const reportInventoryMessages = ({ remarks }: Inventory, verbosity: number, { emit, write }: Output): void => {
   for (const { message, at, verbosity: wanted } of remarks) {
     if (wanted === 0) emit({ type: 'warning', message, ...(at && { at }) });
     else if (wanted <= verbosity) write(`${message}\n`);
@@ -16,12 +16,12 @@ export const tellRemarks = ({ remarks }: Inventory, verbosity: number, { emit, w
 };
 
 /** The same before hosts are chosen by `pattern`. */
-export const tellOfInventory = (
+export const reportInventoryWarnings = (
   inventory: Inventory,
   pattern: string,
   { verbosity, json, warnsOfLocalhost }: Pick<Settings, 'verbosity' | 'json' | 'warnsOfLocalhost'>,
   { emit, write }: Output,
 ): void => {
-  tellRemarks(inventory, json ? 0 : verbosity, { emit, write });
+  reportInventoryMessages(inventory, json ? 0 : verbosity, { emit, write });
   if (inventory.hosts.size === 0 && warnsOfLocalhost && !LOCALHOST.includes(pattern)) emit({ type: 'warning', message: EMPTY });
 };

@@ -1,7 +1,7 @@
 import { readdirSync } from '../../model/files/reads.ts';
 
 /** Are there plugins for Ansible in it? Most projects have no such folder. */
-export const holdsPlugins = (folder: string): boolean => {
+export const hasPlugins = (folder: string): boolean => {
   try {
     return readdirSync(folder).some(name => name.endsWith('.py') && name !== '__init__.py');
   } catch {

@@ -32,7 +32,7 @@ import type { taskRules } from '../settings/definitions/task-rules.ts';
 import { fromHome } from '../settings/value-types.ts';
 import type { InventorySettings } from '../settings/settings.ts';
 import { realClock } from '../clock.ts';
-import { withoutRejected } from './rejected-modules.ts';
+import { withoutRejectedModules } from './rejected-modules.ts';
 import { varsPlugins } from './vars-plugins.ts';
 
 /** For inventories, which are read before there is a play. */
@@ -126,7 +126,7 @@ export class Project {
       own: name => foreign.own(name),
       get: name => (isStatement(name) ? undefined : foreign.get(name)),
     });
-    this.catalog = withoutRejected(known, reading.pluginFilters);
+    this.catalog = withoutRejectedModules(known, reading.pluginFilters);
   }
 
   /** Those that are written for Ansible. */

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import type { AnsibleCore } from '../../ansible/python/ansible-core.ts';
 import type { VarsPlugins } from '../../ansible/vars/host.ts';
 import { fromHome } from '../settings/value-types.ts';
-import { holdsPlugins } from './plugin-directory.ts';
+import { hasPlugins } from './plugin-directory.ts';
 
 interface VarsSettings {
   readonly varsPlugins: readonly string[];
@@ -13,5 +13,5 @@ interface VarsSettings {
 export const varsPlugins = (core: AnsibleCore, settings: VarsSettings, folder: string): VarsPlugins | undefined => {
   const folders = [join(folder, 'vars_plugins'), ...settings.varsPlugins.map(fromHome)];
   const isEnabled = settings.varsPluginsEnabled.some(name => !/^(?:ansible\.builtin\.)?host_group_vars$/.test(name));
-  return folders.some(holdsPlugins) || isEnabled ? (...asked) => core.variables(...asked) : undefined;
+  return folders.some(hasPlugins) || isEnabled ? (...asked) => core.variables(...asked) : undefined;
 };

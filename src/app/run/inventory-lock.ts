@@ -1,9 +1,8 @@
 import { createHash, randomBytes } from 'node:crypto';
-import { once } from 'node:events';
-import { readFileSync, realpathSync } from 'node:fs';
-import { type Server, connect, createServer } from 'node:net';
-import { text } from 'node:stream/consumers';
+import { realpathSync } from 'node:fs';
+import type { Server } from 'node:net';
 import { KplayError } from '../../model/errors.ts';
+import { heldLocks, lockHolder, tryLock } from '../../model/socket-lock.ts';
 
 /** `converge` takes the inventory for itself; several `run`s may share it. */
 export type Holder = 'converge' | 'run';
@@ -31,16 +30,11 @@ const lockSource = async (source: string, holder: Holder): Promise<Server> => {
   const convergeSocket = `${prefix}converge`;
   const ownSocket = holder === 'converge' ? convergeSocket : `${prefix}run:${process.pid}.${randomBytes(4).toString('hex')}`;
   const description = describeHolder(holder, new Date().toISOString().replace(/\.\d+/, ''));
-  const server = createServer(socket => socket.on('error', () => socket.destroy()).end(description)).unref();
-  try {
-    await once(server.listen(addressOf(ownSocket)), 'listening');
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code !== 'EADDRINUSE') throw error;
-    throw busyError(source, (await askHolder(convergeSocket)) ?? 'a kplay that has just ended');
-  }
-  const others = holder === 'converge' ? abstractSockets().filter(name => name.startsWith(prefix) && name !== ownSocket) : [convergeSocket];
+  const server = await tryLock(ownSocket, description);
+  if (!server) throw busyError(source, (await lockHolder(convergeSocket)) ?? 'a kplay process that has just exited');
+  const others = holder === 'converge' ? heldLocks(prefix).filter(name => name !== ownSocket) : [convergeSocket];
   for (const other of others) {
-    const otherHolder = await askHolder(other);
+    const otherHolder = await lockHolder(other);
     if (otherHolder === undefined) continue;
     server.close();
     throw busyError(source, otherHolder);
@@ -49,10 +43,10 @@ const lockSource = async (source: string, holder: Holder): Promise<Server> => {
 };
 
 /** Who works on an inventory now. */
-export const othersAt = async (source: string): Promise<string | undefined> => {
+export const inventoryLockHolder = async (source: string): Promise<string | undefined> => {
   const prefix = socketPrefixOf(source);
-  for (const name of abstractSockets().filter(each => each.startsWith(prefix))) {
-    const holder = await askHolder(name);
+  for (const name of heldLocks(prefix)) {
+    const holder = await lockHolder(name);
     if (holder !== undefined) return holder;
   }
   return undefined;
@@ -71,31 +65,10 @@ const realpathOf = (path: string): string => {
     return path;
   }
 };
-/** Padded to the greatest length: some versions of Node.js do that by themselves, and all have to use the same name. */
-export const addressOf = (name: string): string => `\0${name}`.padEnd(108, '\0');
-
-/** Names of all abstract sockets of this machine (/proc/net/unix, proc(5)). */
-const abstractSockets = (): readonly string[] => [
-  ...new Set([...readFileSync('/proc/net/unix', 'utf8').matchAll(/ @(\S+?)@*$/gm)].map(([, name = '']) => name)),
-];
-
 const describeHolder = (holder: Holder, since: string): string => `kplay ${holder} of ${userName()}, pid ${process.pid}, since ${since}`;
 export const userName = (): string => {
   const { SUDO_USER, LOGNAME, USER } = process.env;
   return SUDO_USER ?? LOGNAME ?? USER ?? `uid ${process.getuid?.()}`;
-};
-
-/** Who holds a lock, undefined if nobody does. */
-export const askHolder = async (name: string): Promise<string | undefined> => {
-  const socket = connect(addressOf(name));
-  const timeout = AbortSignal.timeout(1000);
-  timeout.addEventListener('abort', () => socket.destroy(new Error('no answer')));
-  try {
-    await once(socket, 'connect');
-    return await text(socket);
-  } catch (error) {
-    return (error as NodeJS.ErrnoException).code === 'ECONNREFUSED' ? undefined : 'a kplay that does not answer';
-  }
 };
 
 const busyError = (source: string, otherHolder: string): KplayError =>

@@ -6,21 +6,10 @@ import type { Options } from '../settings/definitions/index.ts';
 import type { RunSettings } from '../settings/settings.ts';
 import type { Env, System } from '../system.ts';
 import type { Head } from '../../engine/journal/format.ts';
-import type { KeptRun, SittingLines } from '../../engine/journal/read.ts';
-
-/** A run that is gone on with. */
-export interface Resuming extends Pick<KeptRun, 'path'> {
-  readonly sittings: readonly SittingLines[];
-}
-
-/** What a run needs to write its journal. */
-export interface JournalSettings extends Pick<Head, 'run' | 'command' | 'cwd' | 'flags'> {
-  readonly folder: string;
-  readonly resuming?: Resuming;
-}
+import type { JournalSettings, ResumedRun } from '../settings/journal.ts';
 
 /** https://specifications.freedesktop.org/basedir-spec/latest/ */
-export const journalFolder = ({ XDG_STATE_HOME: state = '', HOME: home }: Env): string =>
+export const journalDirectory = ({ XDG_STATE_HOME: state = '', HOME: home }: Env): string =>
   join(isAbsolute(state) ? state : join(home || homedir(), '.local/state'), 'kplay/runs');
 
 /** The same settings for a run that writes a journal, unless none are kept. */
@@ -29,13 +18,13 @@ export const withJournal = (
   command: Head['command'],
   flags: Options,
   system: System,
-  resuming?: Resuming,
+  resuming?: ResumedRun,
 ): RunSettings => {
   if (settings.isListing || (!resuming && 'runs' in settings.keepRuns && settings.keepRuns.runs === 0)) return settings;
-  const run = resuming?.sittings[0]?.head.run ?? randomBytes(6).toString('hex');
+  const run = resuming?.invocations[0]?.head.run ?? randomBytes(6).toString('hex');
   return {
     ...settings,
-    journalling: { run, command, flags, cwd: system.cwd, folder: journalFolder(system.env), ...(resuming && { resuming }) },
+    journaling: { run, command, flags, cwd: system.cwd, folder: journalDirectory(system.env), ...(resuming && { resuming }) },
   };
 };
 
@@ -61,14 +50,14 @@ const NOT_KEPT: ReadonlySet<string> = new Set([
 export const isInFiles = ({ extraVars = [] }: Pick<Options, 'extraVars'>): boolean =>
   extraVars.every(given => /^@(?!\/dev\/(?!shm)|\/proc\/)/.test(given));
 
-export const keptFlags = (flags: Options): Options => ({
+export const storedFlags = (flags: Options): Options => ({
   ...Object.fromEntries(Object.entries(flags).filter(([name, value]) => !NOT_KEPT.has(name) && !/sshpass/.test(String(value)))),
   ...(flags.extraVars && isInFiles(flags) && { extraVars: flags.extraVars }),
 });
 
 /** Throws E_USAGE where a resumed run lacks what `-e` gave it before. */
 export const requireExtraVars = ({ run, resuming }: JournalSettings, given: ReadonlyMap<string, unknown>): void => {
-  const missing = resuming?.sittings.at(-1)?.head.extraNames.filter(name => !given.has(name)) ?? [];
+  const missing = resuming?.invocations.at(-1)?.head.extraNames.filter(name => !given.has(name)) ?? [];
   if (missing.length > 0)
     throw new KplayError('E_USAGE', `run ${run} had ${missing.join(', ')} from -e, which may be secret and is not in its journal`, {
       hint: 'give -e again as it was',

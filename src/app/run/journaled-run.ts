@@ -2,8 +2,8 @@ import { hostname, uptime } from 'node:os';
 import { join } from 'node:path';
 import type { Entry } from '../../engine/journal/entry.ts';
 import { Journal, type Resumed } from '../../engine/journal/journal.ts';
-import { Past, type Sitting } from '../../engine/journal/history.ts';
-import { Questions } from '../../engine/journal/rerun-prompts.ts';
+import { RunHistory, type Invocation } from '../../engine/journal/history.ts';
+import { RerunPrompts } from '../../engine/journal/rerun-prompts.ts';
 import type { RunOptions } from '../../engine/settings.ts';
 import { KplayError } from '../../model/errors.ts';
 import type { Counts, Emit } from '../../model/event.ts';
@@ -11,34 +11,36 @@ import { EXIT } from '../exit-codes.ts';
 import { exitCodeOf } from '../errors.ts';
 import type { RunSettings } from '../settings/settings.ts';
 import { userName } from './inventory-lock.ts';
-import { nameOf, removeOldLogs } from '../output/run-logs.ts';
+import { removeOldLogs, logName } from '../../engine/journal/retention.ts';
 import { eventLines } from '../../engine/journal/events.ts';
 import { JournalFile } from '../../engine/journal/file.ts';
 import { type End, FORMAT, type Head } from '../../engine/journal/format.ts';
 import { journalKey } from '../../engine/journal/key.ts';
 import { withRunLock } from '../../engine/journal/lock.ts';
-import type { SittingLines } from '../../engine/journal/read.ts';
-import { isInFiles, type JournalSettings, keptFlags, type Resuming } from './journal-settings.ts';
+import type { InvocationLines } from '../../engine/journal/read.ts';
+import { isInFiles, storedFlags } from './journal-settings.ts';
+import type { JournalSettings, ResumedRun } from '../settings/journal.ts';
 
-type Journalled = RunSettings & { readonly journalling: JournalSettings };
+type Journaled = RunSettings & { readonly journaling: JournalSettings };
 type Run = (options: RunOptions) => Promise<number>;
 
 /** Runs playbooks and writes their journal. A new run goes on without one where it cannot be written; a resumed one does not begin. */
-export const runJournalled = async (settings: Journalled, given: RunOptions, run: Run): Promise<number> => {
-  const { run: id, resuming, folder } = settings.journalling;
+export const runWithJournal = async (settings: Journaled, given: RunOptions, run: Run): Promise<number> => {
+  const { run: id, resuming, folder } = settings.journaling;
   const options = { ...given, run: id };
   const warn = (message: string): void => given.emit({ type: 'warning', message });
   const resumed = resuming && resumedOf(resuming, settings, options);
   const head = headOf(settings, options);
   let file: JournalFile;
   try {
-    file = new JournalFile(resuming?.path ?? join(folder, `${nameOf(head.time, id)}.ndjson`), !resuming, warn);
+    file = new JournalFile(resuming?.path ?? join(folder, `${logName(head.time, id)}.ndjson`), !resuming, warn);
   } catch (cause) {
     if (resuming) throw new KplayError('E_FILE', `the journal ${resuming.path} cannot be written`, { cause });
     warn(`this run has no journal, and cannot be resumed: ${(cause as Error).message} (XDG_STATE_HOME names another place)`);
     return await run(options);
   }
-  if (resuming) warn(`going on with run ${id}, begun ${resuming.sittings[0]!.head.time}: what it had done is told again, not done again`);
+  if (resuming)
+    warn(`going on with run ${id}, begun ${resuming.invocations[0]!.head.time}: what it had done is told again, not done again`);
   const journal = new Journal(file, given.secrets, resumed, journalKey(folder, warn));
   const work = (): Promise<number> => writing(file, head, { ...options, journal }, run);
   // Who resumes has the lock since before reading.
@@ -82,20 +84,20 @@ const writing = async (file: JournalFile, head: Head, options: RunOptions & { re
   }
 };
 
-const headOf = ({ journalling, playbookNames, playbooks, check }: Journalled, { version, extraVars }: RunOptions): Head => {
-  const { run, command, cwd, flags } = journalling;
+const headOf = ({ journaling, playbookNames, playbooks, check }: Journaled, { version, extraVars }: RunOptions): Head => {
+  const { run, command, cwd, flags } = journaling;
   const about = { run, time: new Date().toISOString(), version, command, user: userName(), controller: hostname(), cwd };
   const extraNames = isInFiles(flags) ? [] : [...extraVars.keys()];
-  return { type: 'journal', format: FORMAT, ...about, playbookNames, playbooks, check, flags: keptFlags(flags), extraNames };
+  return { type: 'journal', format: FORMAT, ...about, playbookNames, playbooks, check, flags: storedFlags(flags), extraNames };
 };
 
-const resumedOf = ({ sittings }: Resuming, { runAgain, takeAsDone }: RunSettings, { run, ask }: RunOptions): Resumed => ({
-  past: new Past(sittings.map(pastOf)),
-  questions: new Questions({ run, answers: { again: runAgain, done: takeAsDone }, ask: ask && (question => ask(question, true)) }),
+const resumedOf = ({ invocations }: ResumedRun, { runAgain, takeAsDone }: RunSettings, { run, ask }: RunOptions): Resumed => ({
+  past: new RunHistory(invocations.map(pastOf)),
+  questions: new RerunPrompts({ run, answers: { again: runAgain, done: takeAsDone }, ask: ask && (question => ask(question, true)) }),
 });
 
 const UNFINISHED: readonly (number | undefined)[] = [undefined, EXIT.interrupted, EXIT.refused];
-const pastOf = ({ head, lines, end }: SittingLines): Sitting => ({
+const pastOf = ({ head, lines, end }: InvocationLines): Invocation => ({
   entries: lines.filter((line): line is Entry => !('time' in line)),
   isFinished: !UNFINISHED.includes(end?.exitCode),
   mayLackEnd: !end && (head.controller !== hostname() || Date.parse(head.time) < Date.now() - uptime() * 1000),

@@ -3,7 +3,7 @@ import { controllerHost, controllerUser } from '../../model/identity.ts';
 import type { Settings } from '../settings/settings.ts';
 
 /** Who runs kplay, and where. */
-export const whoAndWhere = (): Pick<Origin, 'user' | 'controller'> => ({ user: controllerUser(), controller: controllerHost() });
+export const controllerIdentity = (): Pick<Origin, 'user' | 'controller'> => ({ user: controllerUser(), controller: controllerHost() });
 
 /** Only settings that are named here: none of them holds a secret. Of `-e` that leaves the names. */
 export const originOf = (settings: Settings, extraVars: Iterable<string>): Origin => {
@@ -24,5 +24,5 @@ export const originOf = (settings: Settings, extraVars: Iterable<string>): Origi
     semantics,
   };
   const given = Object.entries(chosen).filter(([, value]) => value !== undefined && value !== false && String(value) !== '');
-  return { ...whoAndWhere(), node: process.versions.node, arguments: Object.fromEntries(given) as Origin['arguments'] };
+  return { ...controllerIdentity(), node: process.versions.node, arguments: Object.fromEntries(given) as Origin['arguments'] };
 };

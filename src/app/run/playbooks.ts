@@ -19,33 +19,33 @@ import { realClock } from '../clock.ts';
 import { EXIT } from '../exit-codes.ts';
 import type { Io } from '../io.ts';
 import { isInFiles, requireExtraVars } from './journal-settings.ts';
-import { runJournalled } from './journaled-run.ts';
+import { runWithJournal } from './journaled-run.ts';
 import { tuneV8 } from '../../cli/startup/v8-tuning.ts';
 import { usesShippedRoles } from '../variables/shipped.ts';
 import { openFactCache } from './fact-cache.ts';
 import { connectionDefaults, connectorOf } from '../connections/connector.ts';
-import { tellOfInventory } from '../project/inventory-warnings.ts';
+import { reportInventoryWarnings } from '../project/inventory-warnings.ts';
 import { addAnswers, addExtraVars } from '../settings/secrets.ts';
 import { originOf } from './origin.ts';
 import { Project } from '../project/project.ts';
 import { askPrompts } from './vars-prompt.ts';
-import { Stepper } from './step-prompt.ts';
+import { StepPrompt } from './step-prompt.ts';
 import type { RunSettings, Settings } from '../settings/settings.ts';
 
 /** `kplay run`: checks everything that can be checked without a host, then runs or lists it. */
 export const runPlaybooks = async (settings: RunSettings, io: Io): Promise<number> => {
-  const { journalling, runElsewhere } = settings;
-  const start: Start = options => (journalling ? runJournalled({ ...settings, journalling }, options, startRun) : startRun(options));
+  const { journaling, runElsewhere } = settings;
+  const start: Start = options => (journaling ? runWithJournal({ ...settings, journaling }, options, startRun) : startRun(options));
   let isCompiled = false;
   settings.secrets.resetNames();
   // What Python says is seen where kplay was typed.
   const project = new Project(settings, {
     folders: settings.playbooks.map(folderOf),
-    onPython: () => void (isCompiled || io.keeper?.decline()),
+    onPython: () => void (isCompiled || io.daemon?.decline()),
   });
   try {
     addExtraVars(settings.secrets, project.extraVars, isInFiles(settings));
-    if (journalling) requireExtraVars(journalling, project.extraVars);
+    if (journaling) requireExtraVars(journaling, project.extraVars);
     return await checkAndRun(settings, project, io, () => (isCompiled = true), runElsewhere ?? start);
   } finally {
     project.close();
@@ -69,7 +69,7 @@ const checkAndRun = async (settings: RunSettings, project: Project, io: Io, onCo
     };
   });
   onCompiled();
-  tellOfInventory(project.inventory, 'all', settings, io);
+  reportInventoryWarnings(project.inventory, 'all', settings, io);
   const diagnostics = compiled.flatMap(one => one.diagnostics);
   if (diagnostics.length > 0) io.diagnose(diagnostics);
   const isRunbook = compiled.some(({ playbook, options }) => usesShippedRoles(playbook.plays, options));
@@ -119,7 +119,7 @@ const checkAndRun = async (settings: RunSettings, project: Project, io: Io, onCo
     },
   );
   addAnswers(settings.secrets, answers);
-  using stepper = settings.step ? new Stepper(io) : undefined;
+  using stepper = settings.step ? new StepPrompt(io) : undefined;
   const asGiven = runOptions(settings, project, playbooks, compiled[0]!.options, io);
   const options = isRunbook ? (await import('../variables/typed-variables.ts')).withTypedVariables(asGiven, project.vault) : asGiven;
   if (settings.flushCache) for (const { name } of project.inventory.match('all', project.limit).hosts) options.factCache?.remove(name);
@@ -179,7 +179,7 @@ const runOptions = (
   project: Project,
   playbooks: readonly Playbook[],
   compile: CompileOptions,
-  { emit, resultsUnread, signal, terminal, keeper, version }: Io,
+  { emit, resultsUnread, signal, terminal, daemon, version }: Io,
 ): RunOptions => ({
   ...settings,
   run: randomBytes(6).toString('hex'),
@@ -203,7 +203,7 @@ const runOptions = (
   files: compile.files,
   catalog: project.catalog,
   templar: project.templar,
-  connector: connectorOf(settings, { emit, terminal, ...(keeper && { keeper }) }),
+  connector: connectorOf(settings, { emit, terminal, ...(daemon && { daemon }) }),
   ...(terminal.stdin && { ask: (question: string, isShown: boolean, end?: AnswerEnd) => terminal.ask(question, !isShown, end) }),
   clock: realClock,
   guards: new Map(Object.entries(settings.guards)),
@@ -226,7 +226,7 @@ export const runTask = async (settings: Settings, hosts: string, task: Fields, i
     read: path => (path === file ? text : disk.read(path)),
   };
   const options = project.compileOptions(folder, settings, files);
-  tellOfInventory(project.inventory, hosts, settings, io);
+  reportInventoryWarnings(project.inventory, hosts, settings, io);
   const { playbook, diagnostics } = compilePlaybook(file, options);
   if (diagnostics.length > 0) io.diagnose(diagnostics);
   if (diagnostics.some(({ severity }) => severity === 'error')) return EXIT.doesNotParse;
@@ -236,7 +236,7 @@ export const runTask = async (settings: Settings, hosts: string, task: Fields, i
 /** `kplay exec --list-hosts`. */
 export const listHosts = (settings: Settings, pattern: string, io: Io): number => {
   const { inventory, limit } = new Project(settings);
-  tellOfInventory(inventory, pattern, settings, io);
+  reportInventoryWarnings(inventory, pattern, settings, io);
   const { hosts, warnings } = inventory.match(pattern, limit);
   for (const message of [...warnings, ...(hosts.length === 0 ? ['No hosts matched, nothing to do'] : [])])
     io.emit({ type: 'warning', message });

@@ -5,7 +5,7 @@ import { KplayError } from '../../model/errors.ts';
 import type { Io } from '../io.ts';
 
 /** `--step`: asks before each task, until the user wants to hear no more. Without a terminal the answers are the lines of stdin. */
-export class Stepper implements Disposable {
+export class StepPrompt implements Disposable {
   readonly #io: Pick<Io, 'terminal' | 'write' | 'signal'>;
   readonly #lines: AsyncIterator<string> | undefined;
   readonly #close: () => void;

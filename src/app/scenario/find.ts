@@ -3,14 +3,14 @@ import { basename, dirname, join, resolve } from 'node:path';
 import { KplayError } from '../../model/errors.ts';
 import { fileAt, isFolder } from '../../model/file-at.ts';
 import type { Env } from '../system.ts';
-import { choice, yamlIn } from './fields.ts';
+import { choiceHint, yamlIn } from './fields.ts';
 import { readMolecule } from './molecule.ts';
-import { readOwnFile } from './scenario-file.ts';
+import { readScenarioFile } from './scenario-file.ts';
 import { isRole } from './role.ts';
-import { plainScenario, type Scenario } from './scenario.ts';
+import { defaultScenario, type Scenario } from './scenario.ts';
 
 /** Folders of a project that hold scenarios. */
-const HOMES = ['scenarios', 'molecule'];
+const SCENARIO_DIRECTORIES = ['scenarios', 'molecule'];
 
 /** Reads the scenarios of these names or paths; without any, all of the current folder. Fails with E_FILE where there is none. */
 export const findScenarios = (names: readonly string[], cwd: string, env: Env): readonly Scenario[] => {
@@ -22,15 +22,15 @@ const fileIn = (folder: string): string | undefined => yamlIn(folder, 'scenario'
 
 const foldersIn = (home: string): readonly string[] =>
   (isFolder(home) ? readdirSync(home).toSorted() : []).map(name => join(home, name)).filter(fileIn);
-const foldersOf = (project: string): readonly string[] => HOMES.flatMap(home => foldersIn(join(project, home)));
+const foldersOf = (project: string): readonly string[] => SCENARIO_DIRECTORIES.flatMap(home => foldersIn(join(project, home)));
 
 /** The scenario itself, those of a project, or a role that has none. */
 const foldersAt = (folder: string): readonly string[] => {
   if (fileIn(folder) !== undefined) return [folder];
-  const inside = HOMES.includes(basename(folder)) ? foldersIn(folder) : foldersOf(folder);
+  const inside = SCENARIO_DIRECTORIES.includes(basename(folder)) ? foldersIn(folder) : foldersOf(folder);
   if (inside.length > 0) return inside;
   // Checks in a folder that lacks its file must not be passed over.
-  if (isRole(folder) && !HOMES.some(home => isFolder(join(folder, home)))) return [folder];
+  if (isRole(folder) && !SCENARIO_DIRECTORIES.some(home => isFolder(join(folder, home)))) return [folder];
   throw new KplayError('E_FILE', `there is no scenario in ${folder}`, {
     hint: 'write scenarios/NAME/scenario.yaml (docs/guides/test-playbooks.md)',
   });
@@ -45,14 +45,14 @@ const foldersNamed = (name: string, cwd: string): readonly string[] => {
   if (fileAt(path) && fileIn(dirname(path)) === path) return [dirname(path)];
   const names = known.map(folder => basename(folder));
   throw new KplayError('E_FILE', `there is no scenario ${name}`, {
-    hint: names.length > 0 ? choice(name, names) : 'name the folder of a scenario, of a role, or of a project',
+    hint: names.length > 0 ? choiceHint(name, names) : 'name the folder of a scenario, of a role, or of a project',
   });
 };
 
 const scenarioIn = (folder: string, env: Env): Scenario => {
   const file = fileIn(folder);
-  const project = HOMES.includes(basename(dirname(folder))) ? resolve(folder, '../..') : folder;
+  const project = SCENARIO_DIRECTORIES.includes(basename(dirname(folder))) ? resolve(folder, '../..') : folder;
   const place = { name: basename(folder), folder, project };
-  if (file === undefined) return plainScenario(place);
-  return basename(file).startsWith('molecule') ? readMolecule(file, place, env) : readOwnFile(file, place);
+  if (file === undefined) return defaultScenario(place);
+  return basename(file).startsWith('molecule') ? readMolecule(file, place, env) : readScenarioFile(file, place);
 };

@@ -62,7 +62,7 @@ const quoted = (text: string): string =>
  * Lets tasks reach the lab's hosts, by the lab's own way, and the controller as localhost. An inventory alone cannot see to that: host_vars beside a playbook,
  * add_host and delegate_to name real machines as well. Fails with E_ROUTE.
  */
-export const fenceAround =
+export const restrictToLab =
   (hosts: readonly Wanted[], lab: Lab) =>
   (address: Address): Address => {
     const { name, connection, plugin = connection, host, port = 22 } = address;

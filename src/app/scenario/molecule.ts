@@ -7,12 +7,12 @@ import type { YamlNode } from '../../ansible/yaml/node.ts';
 import { fromHome } from '../settings/value-types.ts';
 import type { Env } from '../system.ts';
 import * as read from './fields.ts';
-import { plainScenario, type Scenario, type ScenarioHost, type ScenarioPlace, type ScenarioStep, VARS_FOLDERS } from './scenario.ts';
+import { defaultScenario, type Scenario, type ScenarioHost, type ScenarioLocation, type ScenarioStep, VARS_FOLDERS } from './scenario.ts';
 
 // What molecule.yml means is in https://docs.ansible.com/projects/molecule/configuration/.
 
 /** Reads a molecule.yml. Whatever its driver, the hosts are the lab's. Fails with E_YAML or E_SYNTAX at the place in it. */
-export const readMolecule = (file: string, place: ScenarioPlace, outerEnv: Env): Scenario => {
+export const readMolecule = (file: string, place: ScenarioLocation, outerEnv: Env): Scenario => {
   const ownEnv = {
     MOLECULE_FILE: file,
     MOLECULE_PROJECT_DIRECTORY: place.project,
@@ -23,12 +23,12 @@ export const readMolecule = (file: string, place: ScenarioPlace, outerEnv: Env):
   const provisioner = root.get('provisioner');
   const inventory = provisioner?.get('inventory');
   const realHosts = [inventory?.get('hosts'), inventory?.get('links')?.get('hosts')].find(read.isGiven);
-  if (realHosts) throw read.wrong(realHosts, 'a scenario runs on its platforms, and on no other hosts', 'name them below platforms');
+  if (realHosts) throw read.syntaxError(realHosts, 'a scenario runs on its platforms, and on no other hosts', 'name them below platforms');
   const env = Object.fromEntries([...read.varsOf(provisioner?.get('env'), 'env')].map(([name, value]) => [str(name), str(value ?? '')]));
   const links = VARS_FOLDERS.map(name => [name, inventory?.get('links')?.get(name)] as const);
   const rolesPath = env['ANSIBLE_ROLES_PATH']?.split(':') ?? [];
   return {
-    ...plainScenario(place),
+    ...defaultScenario(place),
     hosts: hostsOf(root, inventory?.get('host_vars')),
     groupVars: read.groupVarsOf(inventory?.get('group_vars')),
     children: childrenOf(root),
@@ -55,15 +55,15 @@ const interpolated = (text: string, env: Env): string =>
 const hostsOf = (root: YamlNode, hostVars: YamlNode | undefined): readonly ScenarioHost[] => {
   const platforms = read.itemsOf(root.get('platforms'), 'platforms');
   if (platforms.length === 0)
-    throw read.wrong(root.get('platforms') ?? root, 'this scenario has no platforms', 'like platforms: [{name: instance}]');
+    throw read.syntaxError(root.get('platforms') ?? root, 'this scenario has no platforms', 'like platforms: [{name: instance}]');
   read.requireHostCount(root.get('platforms')!, platforms.length);
   read.entriesOf(hostVars, 'host_vars');
   const names = new Set<string>();
   return platforms.map(platform => {
     const written = platform.get('name');
-    if (!written) throw read.wrong(platform, 'this platform has no name');
+    if (!written) throw read.syntaxError(platform, 'this platform has no name');
     const name = read.hostNameOf(written);
-    if (names.has(name)) throw read.wrong(written, `two platforms are called ${name}`);
+    if (names.has(name)) throw read.syntaxError(written, `two platforms are called ${name}`);
     names.add(name);
     const groups = [...groupsOf(platform, 'groups'), ...groupsOf(platform, 'children')];
     return { name, system: 'usual', groups, vars: read.hostVarsOf(hostVars?.get(name)) };
@@ -92,10 +92,10 @@ const stepsOf = (root: YamlNode, folder: string): readonly ScenarioStep[] => {
   const playbooks = root.get('provisioner')?.get('playbooks');
   const playbookOf = (action: string): string | undefined => read.playbookOf(playbooks?.get(action), folder, action);
   const converge = playbookOf('converge') ?? read.yamlIn(folder, 'playbook');
-  if (converge === undefined) throw read.wrong(root, 'this scenario has no converge.yml');
+  if (converge === undefined) throw read.syntaxError(root, 'this scenario has no converge.yml');
   const sequence = root.get('scenario')?.get('test_sequence');
   const actions = read.isGiven(sequence) ? read.itemsOf(sequence, 'test_sequence').map(one => read.oneOf(one, 'step', ACTIONS)) : SEQUENCE;
-  if (!actions.includes('converge')) throw read.wrong(sequence!, 'test_sequence has no converge');
+  if (!actions.includes('converge')) throw read.syntaxError(sequence!, 'test_sequence has no converge');
   if (actions.includes('verify')) refuseOtherVerifier(root, folder);
   return actions.flatMap((action, index): readonly ScenarioStep[] => {
     const step = { name: action, playbook: converge, skipTags: NOT_IN_TESTS };
@@ -115,7 +115,7 @@ const refuseOtherVerifier = (root: YamlNode, folder: string): void => {
   if (!read.isGiven(name) || name.value === 'ansible') return;
   const tests = resolve(folder, str(root.get('verifier')?.get('directory')?.value ?? 'tests'));
   if (name.value === 'testinfra' && !(isFolder(tests) && readdirSync(tests).length > 0)) return;
-  throw read.wrong(
+  throw read.syntaxError(
     name,
     `checks of ${str(name.value)} cannot be run`,
     `write them as ${join(folder, 'verify.yml')}, or leave verify out of test_sequence`,

@@ -5,11 +5,11 @@ import { sh } from '../../hosts/shell/sh.ts';
 import type { Settings } from '../settings/settings.ts';
 import type { System } from '../system.ts';
 import type { Scenario } from './scenario.ts';
-import { setStage, type Stage } from './workspace.ts';
+import { prepareWorkspace, type Workspace } from './workspace.ts';
 import { checkPlaybook, runStep } from './steps.ts';
 
 /** What all scenarios of one command share. */
-export interface Testing {
+export interface TestContext {
   readonly settings: Settings;
   readonly keeps: 'always' | 'failed' | 'never';
   readonly report: ScenarioReport;
@@ -18,30 +18,30 @@ export interface Testing {
 }
 
 /** One scenario, from a lab of its own to the end of that lab. Hosts are never kept after an interruption. */
-export const runScenario = async (scenario: Scenario, testing: Testing): Promise<StepResult> => {
-  const { settings, keeps, report, system, signal } = testing;
+export const runScenario = async (scenario: Scenario, context: TestContext): Promise<StepResult> => {
+  const { settings, keeps, report, system, signal } = context;
   await using place = await reserveLab(system.env);
   using _env = withEnv(scenario.env);
-  const stage = await setStage(scenario, place.lab, settings);
+  const workspace = await prepareWorkspace(scenario, place.lab, settings);
   for (const step of new Map(scenario.steps.map(one => [one.playbook, one])).values()) {
-    const exitCode = await checkPlaybook(stage.settingsOf(step), system);
+    const exitCode = await checkPlaybook(workspace.settingsOf(step), system);
     if (exitCode !== 0) return { exitCode, problem: 'a playbook is wrong', tasks: [] };
   }
   signal.throwIfAborted();
   report.step(scenario, 'hosts');
-  await bootHosts({ hosts: stage.hosts, registry: stage.hosts.some(({ docker }) => docker), signal }, report.progress, place.lab);
-  const result = await runSteps(scenario, stage, testing);
-  return keeps === 'always' || (keeps === 'failed' && result.exitCode !== 0) ? { ...result, kept: await keep(place, stage) } : result;
+  await bootHosts({ hosts: workspace.hosts, registry: workspace.hosts.some(({ docker }) => docker), signal }, report.progress, place.lab);
+  const result = await runSteps(scenario, workspace, context);
+  return keeps === 'always' || (keeps === 'failed' && result.exitCode !== 0) ? { ...result, kept: await keep(place, workspace) } : result;
 };
 
 /** Up to the first that fails. */
-const runSteps = async (scenario: Scenario, stage: Stage, { keeps, report, system, signal }: Testing): Promise<StepResult> => {
+const runSteps = async (scenario: Scenario, workspace: Workspace, { keeps, report, system, signal }: TestContext): Promise<StepResult> => {
   let failure: StepResult | undefined;
   for (const step of scenario.steps) {
     const isKept = keeps === 'always' || (keeps === 'failed' && failure !== undefined);
     if (step.isCleanup ? isKept : failure) continue;
     report.step(scenario, step.name);
-    const result = await runStep(step, stage.settingsOf(step), system, signal);
+    const result = await runStep(step, workspace.settingsOf(step), system, signal);
     signal.throwIfAborted();
     if (result.exitCode !== 0) failure ??= result;
     else if (step.isRepeat) report.progress('nothing changed');
@@ -50,7 +50,7 @@ const runSteps = async (scenario: Scenario, stage: Stage, { keeps, report, syste
 };
 
 /** Gives what to type next. */
-const keep = async (place: TestLab, { hosts, inventory }: Stage): Promise<readonly string[]> => {
+const keep = async (place: TestLab, { hosts, inventory }: Workspace): Promise<readonly string[]> => {
   await place.keep();
   const inLab = sh`KPLAY_LAB_DIR=${place.lab.dir} kplay lab`;
   return [`${inLab} ${sh`ssh ${hosts[0]!.name}`}`, sh`kplay exec all -m ping -i ${inventory}`, `${inLab} down`];

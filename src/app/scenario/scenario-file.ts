@@ -5,21 +5,21 @@ import type { Dict } from '../../ansible/value/value.ts';
 import type { YamlEntry, YamlNode } from '../../ansible/yaml/node.ts';
 import * as read from './fields.ts';
 import { isRole } from './role.ts';
-import { plainHost, plainScenario, type Scenario, type ScenarioHost, type ScenarioPlace, type ScenarioStep } from './scenario.ts';
+import { defaultHost, defaultScenario, type Scenario, type ScenarioHost, type ScenarioLocation, type ScenarioStep } from './scenario.ts';
 import { SYSTEMS, twoRuns, VARS_FOLDERS } from './scenario.ts';
 
 const KEYS = ['version', 'hosts', 'vars', 'group_vars', 'extra_vars', 'prepare', 'playbook', 'verify'];
 
 /** Reads a scenario.yaml (docs/guides/test-playbooks.md). Fails with E_YAML or E_SYNTAX at the place in it. */
-export const readOwnFile = (file: string, place: ScenarioPlace): Scenario => {
+export const readScenarioFile = (file: string, place: ScenarioLocation): Scenario => {
   const root = read.readYaml(file);
   const version = root.get('version');
-  if (version && version.value !== 1) throw read.wrong(version, `this kplay reads scenarios of version 1, not ${str(version.value)}`);
+  if (version && version.value !== 1) throw read.syntaxError(version, `this kplay reads scenarios of version 1, not ${str(version.value)}`);
   read.refuseUnknownKeys(root, 'a scenario', KEYS);
   const hosts = hostsOf(root.get('hosts'));
   const folders = VARS_FOLDERS.map(name => [name, join(place.folder, name)] as const);
   return {
-    ...plainScenario(place),
+    ...defaultScenario(place),
     hosts,
     groupVars: groupVarsOf(root, hosts),
     varsFolders: new Map(folders.filter(([, folder]) => isFolder(folder))),
@@ -29,12 +29,13 @@ export const readOwnFile = (file: string, place: ScenarioPlace): Scenario => {
 };
 
 const hostsOf = (node: YamlNode | undefined): readonly ScenarioHost[] => {
-  if (!read.isGiven(node)) return [plainHost('h1')];
+  if (!read.isGiven(node)) return [defaultHost('h1')];
   if (typeof node.value === 'number') {
     read.requireHostCount(node, node.value);
-    return Array.from({ length: node.value }, (_, i) => plainHost(`h${i + 1}`));
+    return Array.from({ length: node.value }, (_, i) => defaultHost(`h${i + 1}`));
   }
-  if (node.kind !== 'mapping') throw read.wrong(node, 'hosts has to be a number, or a mapping', 'like hosts: {web1: {groups: [web]}}');
+  if (node.kind !== 'mapping')
+    throw read.syntaxError(node, 'hosts has to be a number, or a mapping', 'like hosts: {web1: {groups: [web]}}');
   read.requireHostCount(node, node.entries().length);
   return node.entries().map(hostOf);
 };
@@ -57,13 +58,17 @@ const groupVarsOf = (root: YamlNode, hosts: readonly ScenarioHost[]): ReadonlyMa
   return new Map([...byGroup, ['all', new Map([...read.varsOf(root.get('vars'), 'vars'), ...(byGroup.get('all') ?? [])])]]);
 };
 
-const stepsOf = (root: YamlNode, { folder, project }: ScenarioPlace): readonly ScenarioStep[] => {
+const stepsOf = (root: YamlNode, { folder, project }: ScenarioLocation): readonly ScenarioStep[] => {
   const optional = (name: string): readonly ScenarioStep[] => {
     const playbook = read.playbookOf(root.get(name), folder, name);
     return playbook === undefined ? [] : [{ name, playbook, skipTags: [] }];
   };
   const playbook = read.playbookOf(root.get('playbook'), folder, 'converge');
   if (playbook === undefined && !isRole(project))
-    throw read.wrong(root, 'this scenario has no playbook', 'name one, like playbook: ../../site.yml, or write converge.yml beside it');
+    throw read.syntaxError(
+      root,
+      'this scenario has no playbook',
+      'name one, like playbook: ../../site.yml, or write converge.yml beside it',
+    );
   return [...optional('prepare'), ...twoRuns(playbook), ...optional('verify')];
 };

@@ -44,14 +44,14 @@ export interface Scenario {
 }
 
 /** Where a scenario lies. */
-export type ScenarioPlace = Pick<Scenario, 'name' | 'folder' | 'project'>;
+export type ScenarioLocation = Pick<Scenario, 'name' | 'folder' | 'project'>;
 
 export const VARS_FOLDERS = ['group_vars', 'host_vars'] as const;
 
 /** One host, and the role on it twice. */
-export const plainScenario = (place: ScenarioPlace): Scenario => ({
+export const defaultScenario = (place: ScenarioLocation): Scenario => ({
   ...place,
-  hosts: [plainHost('h1')],
+  hosts: [defaultHost('h1')],
   groupVars: new Map(),
   children: new Map(),
   varsFolders: new Map(),
@@ -62,7 +62,7 @@ export const plainScenario = (place: ScenarioPlace): Scenario => ({
   warnings: [],
 });
 
-export const plainHost = (name: string): ScenarioHost => ({ name, system: 'usual', groups: [], vars: new Map() });
+export const defaultHost = (name: string): ScenarioHost => ({ name, system: 'usual', groups: [], vars: new Map() });
 
 export const twoRuns = (playbook: string | undefined): readonly ScenarioStep[] => [
   { name: 'first run', skipTags: [], ...(playbook !== undefined && { playbook }) },

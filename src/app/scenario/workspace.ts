@@ -4,19 +4,19 @@ import type { ConnectionDefaults } from '../../engine/settings.ts';
 import type { Wanted } from '../../lab/index.ts';
 import { hostOf, type Lab } from '../../lab/lab.ts';
 import type { RunSettings, Settings } from '../settings/settings.ts';
-import { fenceAround, inventoryText, yamlText } from './inventory.ts';
+import { restrictToLab, inventoryText, yamlText } from './inventory.ts';
 import { isRole, roleNames } from './role.ts';
 import type { Scenario, ScenarioStep } from './scenario.ts';
 
 /** A scenario as it is laid out in the folder of its lab. */
-export interface Stage {
+export interface Workspace {
   readonly hosts: readonly Wanted[];
   readonly inventory: string;
   settingsOf(step: ScenarioStep): RunSettings & Pick<ConnectionDefaults, 'fence'>;
 }
 
 /** Writes what the runs of a scenario read. Nothing is written into the project. */
-export const setStage = async (scenario: Scenario, lab: Lab, settings: Settings): Promise<Stage> => {
+export const prepareWorkspace = async (scenario: Scenario, lab: Lab, settings: Settings): Promise<Workspace> => {
   const { project } = scenario;
   const hosts = scenario.hosts.map(({ name, system }, i) => ({
     ...hostOf(lab, i + 1),
@@ -41,7 +41,7 @@ export const setStage = async (scenario: Scenario, lab: Lab, settings: Settings)
     extraVars: [`@${extraVars}`, ...settings.extraVars],
     // The role under test comes before a copy of it that is installed.
     rolesPath: [...siblings, roles, join(project, 'roles'), ...scenario.rolesPath, ...settings.rolesPath],
-    fence: fenceAround(hosts, lab),
+    fence: restrictToLab(hosts, lab),
     isListing: false,
   };
   return {

@@ -4,11 +4,11 @@ import type { OverseenOptions } from '../../engine/task/overseer.ts';
 import { Secrets } from '../../model/secrets.ts';
 import type { SemanticsVersion } from '../../model/semantics.ts';
 import { Vault } from '../../ansible/vault/vault.ts';
-import type { JournalSettings } from '../run/journal-settings.ts';
+import type { JournalSettings } from './journal.ts';
 import { findPlaybook } from './find-playbook.ts';
 import { openSecrets } from './secrets.ts';
 import type { System } from '../system.ts';
-import { declineInKeeper, readPassword } from '../input/password.ts';
+import { declineInDaemon, readPassword } from '../input/password.ts';
 import { openVault } from './vault-passwords.ts';
 import type { Config } from './config.ts';
 import { DEFAULTS, type Options } from './definitions/index.ts';
@@ -54,7 +54,7 @@ export interface RunSettings extends Settings {
   /** Takes the place of the run in this process. */
   readonly runElsewhere?: (options: OverseenOptions) => Promise<number>;
   /** Left out: it writes no journal. */
-  readonly journalling?: JournalSettings;
+  readonly journaling?: JournalSettings;
 }
 
 /** Asks for passwords last, once all else is known to be right. */
@@ -79,8 +79,8 @@ export const hostSettings = async (
   { readsPasswords = true, folder = system.cwd }: { readonly readsPasswords?: boolean; readonly folder?: string } = {},
 ): Promise<Settings> => {
   const merged = merge(flags, config);
-  // The keeper runs what asks for kept connections, and nothing else; --step may read stdin, which it has not.
-  if (system.keeper && ((merged.keepMs ?? 0) === 0 || merged.step)) system.keeper.decline();
+  // The daemon runs what asks for kept connections, and nothing else; --step may read stdin, which it has not.
+  if (system.daemon && ((merged.keepMs ?? 0) === 0 || merged.step)) system.daemon.decline();
   const asked = readsPasswords ? await passwords(merged, flags, system) : {};
   const settings = { ...(await inventorySettings(flags, config, system, folder)), ...asked };
   return { ...settings, secrets: openSecrets(settings), color: isColored(merged, system) };
@@ -112,7 +112,7 @@ export const inventorySettings = async (
     ...merged,
     ...galaxyPaths(merged),
     ...semanticsOf(merged, folder, system),
-    inventory: merged.inventory ?? machineInventory(),
+    inventory: merged.inventory ?? systemInventory(),
     vault: await openVault(flags, config, system),
   };
 };
@@ -137,7 +137,7 @@ export const galaxyPaths = ({ rolesPath, collectionsPath }: Options): Pick<Inven
   };
 };
 /** Ansible's default inventory, where there is one. */
-export const machineInventory = (): readonly string[] => ['/etc/ansible/hosts'].filter(file => existsSync(file));
+export const systemInventory = (): readonly string[] => ['/etc/ansible/hosts'].filter(file => existsSync(file));
 
 /** The command line beats what `config` has of the environment and of files. */
 export const merge = (flags: Options, config: Config): Merged => ({
@@ -153,7 +153,7 @@ const passwords = async (
   flags: Options,
   system: System,
 ): Promise<Pick<Settings, 'password' | 'becomePassword'>> => {
-  declineInKeeper(system, [becomePasswordFile, passwordFile]);
+  declineInDaemon(system, [becomePasswordFile, passwordFile]);
   // A password file beats a config that says to ask.
   const asksBecome = flags.askBecomePass ?? (becomePasswordFile === undefined && merged.askBecomePass === true);
   const password = askPass ? await system.terminal.ask('SSH password: ', true) : read(passwordFile);

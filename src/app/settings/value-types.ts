@@ -4,6 +4,7 @@ import { InvalidArgumentError } from 'commander';
 import type * as zod from 'zod';
 import { guardNames } from '../../cluster/guard/required-permits.ts';
 import { KplayError } from '../../model/errors.ts';
+import type { Retention } from '../../engine/journal/retention.ts';
 
 /** What schemas below use of zod. All of zod would have the build keep, and every start load, its messages in all languages. */
 export type SchemaBuilder = Pick<
@@ -224,15 +225,13 @@ export const maxChanged: ValueType<MaxChanged> = {
   },
 };
 
-/** How long logs are kept, in milliseconds, or how many runs of them. */
-export type Retention = { readonly ageMs: number } | { readonly runs: number };
 export const retention: ValueType<Retention> = {
   fromArgument(value) {
     const ageMs = inMs(value);
     return ageMs === undefined ? { runs: wholeNumber(value, 1) } : { ageMs };
   },
 };
-export const keptRuns: ValueType<Retention> = {
+export const runRetention: ValueType<Retention> = {
   schema: z =>
     z.union([
       z

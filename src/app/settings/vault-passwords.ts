@@ -3,7 +3,7 @@ import { DEFAULT_LABEL, isVaulted } from '../../ansible/vault/envelope.ts';
 import { type Secret, Vault } from '../../ansible/vault/vault.ts';
 import type { Config } from './config.ts';
 import type { Options } from './definitions/index.ts';
-import { declineInKeeper, readSecret, trimLineEnds } from '../input/password.ts';
+import { declineInDaemon, readSecret, trimLineEnds } from '../input/password.ts';
 import { expandPath } from './value-types.ts';
 import type { System, Terminal } from '../system.ts';
 
@@ -54,7 +54,7 @@ export const openVault = async (flags: Options, config: Config, system: System):
  * password that came before it. The user is asked twice for a `fresh` password.
  */
 export const readSecrets = async (sources: readonly PasswordSource[], system: System, fresh = false): Promise<readonly Secret[]> => {
-  declineInKeeper(system, passwordFilesOf(sources));
+  declineInDaemon(system, passwordFilesOf(sources));
   const { stderr, terminal } = system;
   const secrets: Secret[] = [];
   const failures: KplayError[] = [];

@@ -1,57 +1,57 @@
 import type { Shard } from '../../engine/shard.ts';
 import { KplayError } from '../../model/errors.ts';
-import type { FromShard, ToShard, Wire } from './protocol.ts';
+import type { FromShard, ToShard, MessageStream } from './protocol.ts';
 
 /** What a shard is told of its place among the others. */
-export interface Part {
+export interface Partition {
   readonly index: number;
   readonly hosts: readonly string[];
 }
 
 /** A shard's end of the wire. */
-export class Member<Order extends Part> {
+export class ControllerClient<Assignment extends Partition> {
   /** Aborted when the user interrupts the run, or the controller is gone: what runs on hosts is then ended. */
   readonly signal: AbortSignal;
   /** Undefined where the controller is gone before it has sent one. */
-  readonly order: Promise<Order | undefined>;
-  readonly #wire: Wire<FromShard, ToShard>;
-  #meeting: PromiseWithResolvers<readonly object[]> | undefined;
+  readonly assignment: Promise<Assignment | undefined>;
+  readonly #channel: MessageStream<FromShard, ToShard>;
+  #barrier: PromiseWithResolvers<readonly object[]> | undefined;
   #stopped: KplayError | undefined;
 
-  constructor(wire: Wire<FromShard, ToShard>) {
-    this.#wire = wire;
+  constructor(channel: MessageStream<FromShard, ToShard>) {
+    this.#channel = channel;
     const interruption = new AbortController();
-    const order = Promise.withResolvers<Order | undefined>();
+    const assignment = Promise.withResolvers<Assignment | undefined>();
     this.signal = interruption.signal;
-    this.order = order.promise;
-    wire.send({ type: 'ready' });
-    void this.#listen(order.resolve, interruption);
+    this.assignment = assignment.promise;
+    channel.send({ type: 'ready' });
+    void this.#listen(assignment.resolve, interruption);
   }
 
-  shardOf({ index, hosts }: Part): Shard {
+  shardOf({ index, hosts }: Partition): Shard {
     const own = new Set(hosts);
     return { index, owns: host => own.has(host), meet: async said => (await this.#meet(said)) as readonly (typeof said)[] };
   }
 
   async #meet(said: object): Promise<readonly object[]> {
     if (this.#stopped) throw this.#stopped;
-    this.#meeting = Promise.withResolvers();
-    this.#wire.send({ type: 'meet', said });
-    return await this.#meeting.promise;
+    this.#barrier = Promise.withResolvers();
+    this.#channel.send({ type: 'meet', said });
+    return await this.#barrier.promise;
   }
 
-  async #listen(onOrder: (order: Order | undefined) => void, interruption: AbortController): Promise<void> {
+  async #listen(onAssignment: (assignment: Assignment | undefined) => void, interruption: AbortController): Promise<void> {
     const stop = (why: string): KplayError => {
       this.#stopped ??= new KplayError('E_INTERRUPTED', why);
-      this.#meeting?.reject(this.#stopped);
+      this.#barrier?.reject(this.#stopped);
       return this.#stopped;
     };
-    for await (const message of this.#wire.messages())
-      if (message.type === 'order') onOrder(message.order as Order);
-      else if (message.type === 'met') this.#meeting?.resolve(message.said);
+    for await (const message of this.#channel.messages())
+      if (message.type === 'assignment') onAssignment(message.assignment as Assignment);
+      else if (message.type === 'met') this.#barrier?.resolve(message.said);
       else if (message.type === 'stop') stop('another shard has ended');
       else interruption.abort(stop('the run was interrupted'));
     interruption.abort(stop('the controller is gone'));
-    onOrder(undefined);
+    onAssignment(undefined);
   }
 }

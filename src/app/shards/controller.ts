@@ -5,56 +5,66 @@ import type { Duplex } from 'node:stream';
 import type { RunOptions } from '../../engine/settings.ts';
 import { KplayError } from '../../model/errors.ts';
 import { identityVariables } from '../../model/identity.ts';
-import { conduct } from './coordinator.ts';
-import { unpacking } from './pod-bootstrap.ts';
+import { coordinate } from './coordinator.ts';
+import { bootstrapPayload } from './pod-bootstrap.ts';
 import { withJob } from './job.ts';
-import { luggageOf } from './file-bundle.ts';
-import type { Part } from './controller-client.ts';
-import { partsOf, requireFitForShards } from './partition.ts';
-import { type FromShard, type ToShard, Wire } from './protocol.ts';
-import { kubeconfigOf, withDeclared } from '../connections/local-api.ts';
+import { bundleFiles } from './file-bundle.ts';
+import type { Partition } from './controller-client.ts';
+import { partitionHosts, requireShardable } from './partition.ts';
+import { type FromShard, type ToShard, MessageStream } from './protocol.ts';
+import { kubeconfigOf, withLocalApi } from '../connections/local-api.ts';
 import type { sharding } from '../settings/definitions/shards.ts';
 import type { ValuesOf } from '../settings/option.ts';
 import type { RunSettings } from '../settings/settings.ts';
 import type { System } from '../system.ts';
-import { membersOf, type Order } from './assignment.ts';
+import { inventoryDigest, type Assignment } from './assignment.ts';
 
 export type ShardFlags = ValuesOf<typeof sharding.options>;
-type Here = Pick<System, 'cwd' | 'env' | 'home'>;
+type Controller = Pick<System, 'cwd' | 'env' | 'home'>;
 
 /** `kplay run --shards`, once the playbooks are known to be right. */
-export const runInShards = async (flags: ShardFlags, settings: RunSettings, options: RunOptions, here: Here): Promise<number> => {
+export const runInShards = async (
+  flags: ShardFlags,
+  settings: RunSettings,
+  options: RunOptions,
+  controller: Controller,
+): Promise<number> => {
   const { shards = 1, shardImage: image, shardNamespace: namespace = 'default', shardKubeconfig } = flags;
   if (image === undefined)
     throw new KplayError('E_USAGE', '--shards needs --shard-image', {
       hint: 'any image with Node.js 22.18 or later that you trust with your keys',
     });
-  requireFitForShards(options);
-  const parts = partsOf(options, shards);
+  requireShardable(options);
+  const parts = partitionHosts(options, shards);
   if (parts.length === 0) throw new KplayError('E_INVENTORY', 'there are no hosts to share out');
-  const program = resolve(here.home, 'dist/cli');
-  const luggage = luggageOf([program, resolve(here.home, 'package.json'), ...projectPaths(settings, here.cwd), ...(flags.shardWith ?? [])]);
-  const sent = unpacking(luggage, ['--max-semi-space-size=8', join(program, 'main.js'), '__shard']);
-  const job = { name: `kplay-${options.run}`, namespace, image, shards: parts.length, roots: luggage.roots };
-  const kubeconfig = kubeconfigOf(shardKubeconfig === undefined ? {} : { kubeconfig: shardKubeconfig }, here.env);
+  const program = resolve(controller.home, 'dist/cli');
+  const bundle = bundleFiles([
+    program,
+    resolve(controller.home, 'package.json'),
+    ...projectPaths(settings, controller.cwd),
+    ...(flags.shardWith ?? []),
+  ]);
+  const sent = bootstrapPayload(bundle, ['--max-semi-space-size=8', join(program, 'main.js'), '__shard']);
+  const job = { name: `kplay-${options.run}`, namespace, image, shards: parts.length, roots: bundle.roots };
+  const kubeconfig = kubeconfigOf(shardKubeconfig === undefined ? {} : { kubeconfig: shardKubeconfig }, controller.env);
   const warn = (message: string): void => options.emit({ type: 'warning', message });
-  return await withDeclared(kubeconfig, options.signal, api =>
+  return await withLocalApi(kubeconfig, options.signal, api =>
     withJob(api, job, warn, streams => {
       for (const stream of streams) stream.write(sent);
-      return conductOver(streams, parts, settings, options, here);
+      return coordinateOverStreams(streams, parts, settings, options, controller);
     }),
   );
 };
 
 /** Over a stream to each part's `kplay __shard`. */
-export const conductOver = async (
+export const coordinateOverStreams = async (
   streams: readonly Duplex[],
-  parts: readonly Part[],
+  parts: readonly Partition[],
   { vault, secrets, ...settings }: RunSettings,
   options: RunOptions,
-  { cwd, env }: Here,
+  { cwd, env }: Controller,
 ): Promise<number> => {
-  const common: Omit<Order, keyof Part> = {
+  const common: Omit<Assignment, keyof Partition> = {
     // Connections that a pod kept would end with it.
     settings: { ...settings, keepMs: 0 },
     vaultPasswords: vault.secrets.map(({ label, password }) => ({ label, base64: Buffer.from(password).toString('base64') })),
@@ -68,16 +78,16 @@ export const conductOver = async (
       SSH_AUTH_SOCK: undefined,
     },
     resultsUnread: options.resultsUnread === true,
-    members: membersOf(options.inventory),
+    inventoryDigest: inventoryDigest(options.inventory),
   };
-  const seats = streams.map((stream, at) => ({
-    wire: new Wire<ToShard, FromShard>(stream, stream, options.clock),
-    order: { ...common, ...parts[at]! },
+  const shards = streams.map((stream, at) => ({
+    channel: new MessageStream<ToShard, FromShard>(stream, stream, options.clock),
+    assignment: { ...common, ...parts[at]! },
   }));
   try {
-    return await conduct(seats, { ...options, secrets, onDecrypted: opened => vault.learn(opened) });
+    return await coordinate(shards, { ...options, secrets, onDecrypted: opened => vault.learn(opened) });
   } finally {
-    for (const { wire } of seats) wire[Symbol.dispose]();
+    for (const { channel } of shards) channel[Symbol.dispose]();
   }
 };
 

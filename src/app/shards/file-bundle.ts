@@ -3,28 +3,28 @@ import { dirname, join } from 'node:path';
 import { KplayError } from '../../model/errors.ts';
 
 /** Files that each pod gets, at the paths that they have here. */
-export interface Luggage {
+export interface FileBundle {
   /** The outermost folders that they are in. */
   readonly roots: readonly string[];
   readonly files: readonly { readonly path: string; readonly mode: number; readonly mtimeMs: number; readonly bytes: Buffer }[];
 }
 
 /** Every pod holds them in its memory. */
-const MOST_BYTES = 128 << 20;
-const LEFT_BEHIND: ReadonlySet<string> = new Set(['.git', 'node_modules']);
+const MAX_BYTES = 128 << 20;
+const EXCLUDED: ReadonlySet<string> = new Set(['.git', 'node_modules']);
 
 /** Of files and folders, with symlinks followed. Throws E_FILE, and E_USAGE where they are too large. */
-export const luggageOf = (paths: readonly string[]): Luggage => {
-  const files = new Map<string, Luggage['files'][number]>();
+export const bundleFiles = (paths: readonly string[]): FileBundle => {
+  const files = new Map<string, FileBundle['files'][number]>();
   let sizeBytes = 0;
   const add = (path: string, above: readonly string[]): void => {
     const about = statSync(path);
     if (about.isDirectory()) {
       const real = realpathSync(path);
-      const inside = above.includes(real) ? [] : readdirSync(path).filter(name => !LEFT_BEHIND.has(name) && existsSync(join(path, name)));
+      const inside = above.includes(real) ? [] : readdirSync(path).filter(name => !EXCLUDED.has(name) && existsSync(join(path, name)));
       for (const name of inside) add(join(path, name), [...above, real]);
     } else if (about.isFile() && !files.has(path)) {
-      if ((sizeBytes += about.size) > MOST_BYTES) throw tooMuch(path);
+      if ((sizeBytes += about.size) > MAX_BYTES) throw tooLargeError(path);
       files.set(path, { path, mode: about.mode & 0o777, mtimeMs: about.mtimeMs, bytes: readFileSync(path) });
     }
   };
@@ -43,7 +43,7 @@ export const luggageOf = (paths: readonly string[]): Luggage => {
   return { roots, files: [...files.values()] };
 };
 
-const tooMuch = (path: string): KplayError =>
-  new KplayError('E_USAGE', `shards would get more than ${MOST_BYTES >> 20} MiB of files, from ${path} on`, {
+const tooLargeError = (path: string): KplayError =>
+  new KplayError('E_USAGE', `shards would get more than ${MAX_BYTES >> 20} MiB of files, from ${path} on`, {
     hint: 'run it in a folder that holds only the project, name fewer collections (collections_path), or have hosts download what is large',
   });

@@ -6,7 +6,7 @@ import type { Manifest } from '../../cluster/kubernetes/manifest.ts';
 import { pollUntil } from '../../cluster/kubernetes/poll.ts';
 import { troublesOf } from '../../cluster/kubernetes/troubles.ts';
 import { KplayError } from '../../model/errors.ts';
-import { DOORMAN, PORT, writablePathOf } from './pod-bootstrap.ts';
+import { POD_BOOTSTRAP, PORT, writablePathOf } from './pod-bootstrap.ts';
 
 export interface JobSpec {
   readonly name: string;
@@ -20,7 +20,7 @@ export interface JobSpec {
 const JOBS = { apiVersion: 'batch/v1', kind: 'Job', plural: 'jobs', namespaced: true } as const;
 const START_MS = 300_000;
 /** For whoever wants to see why a pod ended. */
-const KEPT_SECONDS = 600;
+const TTL_SECONDS = 600;
 const REMOVE_MS = 10_000;
 const NOBODY = 65_534;
 
@@ -30,7 +30,7 @@ const jobOf = ({ name, namespace, image, shards, roots }: JobSpec): Manifest => 
   const container = {
     name: 'shard',
     image,
-    command: ['node', '-e', DOORMAN],
+    command: ['node', '-e', POD_BOOTSTRAP],
     volumeMounts: roots.flatMap((root, at) => [
       { name: `files-${at}`, mountPath: writablePathOf(at) },
       // What a playbook wrote there would be lost with the pod.
@@ -54,7 +54,7 @@ const jobOf = ({ name, namespace, image, shards, roots }: JobSpec): Manifest => 
     apiVersion: JOBS.apiVersion,
     kind: JOBS.kind,
     metadata: { name, namespace, labels },
-    spec: { ...indexed, ttlSecondsAfterFinished: KEPT_SECONDS, template: { metadata: { labels }, spec: pod } },
+    spec: { ...indexed, ttlSecondsAfterFinished: TTL_SECONDS, template: { metadata: { labels }, spec: pod } },
   };
 };
 
@@ -96,7 +96,7 @@ const podState = z.object({
     containerStatuses: z.array(z.object({ state: z.object({ waiting: z.object({ reason: z.string() }).optional() }) })).default([]),
   }),
 });
-const HOPELESS = /ImagePullBackOff|InvalidImageName|CreateContainer(?:Config)?Error/;
+const FATAL_REASONS = /ImagePullBackOff|InvalidImageName|CreateContainer(?:Config)?Error/;
 
 /** Connects to the pods that run by now; gives all streams once there is one for each. */
 const connect = async (api: Kubernetes, spec: JobSpec, job: Manifest, streams: Map<number, Duplex>): Promise<Duplex[] | undefined> => {
@@ -104,11 +104,11 @@ const connect = async (api: Kubernetes, spec: JobSpec, job: Manifest, streams: M
   const pods = await api.list(PODS, { namespace, labelSelectors: [`app.kubernetes.io/instance=${name}`] });
   for (const { metadata, status } of pods.map(pod => podState.parse(pod))) {
     const index = metadata.annotations['batch.kubernetes.io/job-completion-index'];
-    if (status.phase === 'Failed' || status.containerStatuses.some(({ state }) => HOPELESS.test(state.waiting?.reason ?? '')))
+    if (status.phase === 'Failed' || status.containerStatuses.some(({ state }) => FATAL_REASONS.test(state.waiting?.reason ?? '')))
       throw await notStarted(api, spec, job, `with the image ${spec.image}`);
     if (status.phase !== 'Running' || streams.has(index)) continue;
     const stream = await api.forward({ resource: PODS, name: metadata.name, namespace }, PORT);
-    if (await greets(stream, api.tunnel.signal)) streams.set(index, stream);
+    if (await isListening(stream, api.tunnel.signal)) streams.set(index, stream);
     else stream.destroy();
   }
   return streams.size === shards ? Array.from({ length: shards }, (_, index) => streams.get(index)!) : undefined;
@@ -116,7 +116,7 @@ const connect = async (api: Kubernetes, spec: JobSpec, job: Manifest, streams: M
 
 const GREETING_MS = 30_000;
 /** Not where Node.js is still starting. */
-const greets = async (stream: Duplex, signal: AbortSignal): Promise<boolean> => {
+const isListening = async (stream: Duplex, signal: AbortSignal): Promise<boolean> => {
   try {
     await once(stream, 'readable', { signal: AbortSignal.any([signal, AbortSignal.timeout(GREETING_MS)]) });
     return stream.read() !== null;

@@ -1,6 +1,6 @@
 import type { Counts, Emit, Event, TaskInfo, Untimed } from '../../model/event.ts';
 
-type Told = Untimed<Event>;
+type ShardEvent = Untimed<Event>;
 
 /** Makes the events of all shards the stream of one run, but for its recap and its end. */
 export class MergedEvents {
@@ -9,7 +9,7 @@ export class MergedEvents {
   readonly #shards: number;
   readonly #emit: Emit;
   /** What all shards tell alike is told when the last one has. None goes on before that: they meet first. */
-  readonly #alike = new Map<string, Told[]>();
+  readonly #common = new Map<string, ShardEvent[]>();
   readonly #warnings = new Set<string>();
   /** By shard and its own number. */
   readonly #tasks = new Map<string, TaskInfo>();
@@ -26,10 +26,10 @@ export class MergedEvents {
     this.#begun = [];
   }
 
-  handle(shard: number, event: Told): void {
+  handle(shard: number, event: ShardEvent): void {
     if (event.type === 'recap') for (const [host, counts] of Object.entries(event.hosts)) this.counts.set(host, counts);
     else if (event.type === 'warning') this.#warn(event);
-    else if (['run-start', 'play-start', 'no-hosts', 'playbook-end'].includes(event.type)) this.#tellAlike(event);
+    else if (['run-start', 'play-start', 'no-hosts', 'playbook-end'].includes(event.type)) this.#emitOnceForAll(event);
     else if ('outcome' in event)
       this.#emit({ ...event, outcome: { ...event.outcome, task: this.#taskOf(shard, event.outcome.task).task } });
     else if ('task' in event) {
@@ -38,18 +38,18 @@ export class MergedEvents {
     } else if (event.type !== 'run-end') this.#emit(event);
   }
 
-  #warn(event: Told): void {
+  #warn(event: ShardEvent): void {
     const key = JSON.stringify(event);
     if (!this.#warnings.has(key)) this.#emit(event);
     this.#warnings.add(key);
   }
 
-  #tellAlike(event: Told): void {
+  #emitOnceForAll(event: ShardEvent): void {
     const key = `${event.type} ${'play' in event ? event.play : ''}`;
-    const all = [...(this.#alike.get(key) ?? []), event];
-    this.#alike.set(key, all);
+    const all = [...(this.#common.get(key) ?? []), event];
+    this.#common.set(key, all);
     if (all.length < this.#shards) return;
-    this.#alike.delete(key);
+    this.#common.delete(key);
     const recaps = all.flatMap(one => (one.type === 'playbook-end' ? Object.entries(one.hosts) : []));
     this.#emit(event.type === 'playbook-end' ? { ...event, hosts: Object.fromEntries(recaps) } : event);
   }

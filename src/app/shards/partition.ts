@@ -1,16 +1,16 @@
 import type { RunOptions } from '../../engine/settings.ts';
 import { needsOneProcess, onController, whyNotInShards, whyNotTaskInShards } from '../../engine/shard.ts';
 import { everyTask, isSelected } from '../../ansible/playbook/select.ts';
-import type { Part } from './controller-client.ts';
+import type { Partition } from './controller-client.ts';
 
 /**
  * The hosts of a run in at most so many parts of about one size, in the inventory's order. Those of guarded groups are all in the first, where they queue for
  * permits as in any run.
  */
-export const partsOf = (
+export const partitionHosts = (
   { inventory, limit, guards }: Pick<RunOptions, 'inventory' | 'limit' | 'guards'>,
   most: number,
-): readonly Part[] => {
+): readonly Partition[] => {
   const groups = [...guards.keys()].flatMap(name => inventory.groups.get(name) ?? []);
   const guarded = new Set(groups.flatMap(group => inventory.hostsOf(group)));
   const { hosts } = inventory.match('all', limit);
@@ -23,7 +23,7 @@ export const partsOf = (
 };
 
 /** Throws E_USAGE for the first thing that shards could not do as one process does. What includes bring is seen only in its turn. */
-export const requireFitForShards = ({ playbooks, catalog, selection, factCache }: RunOptions): void => {
+export const requireShardable = ({ playbooks, catalog, selection, factCache }: RunOptions): void => {
   if (factCache) throw needsOneProcess('keeping facts in files (fact_caching)');
   for (const play of playbooks.flatMap(({ plays }) => plays)) {
     const tasks = everyTask([play]).filter(task => isSelected(task, selection));

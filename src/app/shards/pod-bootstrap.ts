@@ -1,5 +1,5 @@
 import { relative } from 'node:path';
-import type { Luggage } from './file-bundle.ts';
+import type { FileBundle } from './file-bundle.ts';
 import { lineOf } from './protocol.ts';
 
 /** On the pod's own loopback, which only the API server's port forwarding reaches. */
@@ -11,7 +11,7 @@ export const writablePathOf = (volume: number): string => `/.kplay/${volume}`;
  * What a pod begins with, for any Node.js: it greets the first who connects, writes the files that it is sent, a line each, and starts the program of the last
  * line on that connection. Nobody gets a second one, so no shard runs twice.
  */
-export const DOORMAN = `
+export const POD_BOOTSTRAP = `
 const fs = require('fs');
 const late = setTimeout(() => process.exit(1), 15 * 60000);
 process.on('SIGTERM', () => process.exit(143));
@@ -40,7 +40,7 @@ const server = require('net').createServer(socket => {
 `;
 
 /** What the doorman is sent. `start`: the arguments of Node.js. */
-export const unpacking = ({ roots, files }: Luggage, start: readonly string[], placeOf = writablePathOf): Buffer => {
+export const bootstrapPayload = ({ roots, files }: FileBundle, start: readonly string[], placeOf = writablePathOf): Buffer => {
   const lines = files.map(({ path, bytes, ...about }) => {
     const volume = roots.findIndex(root => path.startsWith(`${root}/`));
     return { path: `${placeOf(volume)}/${relative(roots[volume]!, path)}`, ...about, base64: bytes.toString('base64') };

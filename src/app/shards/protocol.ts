@@ -9,7 +9,7 @@ import type { AddedSecret } from '../../model/secrets.ts';
 
 /** From the controller. `stop`: another shard has ended, so there is no next meeting. */
 export type ToShard =
-  | { readonly type: 'order'; readonly order: object }
+  | { readonly type: 'assignment'; readonly assignment: object }
   | { readonly type: 'met'; readonly said: readonly object[] }
   | { readonly type: 'stop' | 'interrupt' };
 export type FromShard =
@@ -18,8 +18,8 @@ export type FromShard =
   | { readonly type: 'meet'; readonly said: object }
   | ({ readonly type: 'secret' } & AddedSecret)
   | { readonly type: 'decrypted'; readonly opened: OpenedText }
-  | { readonly type: 'end'; readonly exitCode: number; readonly error?: ToldError };
-export interface ToldError extends Pick<ErrorFacts, 'at' | 'detail' | 'hint'> {
+  | { readonly type: 'end'; readonly exitCode: number; readonly error?: SerializedError };
+export interface SerializedError extends Pick<ErrorFacts, 'at' | 'detail' | 'hint'> {
   readonly code: ErrorCode;
   readonly message: string;
 }
@@ -28,16 +28,16 @@ export interface ToldError extends Pick<ErrorFacts, 'at' | 'detail' | 'hint'> {
 export const lineOf = (message: object): string =>
   `${JSON.stringify(message).replaceAll('\u2028', '\\u2028').replaceAll('\u2029', '\\u2029')}\n`;
 
-const BEAT_MS = 10_000;
+const HEARTBEAT_MS = 10_000;
 /** Templates for thousands of hosts may keep either side from speaking for a while. */
-const MOST_SILENT_BEATS = 12;
+const MAX_MISSED_HEARTBEATS = 12;
 
 /** Messages as lines of JSON. Both sides send an empty line now and then, as a link that breaks does not always say so. */
-export class Wire<Sent extends object, Received extends object> implements Disposable {
+export class MessageStream<Sent extends object, Received extends object> implements Disposable {
   readonly #output: Writable;
   readonly #lines: AsyncIterable<string>;
   readonly #closed = new AbortController();
-  #silentBeats = 0;
+  #missedHeartbeats = 0;
 
   constructor(input: Readable, output: Writable, clock: Clock) {
     this.#output = output;
@@ -47,8 +47,8 @@ export class Wire<Sent extends object, Received extends object> implements Dispo
     const close = (): void => this[Symbol.dispose]();
     output.on('error', close);
     input.on('close', () => lines.close());
-    lines.on('line', () => (this.#silentBeats = 0));
-    this.#beat(clock).then(close, close);
+    lines.on('line', () => (this.#missedHeartbeats = 0));
+    this.#heartbeat(clock).then(close, close);
   }
 
   send(message: Sent): void {
@@ -74,9 +74,9 @@ export class Wire<Sent extends object, Received extends object> implements Dispo
     this.#closed.abort();
   }
 
-  async #beat(clock: Clock): Promise<void> {
-    while ((this.#silentBeats += 1) <= MOST_SILENT_BEATS) {
-      await clock.wait(BEAT_MS, this.#closed.signal);
+  async #heartbeat(clock: Clock): Promise<void> {
+    while ((this.#missedHeartbeats += 1) <= MAX_MISSED_HEARTBEATS) {
+      await clock.wait(HEARTBEAT_MS, this.#closed.signal);
       if (this.#output.writable) this.#output.write('\n');
     }
   }

@@ -24,7 +24,7 @@ interface Definition {
 }
 
 /** Finds the line that defines a variable. Variables do not remember it, so the files are read again, and only when there is a mistake to report. */
-export class VariablePlaces {
+export class VariableLocations {
   readonly #inventory: Inventory;
   readonly #sources: readonly string[];
   readonly #directories: readonly string[];

@@ -14,7 +14,7 @@ import type { Vars } from '../../ansible/vars/layered.ts';
 import type { Settings } from '../settings/settings.ts';
 import type { Project } from '../project/project.ts';
 import { checkable, coerce } from './coerce.ts';
-import { VariablePlaces } from './locations.ts';
+import { VariableLocations } from './locations.ts';
 import { shippedRunbooks, shippedWords } from './shipped.ts';
 
 const CLUSTER_GROUPS = ['etcds', 'masters', 'nodes'];
@@ -124,7 +124,7 @@ const evaluated = ({ name, value, host }: Given, project: Project, directory: st
 
 /** Lines without an excerpt of the source, because a host's line in an inventory may hold its password. */
 const describer = ({ inventory, vault }: Project, settings: Settings, directories: readonly string[]) => {
-  const places = new VariablePlaces(inventory, settings.inventory, directories, vault);
+  const places = new VariableLocations(inventory, settings.inventory, directories, vault);
   const files = settings.extraVars.flatMap(option => (option.startsWith('@') ? [resolve(option.slice(1))] : []));
   const placeOf = ({ name, value, host }: Finding): string => {
     const at = host ? places.ofHost(host, name, value) : places.inFiles(files, name, value);

@@ -3,7 +3,7 @@ import { IMAGE_SETS, type ImageSet } from '../../lab/images/sets.ts';
 import { SCHEMAS, type SchemaName, schemaView, SHELLS, type Shell } from '../editors/choices.ts';
 import * as command from '../../app/settings/definitions/commands.ts';
 import * as galaxy from '../../app/settings/definitions/galaxy.ts';
-import { becoming, connection, hosts, vaultPasswords } from '../../app/settings/definitions/hosts.ts';
+import { privilegeEscalation, connection, hosts, vaultPasswords } from '../../app/settings/definitions/hosts.ts';
 import type { Options } from '../../app/settings/definitions/index.ts';
 import { newCluster } from '../../app/settings/definitions/init.ts';
 import { jobReports, testResults } from '../../app/settings/definitions/reports.ts';
@@ -24,28 +24,11 @@ import {
 } from '../../app/settings/definitions/run.ts';
 import { scenarios } from '../../app/settings/definitions/scenarios.ts';
 import { sharding } from '../../app/settings/definitions/shards.ts';
-import type { OptionGroup } from '../../app/settings/option.ts';
 import { atLeast } from '../../app/settings/value-types.ts';
-import type { System } from '../../app/system.ts';
-
-/** A command as it is typed, and what it does; or one that has commands of its own. */
-export interface CommandDefinition {
-  /** Its name and arguments, as commander takes them. */
-  readonly usage: string;
-  readonly summary: string;
-  /** Instead of arguments in `usage`, where one has a text of its own. */
-  readonly argument?: Argument;
-  /** In the order of `--help`. */
-  readonly options?: readonly OptionGroup[];
-  /** Options behind the first argument are left to it. */
-  readonly passesOptionsOn?: boolean;
-  readonly commands?: readonly CommandDefinition[];
-  /** Is given the arguments, then the options. Gives the exit code. */
-  readonly run?: (system: System, ...typed: never[]) => Promise<number>;
-}
+import type { CommandDefinition } from '../command.ts';
 
 /** For whatever reaches hosts. */
-const reaching = [vaultPasswords, hosts, connection, becoming, lines, otherOutput];
+const reaching = [vaultPasswords, hosts, connection, privilegeEscalation, lines, otherOutput];
 const encrypting = [vaultPasswords, command.encryption, verbose];
 
 const vault = (): Promise<typeof import('../commands/vault.ts')> => import('../commands/vault.ts');
@@ -173,7 +156,7 @@ export const COMMANDS: readonly CommandDefinition[] = [
       planned,
       listings,
       connection,
-      becoming,
+      privilegeEscalation,
       lines,
       otherOutput,
       testResults,
@@ -187,13 +170,13 @@ export const COMMANDS: readonly CommandDefinition[] = [
   {
     usage: 'plan <playbook...>',
     summary: 'show what a run would do, and change nothing',
-    options: [planning, vaultPasswords, hosts, tasks, guardOverrides, connection, becoming, lines],
+    options: [planning, vaultPasswords, hosts, tasks, guardOverrides, connection, privilegeEscalation, lines],
     run: async (system, names: string[], flags: Options) => (await import('../commands/plan.ts')).planPlaybooks(names, flags, system),
   },
   {
     usage: 'converge <playbook...>',
     summary: 'run playbooks by cron or a timer: look for drift, and repair it',
-    options: [vaultPasswords, hosts, connection, becoming, tasks, lines, job, jobReports],
+    options: [vaultPasswords, hosts, connection, privilegeEscalation, tasks, lines, job, jobReports],
     run: async (system, names: string[], flags: Options) =>
       (await import('../commands/converge.ts')).convergePlaybooks(names, flags, system),
   },
@@ -220,21 +203,21 @@ export const COMMANDS: readonly CommandDefinition[] = [
   {
     usage: 'operate',
     summary: 'keep clusters as objects of Kubernetes declare them',
-    options: [command.operating, vaultPasswords, connection, becoming, verbose],
+    options: [command.operating, vaultPasswords, connection, privilegeEscalation, verbose],
     run: async (system, flags: Parameters<typeof import('../commands/operate.ts').operateClusters>[0]) =>
       (await import('../commands/operate.ts')).operateClusters(flags, system),
   },
   {
     usage: 'machines <cluster>',
     summary: 'print the Machines of a Cluster as an inventory',
-    options: [command.declaredObjects, command.inventoryScript],
+    options: [command.managementCluster, command.inventoryScript],
     run: async (system, cluster: string, flags: Parameters<typeof import('../commands/machines.ts').printMachines>[1]) =>
       (await import('../commands/machines.ts')).printMachines(cluster, flags, system),
   },
   {
     usage: 'init <name> <hosts...>',
     summary: 'inspect hosts, given as [user@]host[:port], and write the inventory of a new cluster',
-    options: [newCluster, connection, becoming, verbose],
+    options: [newCluster, connection, privilegeEscalation, verbose],
     run: async (system, name: string, targets: string[], flags: Options) =>
       (await import('../commands/init.ts')).initCluster(name, targets, flags, system),
   },
@@ -247,7 +230,7 @@ export const COMMANDS: readonly CommandDefinition[] = [
   {
     usage: 'kubeconfig',
     summary: "print the cluster administrator's kubeconfig",
-    options: [command.kubeconfigOutput, vaultPasswords, hosts, connection, becoming],
+    options: [command.kubeconfigOutput, vaultPasswords, hosts, connection, privilegeEscalation],
     run: async (system, flags: Options) => (await import('../commands/kubeconfig.ts')).printKubeconfig(flags, system),
   },
   {
@@ -259,7 +242,7 @@ export const COMMANDS: readonly CommandDefinition[] = [
   {
     usage: 'logs <name>',
     summary: 'print the log of an application, a pod, a host or a component',
-    options: [command.logLines, vaultPasswords, hosts, connection, becoming],
+    options: [command.logLines, vaultPasswords, hosts, connection, privilegeEscalation],
     run: async (system, name: string, flags: Options) => (await import('../commands/logs.ts')).printLogs(name, flags, system),
   },
   {
@@ -303,7 +286,7 @@ export const COMMANDS: readonly CommandDefinition[] = [
       {
         usage: 'dump',
         summary: 'print every setting, its value and where it comes from',
-        options: [command.configDump, vaultPasswords, hosts, tasks, connection, becoming, lines],
+        options: [command.configDump, vaultPasswords, hosts, tasks, connection, privilegeEscalation, lines],
         run: async (system, flags: Options) => (await import('../commands/config.ts')).dumpConfig(flags, system),
       },
     ],

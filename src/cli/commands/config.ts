@@ -3,7 +3,7 @@ import { configWithOrigins } from '../../app/settings/config.ts';
 import type { configDump } from '../../app/settings/definitions/commands.ts';
 import { OPTIONS, type Options } from '../../app/settings/definitions/index.ts';
 import type { Option, ValuesOf } from '../../app/settings/option.ts';
-import { galaxyPaths, machineInventory, merge } from '../../app/settings/settings.ts';
+import { galaxyPaths, systemInventory, merge } from '../../app/settings/settings.ts';
 import type { System } from '../../app/system.ts';
 
 interface Setting {
@@ -23,7 +23,7 @@ export const dumpConfig = async (
   const values: Readonly<Record<string, unknown>> = {
     ...merged,
     ...galaxyPaths(merged),
-    inventory: merged.inventory ?? machineInventory(),
+    inventory: merged.inventory ?? systemInventory(),
   };
   const given: Readonly<Record<string, unknown>> = flags;
   const settings = Object.entries<Option>(OPTIONS)

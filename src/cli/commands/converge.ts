@@ -15,6 +15,7 @@ import { withReports } from '../../app/output/reports.ts';
 import type { Listener } from '../../app/output/published-reports.ts';
 import type { System } from '../../app/system.ts';
 import { passwordFilesOf, passwordSources } from '../../app/settings/vault-passwords.ts';
+import { removeOldLogs } from '../../engine/journal/retention.ts';
 
 const DAY_MS = 86_400_000;
 
@@ -23,8 +24,8 @@ type ConvergeFlags = Options & ValuesOf<typeof job.options & typeof jobReports.o
 /** `kplay converge`. */
 export const convergePlaybooks = async (names: readonly string[], flags: ConvergeFlags, system: System): Promise<number> => {
   if ((flags.textfile ?? flags.webhookFile) === undefined) return await runJob(names, flags, system);
-  const { announcingEnd } = await import('../../app/converge/notify.ts');
-  return await announcingEnd(names, flags, system, listener => runJob(names, flags, system, listener));
+  const { withNotifications } = await import('../../app/converge/notify.ts');
+  return await withNotifications(names, flags, system, listener => runJob(names, flags, system, listener));
 };
 
 const runJob = async (names: readonly string[], flags: ConvergeFlags, system: System, listener?: Listener): Promise<number> => {
@@ -42,7 +43,7 @@ const runJob = async (names: readonly string[], flags: ConvergeFlags, system: Sy
     ...(flags.afterwards !== undefined && { afterwards: playbookPath(flags.afterwards, flags, config, system) }),
   };
   const work = async (io: Io, shared?: Listener): Promise<number> => {
-    const [{ runPlaybooks }, { converge }, { runLog, removeOldLogs }] = await Promise.all([
+    const [{ runPlaybooks }, { converge }, { runLog }] = await Promise.all([
       import('../../app/run/playbooks.ts'),
       import('../../app/converge/converge.ts'),
       import('../../app/output/run-logs.ts'),

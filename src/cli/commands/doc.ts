@@ -3,7 +3,7 @@ import type { ModuleDefinition } from '../../model/catalog.ts';
 import { didYouMean } from '../../model/text/nearest.ts';
 import { catalog } from '../../tasks/index.ts';
 import { type ArgumentDocs, type ModulePage, argumentDocs, moduleNotes } from '../docs/module-arguments.ts';
-import { foreignDocs } from '../docs/third-party-module.ts';
+import { thirdPartyDocs } from '../docs/third-party-module.ts';
 import { loadConfig } from '../../app/settings/config.ts';
 import type { docs } from '../../app/settings/definitions/commands.ts';
 import type { ValuesOf } from '../../app/settings/option.ts';
@@ -29,7 +29,7 @@ export const printDocs = async (
   const settings = { ...config, ...galaxyPaths(config) };
   const found = names.map(name => {
     const module = modules.get(name);
-    const page = module ? ownDocs(module) : foreignDocs(name, settings, system);
+    const page = module ? ownDocs(module) : thirdPartyDocs(name, settings, system);
     if (page) return page;
     const short = name.split('.').at(-1) ?? '';
     throw new KplayError('E_USAGE', `kplay has no module ${name}, and no Ansible here has`, {

@@ -10,7 +10,7 @@ import { EXIT } from '../../app/exit-codes.ts';
 import { requireNewFile, writeInventory } from '../../app/init/files.ts';
 import { type Failed, type Reached, Survey } from '../../app/init/survey.ts';
 import { parseTargets } from '../../app/init/targets.ts';
-import { errorText } from '../../app/errors.ts';
+import { errorText } from '../../app/output/error-text.ts';
 import { loadConfig } from '../../app/settings/config.ts';
 import type { Options } from '../../app/settings/definitions/index.ts';
 import type { newCluster } from '../../app/settings/definitions/init.ts';

@@ -1,14 +1,14 @@
 import { CLUSTERS, MACHINES, asCluster, asMachine } from '../../app/operator/resources.ts';
 import { inventoryOf, machinesOf } from '../../app/operator/inventory.ts';
 import { KplayError } from '../../model/errors.ts';
-import { type DeclaredFlags, kubeconfigOf, withDeclared } from '../../app/connections/local-api.ts';
+import { type KubeconfigOptions, kubeconfigOf, withLocalApi } from '../../app/connections/local-api.ts';
 import type { System } from '../../app/system.ts';
 
 /** `kplay machines`: an inventory script's answer to --list, with the variables of all hosts, so that nobody asks for those of one. */
-export const printMachines = async (name: string, flags: DeclaredFlags, system: System): Promise<number> => {
+export const printMachines = async (name: string, flags: KubeconfigOptions, system: System): Promise<number> => {
   const { namespace } = flags;
   const { signal } = new AbortController();
-  const inventory = await withDeclared(kubeconfigOf(flags, system.env), signal, async api => {
+  const inventory = await withLocalApi(kubeconfigOf(flags, system.env), signal, async api => {
     const cluster = await api.get({ resource: CLUSTERS, name, namespace });
     if (!cluster)
       throw new KplayError('E_INVENTORY', `there is no Cluster ${namespace}/${name}`, { hint: 'kubectl get clusters.kplay.dev -A' });

@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { hostname } from 'node:os';
 import { resolve } from 'node:path';
 import { realClock } from '../../app/clock.ts';
-import { type DeclaredFlags, kubeconfigOf, withDeclared } from '../../app/connections/local-api.ts';
+import { type KubeconfigOptions, kubeconfigOf, withLocalApi } from '../../app/connections/local-api.ts';
 import { loadConfig } from '../../app/settings/config.ts';
 import type { operating } from '../../app/settings/definitions/commands.ts';
 import type { Options } from '../../app/settings/definitions/index.ts';
@@ -12,7 +12,7 @@ import { withReports } from '../../app/output/reports.ts';
 import type { System } from '../../app/system.ts';
 import { escapeControls } from '../../model/text/controls.ts';
 
-export type OperateFlags = Options & ValuesOf<typeof operating.options> & DeclaredFlags;
+type OperateFlags = Options & ValuesOf<typeof operating.options> & KubeconfigOptions;
 
 /** `kplay operate`: until it is stopped. */
 export const operateClusters = async (flags: OperateFlags, system: System): Promise<number> => {
@@ -28,7 +28,7 @@ export const operateClusters = async (flags: OperateFlags, system: System): Prom
     const log = (message: string): void => io.write(`${realClock.now().toISOString()} ${escapeControls(message)}\n`);
     const driver = sshDriver({ flags, config, system, io, inventories, kubeconfig, namespace, log });
     const identity = `${hostname()}-${process.pid}-${randomBytes(3).toString('hex')}`;
-    await withDeclared(kubeconfig, io.signal, api =>
+    await withLocalApi(kubeconfig, io.signal, api =>
       operate({ api, namespace, lease: { name: 'kplay-operate', namespace, identity }, driver, log }),
     );
     return 0;

@@ -14,7 +14,7 @@ import type { ValuesOf } from '../../app/settings/option.ts';
 import { playbookPath, runSettings } from '../../app/settings/settings.ts';
 import { withInventoryLock } from '../../app/run/inventory-lock.ts';
 import { refuseApplied, runIdOf, writePlan } from '../../app/plan/plan-lock.ts';
-import { followPlan, makePlan } from '../../app/plan/plan.ts';
+import { applyPlan, makePlan } from '../../app/plan/plan.ts';
 import { withReports } from '../../app/output/reports.ts';
 import type { System } from '../../app/system.ts';
 
@@ -68,11 +68,11 @@ export const runPlan = async (path: string, names: readonly string[], flags: Opt
   const { extraVars = [] } = plan.options;
   const given = flags.extraVars ?? [];
   const all = { ...(plan.options as Options), ...flags, extraVars: given.some(isFile) ? given : [...extraVars, ...given] };
-  const { journalling, ...rest } = withJournal(await runSettings(plan.playbooks, all, config, system), 'plan', all, system);
-  const settings = { ...rest, ...(journalling && { journalling: { ...journalling, run: runIdOf(plan) } }) };
+  const { journaling, ...rest } = withJournal(await runSettings(plan.playbooks, all, config, system), 'plan', all, system);
+  const settings = { ...rest, ...(journaling && { journaling: { ...journaling, run: runIdOf(plan) } }) };
   return await withReports(settings, 'lines', system, io => {
     for (const message of config.warnings) io.emit({ type: 'warning', message });
-    return withInventoryLock(settings.inventory, 'run', () => followPlan(path, plan, inputs, settings, io, system.cwd));
+    return withInventoryLock(settings.inventory, 'run', () => applyPlan(path, plan, inputs, settings, io, system.cwd));
   });
 };
 

@@ -1,6 +1,7 @@
 import { KplayError } from '../../model/errors.ts';
 import { EXIT } from '../../app/exit-codes.ts';
-import { type Resuming, withJournal } from '../../app/run/journal-settings.ts';
+import { withJournal } from '../../app/run/journal-settings.ts';
+import type { ResumedRun } from '../../app/settings/journal.ts';
 import { type Config, loadConfig } from '../../app/settings/config.ts';
 import type { Options } from '../../app/settings/definitions/index.ts';
 import { withInventoryLock } from '../../app/run/inventory-lock.ts';
@@ -30,7 +31,13 @@ export const runPlaybooks = async (names: readonly string[], flags: RunFlags, sy
   return await runWith(config, system, names, flags);
 };
 
-const runWith = async (config: Config, system: System, names: readonly string[], flags: RunFlags, resuming?: Resuming): Promise<number> => {
+const runWith = async (
+  config: Config,
+  system: System,
+  names: readonly string[],
+  flags: RunFlags,
+  resuming?: ResumedRun,
+): Promise<number> => {
   const here = await runSettings(names, flags, config, system);
   const settings = flags.shards === undefined ? withJournal(here, 'run', flags, system, resuming) : inShards(here, flags, system);
   const { semantics, semanticsBy } = settings;
@@ -46,14 +53,14 @@ const runWith = async (config: Config, system: System, names: readonly string[],
     return await (settings.check || settings.isListing ? work() : withInventoryLock(settings.inventory, 'run', work));
   });
   // For people only: scripts expect what Ansible prints.
-  if (exitCode !== 0 && exitCode !== EXIT.refused && system.terminal.stderr && settings.journalling)
-    (await import('../../app/run/resume.ts')).tellHowToResume(settings.journalling, system);
+  if (exitCode !== 0 && exitCode !== EXIT.refused && system.terminal.stderr && settings.journaling)
+    (await import('../../app/run/resume.ts')).printResumeHint(settings.journaling, system);
   return exitCode;
 };
 
 /** Without a journal: what each host has done is known only in its shard. */
 const inShards = (settings: RunSettings, flags: ShardFlags, system: System): RunSettings => {
-  system.keeper?.decline();
+  system.daemon?.decline();
   const runElsewhere: RunSettings['runElsewhere'] = async options =>
     (await import('../../app/shards/controller.ts')).runInShards(flags, settings, options, system);
   return { ...settings, runElsewhere };

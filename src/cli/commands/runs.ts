@@ -3,9 +3,9 @@ import type { Event } from '../../model/event.ts';
 import { durationText } from '../../app/report/duration.ts';
 import { EXIT } from '../../app/exit-codes.ts';
 import { eventsIn } from '../../engine/journal/events.ts';
-import { isAtWork } from '../../engine/journal/lock.ts';
-import { type KeptRun, keptRuns, runNamed, sittingsOf } from '../../engine/journal/read.ts';
-import { journalFolder } from '../../app/run/journal-settings.ts';
+import { isRunActive } from '../../engine/journal/lock.ts';
+import { type RecordedRun, recordedRuns, findRun, readInvocations } from '../../engine/journal/read.ts';
+import { journalDirectory } from '../../app/run/journal-settings.ts';
 import type { Options } from '../../app/settings/definitions/index.ts';
 import type { runsView } from '../../app/settings/definitions/run.ts';
 import type { ValuesOf } from '../../app/settings/option.ts';
@@ -18,8 +18,8 @@ type Search = ValuesOf<typeof runsView.options> & { readonly most: number };
 
 /** `kplay runs`. */
 export const listRuns = async (words: readonly string[], search: Search, { env, stdout, stderr }: System): Promise<number> => {
-  const found: (KeptRun & { readonly state: string })[] = [];
-  for (const run of keptRuns(journalFolder(env))) {
+  const found: (RecordedRun & { readonly state: string })[] = [];
+  for (const run of recordedRuns(journalDirectory(env))) {
     if (found.length === search.most || Date.parse(run.head.time) < Date.now() - (search.sinceMs ?? Infinity)) break;
     try {
       if (matches(run, words, search)) found.push({ ...run, state: await stateOf(run) });
@@ -30,18 +30,18 @@ export const listRuns = async (words: readonly string[], search: Search, { env, 
   }
   if (search.asJson) for (const run of found) stdout.write(`${JSON.stringify(summaryOf(run))}\n`);
   else if (found.length > 0) stdout.write(escapeControls(tableOf([HEADINGS, ...found.map(rowOf)])));
-  else stderr.write(`No such run in ${journalFolder(env)}.\n`);
+  else stderr.write(`No such run in ${journalDirectory(env)}.\n`);
   return 0;
 };
 
 const STATES: Readonly<Record<number, string>> = { 0: 'ok', [EXIT.refused]: 'stopped', [EXIT.interrupted]: 'interrupted' };
-const stateOf = async ({ head, end, isCut }: KeptRun): Promise<string> => {
+const stateOf = async ({ head, end, isTruncated }: RecordedRun): Promise<string> => {
   if (end) return STATES[end.exitCode] ?? 'failed';
-  return (await isAtWork(head.run)) ? 'running' : isCut ? 'unknown' : 'killed';
+  return (await isRunActive(head.run)) ? 'running' : isTruncated ? 'unknown' : 'killed';
 };
 
 /** Each word is in a playbook's path, or all the others are in one outcome: in its host, task, status or message. */
-const matches = (run: KeptRun, words: readonly string[], { host, failed, changed }: Search): boolean => {
+const matches = (run: RecordedRun, words: readonly string[], { host, failed, changed }: Search): boolean => {
   if (failed && run.end?.exitCode === 0) return false;
   const about = [run.head.run, run.head.user, ...run.head.playbooks].join('\n').toLowerCase();
   const others = words.map(word => word.toLowerCase()).filter(word => !about.includes(word));
@@ -52,16 +52,16 @@ const matches = (run: KeptRun, words: readonly string[], { host, failed, changed
     const text = [name, task.role, task.name, task.action, status, message, result['stderr'], ...changes.map(({ path }) => path)];
     return (!changed || status === 'changed') && others.every(word => text.join('\n').toLowerCase().includes(word));
   };
-  return sittingsOf(run).some(({ lines }) => [...eventsIn(lines)].some(fits));
+  return readInvocations(run).some(({ lines }) => [...eventsIn(lines)].some(fits));
 };
 
-const summaryOf = ({ path, head, end, state }: KeptRun & { readonly state: string }): object => {
+const summaryOf = ({ path, head, end, state }: RecordedRun & { readonly state: string }): object => {
   const { run, time, command, user, controller, cwd, playbooks, check, version } = head;
   return { run, time, state, command, user, controller, cwd, playbooks, check, version, ...end, type: undefined, path };
 };
 
 const HEADINGS = ['RUN', 'BEGUN (UTC)', 'STATE', 'TOOK', 'HOSTS', 'CHANGED', 'FAILED', 'PLAYBOOK'];
-const rowOf = ({ head, end, state }: KeptRun & { readonly state: string }): readonly string[] => [
+const rowOf = ({ head, end, state }: RecordedRun & { readonly state: string }): readonly string[] => [
   head.run,
   head.time.slice(0, 16).replace('T', ' '),
   state,
@@ -84,10 +84,10 @@ const tableOf = (rows: readonly (readonly string[])[]): string => {
 
 /** `kplay runs show`: the last sitting, which tells all that the ones before it did. */
 export const showRun = async (id: string | undefined, flags: Options & { readonly open?: boolean }, system: System): Promise<number> => {
-  const folder = journalFolder(system.env);
-  const [run] = id === undefined ? keptRuns(folder) : [runNamed(folder, id)];
+  const folder = journalDirectory(system.env);
+  const [run] = id === undefined ? recordedRuns(folder) : [findRun(folder, id)];
   if (!run) throw new KplayError('E_USAGE', `there is no run in ${folder}`);
-  const { head, lines } = sittingsOf(run).at(-1)!;
+  const { head, lines } = readInvocations(run).at(-1)!;
   const state = await stateOf(run);
   const page = flags.report ?? (flags.open ? run.path.replace(/\.ndjson$/, '.html') : undefined);
   const settings = viewSettings({ ...flags, ...(page !== undefined && { report: page }) }, system);

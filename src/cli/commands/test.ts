@@ -2,7 +2,8 @@ import { relative } from 'node:path';
 import { sweepLabs } from '../../lab/test-labs.ts';
 import { KplayError } from '../../model/errors.ts';
 import { type ScenarioResult, scenarioReport } from '../../app/scenario/report.ts';
-import { asKplayError, errorText, exitCodeOf } from '../../app/errors.ts';
+import { asKplayError, exitCodeOf } from '../../app/errors.ts';
+import { errorText } from '../../app/output/error-text.ts';
 import { type Config, loadConfig } from '../../app/settings/config.ts';
 import { connection } from '../../app/settings/definitions/hosts.ts';
 import type { Options } from '../../app/settings/definitions/index.ts';
@@ -11,7 +12,7 @@ import type { ValuesOf } from '../../app/settings/option.ts';
 import { hostSettings, semanticsOf } from '../../app/settings/settings.ts';
 import { readSource } from '../../app/output/read-source.ts';
 import { findScenarios } from '../../app/scenario/find.ts';
-import { runScenario, type Testing } from '../../app/scenario/run.ts';
+import { runScenario, type TestContext } from '../../app/scenario/run.ts';
 import type { Scenario } from '../../app/scenario/scenario.ts';
 import { listenForInterruption } from '../../app/signals.ts';
 import type { System } from '../../app/system.ts';
@@ -55,13 +56,13 @@ export const testScenarios = async (names: readonly string[], typed: TestFlags, 
 };
 
 /** An error of one scenario does not keep the others from running. */
-const resultOf = async (scenario: Scenario, testing: Testing): Promise<ScenarioResult> => {
+const resultOf = async (scenario: Scenario, context: TestContext): Promise<ScenarioResult> => {
   const startedAt = performance.now();
-  const result = await runScenario(scenario, testing).catch((thrown: unknown) => {
+  const result = await runScenario(scenario, context).catch((thrown: unknown) => {
     const error = asKplayError(thrown);
     // Whatever failed then, failed for that.
-    testing.signal.throwIfAborted();
-    testing.system.stderr.write(escapeControls(errorText(error, readSource)));
+    context.signal.throwIfAborted();
+    context.system.stderr.write(escapeControls(errorText(error, readSource)));
     return { exitCode: exitCodeOf(error), problem: error.message, tasks: [] };
   });
   return { ...result, name: scenario.name, durationMs: performance.now() - startedAt };

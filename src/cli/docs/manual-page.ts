@@ -1,4 +1,4 @@
-import type { CommandDefinition } from '../command-tree/index.ts';
+import type { CommandDefinition } from '../command.ts';
 import { argumentsOf, commandName, type Flag, flagsOf, type Placeholder } from '../usage.ts';
 import { OPTIONS } from '../../app/settings/definitions/index.ts';
 import type { Option } from '../../app/settings/option.ts';

@@ -9,7 +9,7 @@ import type { System } from '../../app/system.ts';
 import type { ModulePage } from './module-arguments.ts';
 
 /** What a module that others wrote says of itself. Undefined where there is none of this name, or it says nothing. */
-export const foreignDocs = (
+export const thirdPartyDocs = (
   name: string,
   { collectionsPath, ansiblePython }: Pick<Settings, 'collectionsPath' | 'ansiblePython'>,
   { env }: Pick<System, 'env'>,

@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
-import type { CommandDefinition } from '../command-tree/index.ts';
+import type { CommandDefinition } from '../command.ts';
 import { manualPage } from '../docs/manual-page.ts';
 import { KplayError } from '../../model/errors.ts';
 import { EXIT } from '../../app/exit-codes.ts';

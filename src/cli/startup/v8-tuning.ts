@@ -22,7 +22,7 @@ const PATIENT: Tuning = {
 };
 const PATIENT_VERSION = '13.6.';
 
-/** Until it is disposed of: a keeper runs one playbook after another, and V8 refuses code that was cached under other flags (code-cache.ts). */
+/** Until it is disposed of: a daemon runs one playbook after another, and V8 refuses code that was cached under other flags (code-cache.ts). */
 export const tuneV8 = (hostCount: number): Disposable | undefined => {
   const tuning = hostCount >= MANY_HOSTS ? FRUGAL : process.versions.v8.startsWith(PATIENT_VERSION) ? PATIENT : undefined;
   if (tuning === undefined) return undefined;

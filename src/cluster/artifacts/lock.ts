@@ -1,10 +1,8 @@
-import { randomUUID } from 'node:crypto';
-import { renameSync, rmSync, writeFileSync } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
 import * as z from 'zod';
 import { readFileSync } from '../../model/files/reads.ts';
 import { KplayError } from '../../model/errors.ts';
 import { type ImageReference, isDigest } from './reference.ts';
+import { writeAtomically } from '../../model/files/replace-file.ts';
 
 /** What was resolved once, and is installed from then on. Keys are upstream's names, whichever mirror answered. */
 export interface Lock {
@@ -75,12 +73,9 @@ export const addToLock = (path: string, more: Lock): void => {
   const old = readLock(path);
   const lock = extendLock(old ?? EMPTY_LOCK, more);
   if (old !== undefined && entriesOf(old).length === entriesOf(lock).length) return;
-  const temporary = join(dirname(path), `.${basename(path)}.${randomUUID()}`);
   try {
-    writeFileSync(temporary, formatLock(lock), { flush: true });
-    renameSync(temporary, path);
+    writeAtomically(path, formatLock(lock));
   } catch (cause) {
-    rmSync(temporary, { force: true });
     throw new KplayError('E_FILE', `cannot write the lock file ${path}: ${(cause as Error).message}`, {
       hint: 'set artifact_lock to a path in a writable directory',
       cause,

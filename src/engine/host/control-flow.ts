@@ -1,10 +1,10 @@
-import type { Setback } from '../journal/entry.ts';
+import type { FailureSpan } from '../journal/entry.ts';
 
 /** A task failed on this host: the block's rescue may catch it. `fatal`: if none does, no later batch or play may start. */
 export class HostFailed extends Error {
   readonly fatal: boolean;
   /** Where a resumed run is to go on, should nothing catch it. Set by the blocks that it leaves. */
-  setback: Setback | undefined;
+  setback: FailureSpan | undefined;
   constructor(message: string | undefined, fatal = false) {
     super(message);
     this.fatal = fatal;

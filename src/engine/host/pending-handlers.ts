@@ -4,9 +4,9 @@ import type { Source } from '../../model/source.ts';
 import type { Play, Task } from '../../ansible/playbook/types.ts';
 import { SpeculationRejected } from '../../ansible/template/io.ts';
 import { digest, writtenOf } from '../journal/digest.ts';
-import type { Ending, Notification } from '../journal/entry.ts';
+import type { StepResult, Notification } from '../journal/entry.ts';
 import type { ActWatcher, Journal } from '../journal/journal.ts';
-import type { PastNotification } from '../journal/history.ts';
+import type { RecordedNotification } from '../journal/history.ts';
 import type { HostState } from '../task/host-state.ts';
 import type { Result } from '../task/result/result.ts';
 import type { Batch } from './batch.ts';
@@ -29,7 +29,7 @@ export class PendingHandlers implements ActWatcher {
   #flushes = 0;
   #acts = 0;
   /** What the current flush takes over. */
-  #due: ReadonlyMap<Task, readonly PastNotification[]> = new Map();
+  #due: ReadonlyMap<Task, readonly RecordedNotification[]> = new Map();
   /** Handlers that ran for an earlier sitting before the replay came to their notification. */
   readonly #ranEarly = new Set<string>();
 
@@ -45,7 +45,7 @@ export class PendingHandlers implements ActWatcher {
     if (task.notify.length === 0 || this.#tentative.has(task.at) || task.changedWhen?.some(({ value }) => value === false)) return;
     this.#tentative.set(task.at, { written: this.#write(task), hasChanged: false });
   }
-  ended({ at }: Task, { changed, failed }: Ending, hasActed: boolean): void {
+  ended({ at }: Task, { changed, failed }: StepResult, hasActed: boolean): void {
     const tentative = this.#tentative.get(at);
     if (tentative && changed && !failed) tentative.hasChanged = true;
     else if (tentative?.hasChanged === false && hasActed) this.#withdraw(at);
@@ -133,7 +133,7 @@ export class PendingHandlers implements ActWatcher {
   }
 
   /** By handler, the notifications of earlier sittings that are for this play, or for one that is not to come. */
-  #inherited(isWanted: (notification: Notification) => boolean): ReadonlyMap<Task, readonly PastNotification[]> {
+  #inherited(isWanted: (notification: Notification) => boolean): ReadonlyMap<Task, readonly RecordedNotification[]> {
     const all = [...(this.#journal.resumed?.past.notifications.values() ?? [])].filter(one => one.on === this.#host.name && isWanted(one));
     // Gates and rollbacks have a label.
     if (all.length === 0 || this.#batch.label !== '') return new Map();
@@ -152,8 +152,8 @@ export class PendingHandlers implements ActWatcher {
   /** It stays the same when other plays are added or removed. */
   #playDigest(index = this.#batch.number - 1): string {
     const plays = this.#plays();
-    const namesakes = plays.slice(0, index).filter(({ name }) => name === plays[index]?.name);
-    return digest([plays[index]?.name, namesakes.length], this.#journal.secrets);
+    const variants = plays.slice(0, index).filter(({ name }) => name === plays[index]?.name);
+    return digest([plays[index]?.name, variants.length], this.#journal.secrets);
   }
   #digestOf(handler: Task): string {
     const name = nameOf(this.#batch, this.#host, handler);

@@ -1,10 +1,10 @@
-import type { Setback } from '../journal/entry.ts';
+import type { FailureSpan } from '../journal/entry.ts';
 import type { Journal } from '../journal/journal.ts';
 import type { HostState } from '../task/host-state.ts';
 
 /** A failure within a block, and how many changes the host had made by then. */
 export interface Stumble {
-  readonly setback: Setback;
+  readonly setback: FailureSpan;
   readonly changes: number;
 }
 
@@ -26,14 +26,14 @@ export class Trail {
     this.#taskBegan = this.steps;
   }
   /** At the task that the host has come to, unless an inner block knows better. */
-  stumble(inner?: Setback): Stumble {
+  stumble(inner?: FailureSpan): Stumble {
     return { setback: inner ?? { from: this.#taskBegan, to: this.steps }, changes: this.#host.counts.changed };
   }
   /** A rescue or an `always` that has changed something may have undone all of its block. */
-  behindBlock({ setback, changes }: Stumble, blockBegan: number): Setback {
+  behindBlock({ setback, changes }: Stumble, blockBegan: number): FailureSpan {
     return this.#host.counts.changed > changes ? { ...setback, undone: blockBegan } : setback;
   }
   end(setback = this.stumble().setback): void {
-    this.#journal?.setBack(this.#host.name, setback);
+    this.#journal?.recordFailure(this.#host.name, setback);
   }
 }

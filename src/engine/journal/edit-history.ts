@@ -1,7 +1,7 @@
-import type { Ending, StepName } from './entry.ts';
+import type { StepResult, StepName } from './entry.ts';
 
 /** The edits of files that earlier sittings may have made, each with a digest of the content that it was to leave. */
-export class PastEdits {
+export class EditHistory {
   /** By edit and host, oldest first. */
   readonly #made = new Map<string, string[]>();
   /** While a sitting is read: by host, those whose step has not ended. */
@@ -11,12 +11,12 @@ export class PastEdits {
     const ofHost = this.#unanswered.get(host) ?? new Map<string, string[]>();
     this.#unanswered.set(host, ofHost.set(edit, [...(ofHost.get(edit) ?? []), after]));
   }
-  ended({ host, edit }: StepName, { failed }: Ending): void {
+  ended({ host, edit }: StepName, { failed }: StepResult): void {
     // A failed edit writes nothing, and ends its chain.
     if (failed) this.#unanswered.delete(host);
     else if (edit !== undefined) this.#keep(host, edit);
   }
-  endSitting(): void {
+  endInvocation(): void {
     for (const [host, edits] of this.#unanswered) for (const edit of edits.keys()) this.#keep(host, edit);
   }
   #keep(host: string, edit: string): void {

@@ -32,7 +32,7 @@ export interface Notification {
 }
 
 /** How a step ended. */
-export interface Ending {
+export interface StepResult {
   readonly changed?: true;
   readonly failed?: true;
   readonly skipped?: true;
@@ -43,7 +43,7 @@ export interface Ending {
 }
 
 /** A host has failed for good. Numbers count its steps since the run was begun or last resumed. */
-export interface Setback {
+export interface FailureSpan {
   /** The first step of the task that failed, and the first one behind it. */
   readonly from: number;
   readonly to: number;
@@ -60,7 +60,7 @@ export type Entry =
   | ({ readonly type: 'retry' } & StepName)
   | ({ readonly type: 'permit'; readonly permit: OwedPermit } & StepName)
   /** Without `ended` nothing new is known: it was replayed, the host was not reached, or a guard refused. */
-  | ({ readonly type: 'step'; readonly ended?: Ending } & StepName)
+  | ({ readonly type: 'step'; readonly ended?: StepResult } & StepName)
   /** An act of a task is sent before that task's turn. */
   | { readonly type: 'ahead'; readonly host: string; readonly task: string }
   /** An edit is about to be sent, in its turn or ahead of it. `after`: a keyed digest of the content that it writes; empty if none. */
@@ -70,7 +70,7 @@ export type Entry =
   /** The handler has run, or the task has changed nothing after all. */
   | { readonly type: 'handled'; readonly ids: readonly number[] }
   | { readonly type: 'healthy'; readonly guard: string; readonly on: string }
-  | ({ readonly type: 'setback'; readonly host: string } & Setback);
+  | ({ readonly type: 'setback'; readonly host: string } & FailureSpan);
 
 /** Where entries go. None of this throws: a run goes on without its journal. */
 export interface EntrySink {

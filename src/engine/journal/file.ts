@@ -5,7 +5,7 @@ import { makeDirectory } from '../../model/files/make-directory.ts';
 import type { EntrySink } from './entry.ts';
 import { MODE } from './format.ts';
 
-const MOST_UNWRITTEN = 1 << 16;
+const MAX_BUFFERED = 1 << 16;
 
 /** Appends lines of JSON, many in one write. Where that fails it warns once, and does no more. */
 export class JournalFile implements EntrySink {
@@ -22,7 +22,7 @@ export class JournalFile implements EntrySink {
     this.#path = path;
     this.#warn = warn;
     makeDirectory(dirname(path), 0o700);
-    this.#file = openSync(path, isNew ? 'wx' : 'a', MODE.whole);
+    this.#file = openSync(path, isNew ? 'wx' : 'a', MODE.complete);
     // The last line may be torn.
     this.#unwritten = isNew ? '' : '\n';
   }
@@ -30,7 +30,7 @@ export class JournalFile implements EntrySink {
   write(line: object): void {
     if (this.#file === undefined) return;
     this.#unwritten += `${JSON.stringify(line)}\n`;
-    if (this.#unwritten.length > MOST_UNWRITTEN) this.flush();
+    if (this.#unwritten.length > MAX_BUFFERED) this.flush();
     else this.#later ??= setImmediate(() => this.flush());
   }
   flush(): void {
@@ -65,7 +65,7 @@ export class JournalFile implements EntrySink {
     this.#file = undefined;
     let outlook = 'cannot be resumed';
     try {
-      fchmodSync(file, MODE.cut);
+      fchmodSync(file, MODE.truncated);
       closeSync(file);
     } catch {
       outlook = 'must not be resumed';

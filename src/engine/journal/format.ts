@@ -1,5 +1,3 @@
-import type { Options } from '../../app/settings/definitions/index.ts';
-
 /** Later versions of kplay read this one; docs/guides/resume-a-run.md. */
 export const FORMAT = 1;
 
@@ -19,7 +17,7 @@ export interface Head {
   readonly playbooks: readonly string[];
   readonly check: boolean;
   /** What a resumed run takes over from the command line. */
-  readonly flags: Options;
+  readonly flags: Readonly<Record<string, unknown>>;
   /** Names of the variables of `-e`, where `flags` cannot give them again. */
   readonly extraNames: readonly string[];
 }
@@ -36,4 +34,4 @@ export interface End {
 }
 
 /** A journal that could not be written to its end is made read-only, which needs no room on its disk. */
-export const MODE = { whole: 0o600, cut: 0o400 } as const;
+export const MODE = { complete: 0o600, truncated: 0o400 } as const;

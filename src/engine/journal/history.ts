@@ -1,9 +1,9 @@
 import type { OwedPermit } from '../../cluster/guard/permit-types.ts';
-import type { Ending, Entry, Notification, Setback, StepName } from './entry.ts';
-import { PastEdits } from './edit-history.ts';
+import type { StepResult, Entry, Notification, FailureSpan, StepName } from './entry.ts';
+import { EditHistory } from './edit-history.ts';
 
 /** One go at a run: its first, or one by `--resume`. */
-export interface Sitting {
+export interface Invocation {
   readonly entries: Iterable<Entry>;
   /** It came to its end, so what failed in it is tried again. Otherwise it is first finished as it was going. */
   readonly isFinished: boolean;
@@ -12,9 +12,9 @@ export interface Sitting {
 }
 
 /** What is known of a step. */
-export interface PastStep {
+export interface RecordedStep {
   readonly command: string | undefined;
-  ended?: Ending | undefined;
+  ended?: StepResult | undefined;
   /** `failed`: it is to be tried again. `stale`: what it did or saw may hold no more. */
   redo?: 'failed' | 'stale' | undefined;
   /** An act of it was sent, and no answer is known. */
@@ -31,32 +31,32 @@ export interface PastStep {
 }
 
 /** `at`: the number of its entry. */
-export type PastNotification = Notification & { readonly at: number };
+export type RecordedNotification = Notification & { readonly at: number };
 
 /** What a run had done when it is resumed. Steps are taken from it as hosts come to them. */
-export class Past {
-  readonly edits = new PastEdits();
+export class RunHistory {
+  readonly edits = new EditHistory();
   /** Those whose handlers have yet to run, by id. */
-  readonly notifications = new Map<number, PastNotification>();
+  readonly notifications = new Map<number, RecordedNotification>();
   /** The highest id of a notification. */
   lastId = 0;
   #entries = 0;
   /** By host, or `ONCE`, then by key. */
-  readonly #steps = new Map<string, Map<string, PastStep[]>>();
+  readonly #steps = new Map<string, Map<string, RecordedStep[]>>();
   readonly #changedIn = new Map<string, number>();
   /** Commands that the user has recognised in a task with other arguments. */
-  readonly #namesakes = new Set<PastStep>();
+  readonly #variants = new Set<RecordedStep>();
   readonly #ahead = new Set<string>();
-  readonly #owed = new Map<string, { readonly host: string; readonly step: PastStep; readonly permit: OwedPermit }>();
+  readonly #owed = new Map<string, { readonly host: string; readonly step: RecordedStep; readonly permit: OwedPermit }>();
 
-  constructor(sittings: readonly Sitting[]) {
-    for (const [index, sitting] of sittings.entries()) this.#read(sitting, index + 1);
+  constructor(invocations: readonly Invocation[]) {
+    for (const [index, invocation] of invocations.entries()) this.#read(invocation, index + 1);
   }
 
-  #read({ entries, isFinished, mayLackEnd }: Sitting, number: number): void {
-    const met = new Map<PastStep[], number>();
-    const inOrder = new Map<string, PastStep[]>();
-    const unsure = new Set<PastStep>();
+  #read({ entries, isFinished, mayLackEnd }: Invocation, number: number): void {
+    const met = new Map<RecordedStep[], number>();
+    const inOrder = new Map<string, RecordedStep[]>();
+    const unsure = new Set<RecordedStep>();
     for (const entry of entries) {
       const at = (this.#entries += 1);
       if (entry.type === 'ahead') this.#ahead.add(`${entry.task} ${entry.host}`);
@@ -65,7 +65,7 @@ export class Past {
       else if (entry.type === 'handled') for (const id of entry.ids) this.notifications.delete(id);
       else if (entry.type === 'healthy') this.settle(entry);
       else if (entry.type === 'setback') {
-        if (isFinished) setBack(inOrder.get(entry.host) ?? [], entry);
+        if (isFinished) markForRetry(inOrder.get(entry.host) ?? [], entry);
       } else {
         const equal = this.#equalTo(entry);
         const index = met.get(equal) ?? 0;
@@ -85,11 +85,11 @@ export class Past {
         }
       }
     }
-    this.edits.endSitting();
+    this.edits.endInvocation();
     if (mayLackEnd) for (const step of unsure) sent(step, number);
   }
-  #equalTo(name: StepName): PastStep[] {
-    const ofHost = this.#steps.get(ownerOf(name)) ?? new Map<string, PastStep[]>();
+  #equalTo(name: StepName): RecordedStep[] {
+    const ofHost = this.#steps.get(ownerOf(name)) ?? new Map<string, RecordedStep[]>();
     const equal = ofHost.get(name.key) ?? [];
     this.#steps.set(ownerOf(name), ofHost.set(name.key, equal));
     return equal;
@@ -98,7 +98,7 @@ export class Past {
   has(name: StepName): boolean {
     return this.#steps.get(ownerOf(name))?.has(name.key) === true;
   }
-  take(name: StepName): PastStep | undefined {
+  take(name: StepName): RecordedStep | undefined {
     const ofHost = this.#steps.get(ownerOf(name));
     const equal = ofHost?.get(name.key);
     if (equal?.length === 1) ofHost!.delete(name.key);
@@ -111,23 +111,24 @@ export class Past {
     return this.#changedIn.get(host) ?? 0;
   }
   /** Has the task of this command sent another one, to which the host has not come? Then this may be the same with other arguments. */
-  hasNamesake(name: StepName): boolean {
-    return this.#namesakeOf(name) !== undefined;
+  hasVariant(name: StepName): boolean {
+    return this.#variantOf(name) !== undefined;
   }
   /** The command was taken as done, so its namesake is accounted for. If it runs, it may be a new one, and the namesake may yet come. */
-  takeNamesake(name: StepName): void {
-    const namesake = this.#namesakeOf(name);
-    if (namesake) this.#namesakes.add(namesake);
+  takeVariant(name: StepName): void {
+    const variant = this.#variantOf(name);
+    if (variant) this.#variants.add(variant);
   }
-  #namesakeOf(name: StepName): PastStep | undefined {
-    const isIt = (step: PastStep): boolean => step.command === name.command && step.actedIn > 0 && !step.redo && !this.#namesakes.has(step);
+  #variantOf(name: StepName): RecordedStep | undefined {
+    const isIt = (step: RecordedStep): boolean =>
+      step.command === name.command && step.actedIn > 0 && !step.redo && !this.#variants.has(step);
     return this.#left(ownerOf(name)).find(isIt);
   }
   /** Is something left that the host has done? */
   hasMore(host: string): boolean {
     return this.#left(host).some(step => step.ended && !step.redo);
   }
-  #left(owner: string): readonly PastStep[] {
+  #left(owner: string): readonly RecordedStep[] {
     return [...(this.#steps.get(owner)?.values() ?? [])].flat();
   }
   hasSentAhead(host: string, task: string): boolean {
@@ -135,7 +136,7 @@ export class Past {
   }
 
   /** Permits whose hosts were not seen healthy afterwards: all, or those that a host or one of its steps got. */
-  owed(by?: string | PastStep): readonly OwedPermit[] {
+  owed(by?: string | RecordedStep): readonly OwedPermit[] {
     return [...this.#owed.values()].filter(({ host, step }) => by === undefined || by === host || by === step).map(({ permit }) => permit);
   }
   settle(permit: Pick<OwedPermit, 'guard' | 'on'>): void {
@@ -148,16 +149,16 @@ const ONCE = '';
 const ownerOf = ({ host, once }: StepName): string => (once ? ONCE : host);
 const nameOf = ({ guard, on }: Pick<OwedPermit, 'guard' | 'on'>): string => `${guard}@${on}`;
 
-const sent = (step: PastStep, actedIn: number): void =>
+const sent = (step: RecordedStep, actedIn: number): void =>
   void Object.assign(step, { ended: undefined, redo: undefined, isOpen: true, hasChanged: true, actedIn });
-const ended = (step: PastStep, ending: Ending, endedIn: number, endedAt: number): void => {
+const ended = (step: RecordedStep, ending: StepResult, endedIn: number, endedAt: number): void => {
   // An act that failed may have done a part of its work.
   const hasChanged = ending.changed === true || (ending.failed === true && step.hasChanged);
   Object.assign(step, { ended: ending, redo: undefined, isOpen: false, hasChanged, attempts: 0, endedIn, endedAt });
 };
 
 /** Marks what a host has to do again. What it did behind the failure, it did because of it. */
-const setBack = (steps: readonly PastStep[], { from, to, undone = to }: Setback): void => {
+const markForRetry = (steps: readonly RecordedStep[], { from, to, undone = to }: FailureSpan): void => {
   const failed = steps.slice(from, to).filter(step => step.ended?.failed);
   for (const step of failed) step.redo = 'failed';
   for (const step of steps.slice(undone)) step.redo ??= 'stale';

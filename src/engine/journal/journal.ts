@@ -1,22 +1,22 @@
 import type { OwedPermit, PermitLedger } from '../../cluster/guard/permit-types.ts';
 import type { Task } from '../../ansible/playbook/types.ts';
 import { digest, keyedDigest, writtenOf } from './digest.ts';
-import type { Ending, EntrySink, Notification, Setback, StepName } from './entry.ts';
-import type { Past } from './history.ts';
-import type { Questions } from './rerun-prompts.ts';
+import type { StepResult, EntrySink, Notification, FailureSpan, StepName } from './entry.ts';
+import type { RunHistory } from './history.ts';
+import type { RerunPrompts } from './rerun-prompts.ts';
 import type { Secrets } from '../../model/secrets.ts';
 
 /** What a resumed run has beside its journal. */
 export interface Resumed {
-  readonly past: Past;
-  readonly questions: Questions;
+  readonly past: RunHistory;
+  readonly questions: RerunPrompts;
 }
 
 /** Learns of a host's acts before the journal is flushed, so what it writes is there in time. */
 export interface ActWatcher {
   acting(task: Task): void;
   /** A step has ended with an answer. */
-  ended(task: Task, ending: Ending, hasActed: boolean): void;
+  ended(task: Task, ending: StepResult, hasActed: boolean): void;
   /** While a handler runs that an earlier sitting left pending: the number of that entry. */
   readonly notifiedAt: number | undefined;
 }
@@ -95,7 +95,7 @@ export class Journal implements PermitLedger {
     this.#sink.write({ type: 'retry', ...name });
     this.#sink.flush();
   }
-  end(name: StepName, ended?: Ending): void {
+  end(name: StepName, ended?: StepResult): void {
     const progress = this.#of(name.host);
     const hasActed = this.hasActed(name.host);
     if (ended && progress.current) progress.watcher?.ended(progress.current.task, ended, hasActed);
@@ -105,7 +105,7 @@ export class Journal implements PermitLedger {
     this.#sink.write({ type: 'step', ...name, ...(ended && { ended }) });
     if (hasActed && name.command !== undefined) this.#sink.flush();
   }
-  setBack(host: string, setback: Setback): void {
+  recordFailure(host: string, setback: FailureSpan): void {
     this.#sink.write({ type: 'setback', host, ...setback });
   }
 

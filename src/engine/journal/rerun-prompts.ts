@@ -3,7 +3,7 @@ import pLimit from 'p-limit';
 import type { Event, TaskInfo, Untimed } from '../../model/event.ts';
 
 /** Why a command is not simply run, nor simply passed over. */
-export const DOUBTS = {
+export const RERUN_REASONS = {
   open: 'was sent, and nobody saw how it ended',
   hidden: 'has run, but its result is needed and is not in the journal',
   stale: 'has run, but what it did or saw may not hold since the failure',
@@ -11,19 +11,19 @@ export const DOUBTS = {
   changed: 'has run with other arguments',
   edited: 'was sent before, and would edit its file a second time',
 } as const;
-export type Doubt = keyof typeof DOUBTS;
+export type RerunReason = keyof typeof RERUN_REASONS;
 
 export interface Question {
   readonly host: string;
   readonly task: TaskInfo;
-  readonly doubt: Doubt;
+  readonly reason: RerunReason;
 }
 export type Answer = 'again' | 'done';
 
 /** Ends a resumed run. It is no failure of a task, so no rescue catches it. */
-export class Unanswered extends Error {}
+export class RerunUndecided extends Error {}
 
-interface Asking {
+interface PromptOptions {
   readonly run: string;
   /** From the command line: `FILE:LINE`, or `FILE:LINE@HOST`. */
   readonly answers: Readonly<Record<Answer, readonly string[]>>;
@@ -31,18 +31,18 @@ interface Asking {
   readonly ask?: ((question: string) => Promise<string>) | undefined;
 }
 
-const MOST_HOSTS = 10;
+const MAX_HOSTS_SHOWN = 10;
 const LETTERS: Readonly<Record<string, Answer>> = { a: 'again', d: 'done' };
 
 /** Finds out from the user whether a command is to run again. */
-export class Questions {
-  readonly #asking: Asking;
+export class RerunPrompts {
+  readonly #options: PromptOptions;
   readonly #inTurn = pLimit(1);
   /** What was typed for all hosts of a task, by its id. */
   readonly #forAll = new Map<number, Answer>();
   readonly #unanswered: Question[] = [];
-  constructor(asking: Asking) {
-    this.#asking = asking;
+  constructor(options: PromptOptions) {
+    this.#options = options;
   }
 
   /** Throws Unanswered. */
@@ -50,24 +50,24 @@ export class Questions {
     const answer = this.#given(question) ?? (await this.#inTurn(() => this.#typed(question)));
     if (answer) return answer;
     this.#unanswered.push(question);
-    throw new Unanswered();
+    throw new RerunUndecided();
   }
 
   /** What names the host beats what does not. */
   #given({ host, task: { at } }: Question): Answer | undefined {
     for (const whose of [`@${host}`, ''])
       for (const answer of ['done', 'again'] as const)
-        if (this.#asking.answers[answer].some(given => `${at.file}:${at.line}${whose}`.endsWith(`/${given.replace(/^\.?\//, '')}`)))
+        if (this.#options.answers[answer].some(given => `${at.file}:${at.line}${whose}`.endsWith(`/${given.replace(/^\.?\//, '')}`)))
           return answer;
     return undefined;
   }
 
-  async #typed({ host, task, doubt }: Question): Promise<Answer | undefined> {
-    const { ask } = this.#asking;
+  async #typed({ host, task, reason }: Question): Promise<Answer | undefined> {
+    const { ask } = this.#options;
     if (!ask || this.#unanswered.length > 0) return undefined;
     while (!this.#forAll.has(task.id)) {
       const choices = 'Run it (a)gain, take it as (d)one, the same for all hosts (A, D), or (s)top? ';
-      const typed = (await ask(`${host}: ${titleOf(task)} ${DOUBTS[doubt]}.\n${choices}`)).trim();
+      const typed = (await ask(`${host}: ${titleOf(task)} ${RERUN_REASONS[reason]}.\n${choices}`)).trim();
       if (['s', 'stop', ''].includes(typed)) return undefined;
       if (/^(?:a|again|d|done)$/.test(typed)) return LETTERS[typed[0]!];
       if (/^[AD]$/.test(typed)) this.#forAll.set(task.id, LETTERS[typed.toLowerCase()]!);
@@ -78,16 +78,18 @@ export class Questions {
   /** The questions that are open, and how to answer them. */
   stopped(): Untimed<Event> {
     const { task: first, host } = this.#unanswered[0]!;
-    const lines = [...Map.groupBy(this.#unanswered, ({ task, doubt }) => `${titleOf(task)} ${DOUBTS[doubt]}`)].map(([text, asked]) => {
-      const more = asked.length > MOST_HOSTS ? [`${asked.length - MOST_HOSTS} more`] : [];
-      return `${[...asked.slice(0, MOST_HOSTS).map(one => one.host), ...more].join(', ')}: ${text}`;
-    });
+    const lines = [...Map.groupBy(this.#unanswered, ({ task, reason }) => `${titleOf(task)} ${RERUN_REASONS[reason]}`)].map(
+      ([text, asked]) => {
+        const more = asked.length > MAX_HOSTS_SHOWN ? [`${asked.length - MAX_HOSTS_SHOWN} more`] : [];
+        return `${[...asked.slice(0, MAX_HOSTS_SHOWN).map(one => one.host), ...more].join(', ')}: ${text}`;
+      },
+    );
     const place = placeOf(first);
     return {
       type: 'stopped',
       message: 'no command is run a second time unless you say so',
       detail: lines.join('\n'),
-      hint: `look at the host, then: kplay run --resume ${this.#asking.run} with --run-again ${place} or --take-as-done ${place} (${place}@${host} for one host)`,
+      hint: `look at the host, then: kplay run --resume ${this.#options.run} with --run-again ${place} or --take-as-done ${place} (${place}@${host} for one host)`,
       at: first.at,
     };
   }

@@ -89,7 +89,7 @@ const rollBatch = async (playRun: PlayRun, rolling: Rolling, place: Place): Prom
   const started = batch.filter(({ name }) => begun.has(name));
   const rollback = check ? undefined : await rollBack(playRun, rolling, started, failures);
   if (rolling.rollback.length > 0)
-    for (const [index, { name }] of batch.entries()) journal?.setBack(name, { from: 0, to: 0, undone: began[index]! });
+    for (const [index, { name }] of batch.entries()) journal?.recordFailure(name, { from: 0, to: 0, undone: began[index]! });
   const whole = { done: namesOf(place.before), untouched: namesOf(place.after) };
   throw afterRollback(rolling, { ...whole, failures, rollback, batch: namesOf(batch) });
 };

@@ -9,7 +9,7 @@ import { ObservationCache } from '../remote/observation-cache.ts';
 import { listenForStats } from './custom-stats.ts';
 import { runPlay } from './play.ts';
 import { startingAt } from './start-at.ts';
-import { Unanswered } from '../journal/rerun-prompts.ts';
+import { RerunUndecided } from '../journal/rerun-prompts.ts';
 import { LOOK_AHEAD_POLICY } from '../look-ahead-policy.ts';
 import type { RunOptions } from '../settings.ts';
 import { Targets } from '../remote/targets.ts';
@@ -80,7 +80,7 @@ const cutBy = (error: unknown, { signal, journal }: RunOptions): Cut | undefined
   const known = error instanceof KplayError ? error : undefined;
   const stopped = known?.code === 'E_ROLLING' ? told(known) : undefined;
   if (signal.aborted || known?.code === 'E_INTERRUPTED') return { exitCode: EXIT.interrupted, stopped };
-  if (error instanceof Unanswered) return { exitCode: EXIT.unanswered, stopped: journal?.resumed?.questions.stopped() };
+  if (error instanceof RerunUndecided) return { exitCode: EXIT.unanswered, stopped: journal?.resumed?.questions.stopped() };
   return stopped && { exitCode: EXIT.failed, stopped };
 };
 

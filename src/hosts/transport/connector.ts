@@ -4,8 +4,7 @@ import { setImmediate } from 'node:timers/promises';
 import { unlessAborted } from '../../model/abort.ts';
 import type { Clock } from '../../model/clock.ts';
 import type { Address, Connection, Connector } from '../../model/session.ts';
-import { type KeeperClient, SocketKeeperClient } from '../../app/daemon/connections/client.ts';
-import type { KeeperLocation } from '../../app/daemon/connections/location.ts';
+import type { CreateDaemonClient } from './daemon-client.ts';
 import { connectLocal } from './local.ts';
 import { interrupted } from './shell/shell.ts';
 import { parseSshArgs } from './ssh-config/args.ts';
@@ -34,7 +33,7 @@ export interface ConnectorOptions {
   /** The time between keepalives. Three unanswered ones end the connection; 0 sends none. A host's ServerAliveInterval takes precedence. */
   readonly keepaliveMs: number;
   readonly askPassphrase?: AskPassphrase;
-  readonly keeper?: KeeperOptions;
+  readonly daemon?: DaemonOptions;
   readonly tell?: Tell;
   /** What `~` means. */
   readonly home?: string;
@@ -42,27 +41,21 @@ export interface ConnectorOptions {
   readonly env?: Readonly<Record<string, string | undefined>>;
 }
 
-/** For connections that are kept for the next run, by a process of their own. */
-interface KeeperOptions {
-  readonly location: () => KeeperLocation;
+/** Persistent connections. */
+interface DaemonOptions {
+  readonly createClient: CreateDaemonClient;
   /** How long to keep connections after their last use; 0 keeps none. By default, ControlPersist of each address decides. */
   readonly keepMs?: number;
-  /** Called once if connections cannot be kept. */
-  readonly warn: (message: string) => void;
-  /** Set in the keeper itself, which keeps connections in its own process. */
-  readonly createClient?: (askPassphrase: AskPassphrase | undefined) => KeeperClient;
 }
 
 /** Connects to the hosts of a run, and holds what their connections share: keys, known_hosts, jump hosts. */
 export const connector = (options: ConnectorOptions): Connector => {
-  const { clock, home = homedir(), env = process.env, sshConfigFile, askPassphrase, keeper, tell } = options;
+  const { clock, home = homedir(), env = process.env, sshConfigFile, askPassphrase, daemon, tell } = options;
   const hostKeys = new HostKeys();
   const jumpLogins = new JumpLogins();
   let routeOptions: RouteOptions | undefined;
   let loginContext: Promise<LoginContext> | undefined;
-  const keeperClient: KeeperClient | undefined =
-    keeper &&
-    (keeper.createClient?.(askPassphrase) ?? new SocketKeeperClient({ clock, ...keeper, ...(askPassphrase && { askPassphrase }) }));
+  const daemonClient = daemon?.createClient(askPassphrase);
 
   // ssh2 takes long to load. It is never loaded for --help, and only after the TCP connections to the first hosts were started.
   const loadSsh2 = async (): Promise<LoginContext> => {
@@ -87,10 +80,10 @@ export const connector = (options: ConnectorOptions): Connector => {
     const needCertificate = await Promise.all(hops.map(hop => hostKeys.needsCertificate(hop.identity)));
     // ssh2 cannot check host certificates; the system's ssh can.
     if (needCertificate.includes(true) || hops.some(({ needsSsh }) => needsSsh)) return connectOpenssh(address, options);
-    const keepMs = keeper?.keepMs ?? controlPersistOf(address);
-    // A ProxyCommand may depend on this run's environment, which the keeper does not have.
+    const keepMs = daemon?.keepMs ?? controlPersistOf(address);
+    // A ProxyCommand may depend on this run's environment, which the daemon does not have.
     const canKeep = keepMs > 0 && route.proxyCommand === undefined;
-    const kept = canKeep ? await keeperClient?.connect(route, keepMs, signal) : undefined;
+    const kept = canKeep ? await daemonClient?.connect(route, keepMs, signal) : undefined;
     if (kept) return kept;
     using early = preconnect(route);
     return await connectSsh(route, jumpLogins, await (loginContext ??= loadSsh2()), signal, early?.dial);

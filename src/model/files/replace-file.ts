@@ -8,23 +8,33 @@ export const PRIVATE = 0o600;
 /** With all links resolved, if there is such a file. */
 export const followed = (path: string): string => (fileAt(path) ? realpathSync(path) : path);
 
-/**
- * Replaces a file in one step: readers see the old or the new content, never a part. With `old` it keeps the owner and permissions
- * of the old file, and is private if there is none; without a mode the umask counts. Fails with E_FILE.
- */
-export const replaceFile = (file: string, content: Uint8Array | string, mode: number | 'old' | undefined): void => {
+interface WriteOptions {
+  /** `old` keeps the owner and permissions of the old file, and is private if there is none. By default the umask applies. */
+  readonly mode?: number | 'old' | undefined;
+  /** Whether the content is synced to disk before the rename. */
+  readonly flush?: boolean;
+}
+
+/** Writes a temporary file and renames it: readers see the old or the new content, never a part. Throws the file system's errors. */
+export const writeAtomically = (file: string, content: Uint8Array | string, { mode, flush = true }: WriteOptions = {}): void => {
+  const before = mode === 'old' ? fileAt(file) : undefined;
+  // The directory is private, so other users cannot open the file before it has its mode.
+  const directory = mkdtempSync(join(dirname(file), '.kplay-new-'));
   try {
-    const before = mode === 'old' ? fileAt(file) : undefined;
-    const folder = mkdtempSync(join(dirname(file), '.kplay-new-'));
-    try {
-      const newFile = join(folder, basename(file));
-      writeFileSync(newFile, content, { flush: true });
-      if (before) chownSync(newFile, before.uid, before.gid);
-      if (mode !== undefined) chmodSync(newFile, mode === 'old' ? (before?.mode ?? PRIVATE) & 0o7777 : mode);
-      renameSync(newFile, file);
-    } finally {
-      rmSync(folder, { recursive: true, force: true });
-    }
+    const newFile = join(directory, basename(file));
+    writeFileSync(newFile, content, { flush });
+    if (before) chownSync(newFile, before.uid, before.gid);
+    if (mode !== undefined) chmodSync(newFile, mode === 'old' ? (before?.mode ?? PRIVATE) & 0o7777 : mode);
+    renameSync(newFile, file);
+  } finally {
+    rmSync(directory, { recursive: true, force: true });
+  }
+};
+
+/** `writeAtomically` that fails with E_FILE. */
+export const replaceFile = (file: string, content: Uint8Array | string, mode: WriteOptions['mode']): void => {
+  try {
+    writeAtomically(file, content, { mode });
   } catch (cause) {
     throw new KplayError('E_FILE', `${file} cannot be written`, { cause });
   }

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { type ConvergeSettings, converge } from '../../../src/app/converge/converge.ts';
 import type { Io } from '../../../src/app/io.ts';
-import { removeOldLogs } from '../../../src/app/output/run-logs.ts';
+import { removeOldLogs } from '../../../src/engine/journal/retention.ts';
 import type { RunSettings } from '../../../src/app/settings/settings.ts';
 import { FakeClock } from '../../engine/_fake.ts';
 import { ended, task } from '../report/_events.ts';

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { canRunSshd, type Sshd, startSshd } from '../../hosts/transport/_sshd.ts';
 import { kplay } from '../../cli/_kplay.ts';
-import { keepers, sshProject } from './_daemons.ts';
+import { daemons, sshProject } from './_daemons.ts';
 
 describe.runIf(canRunSshd)('connections between runs', () => {
   let sshd: Sshd;
@@ -26,13 +26,13 @@ describe.runIf(canRunSshd)('connections between runs', () => {
     const port = await login(dir, ...flags);
     expect(port).toMatch(/^\d+$/);
     expect(await login(dir, ...flags)).toBe(port);
-    expect(keepers(dir)).toHaveLength(1);
+    expect(daemons(dir)).toHaveLength(1);
   });
 
   test('are not kept unless asked for, and the command line beats the rest', async () => {
     const dir = project({ 'kplay.config.yaml': 'keep_connections: 60\n' });
     expect(await login(dir, '--keep-connections', '0s')).toMatch(/^\d+$/);
     expect(await login(project({}))).toMatch(/^\d+$/);
-    expect(keepers(dir)).toEqual([]);
+    expect(daemons(dir)).toEqual([]);
   });
 });

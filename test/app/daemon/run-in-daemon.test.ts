@@ -3,14 +3,14 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { canRunSshd, type Sshd, startSshd } from '../../hosts/transport/_sshd.ts';
 import { kplay, onTerminal, started } from '../../cli/_kplay.ts';
-import { keepers, sshProject } from './_daemons.ts';
+import { daemons, sshProject } from './_daemons.ts';
 
 const KEEP = ['--keep-connections', '60s'];
 /** A script that prints which program of kplay runs it: main.js or daemon.js. That is its nearest ancestor process from dist/cli. */
 const WHO = `p=$$; while ! tr '\\0' ' ' </proc/$p/cmdline | grep -q dist/cli/; do p=$(awk '/^PPid/ { print $2 }' /proc/$p/status); done
 tr '\\0' '\\n' </proc/$p/cmdline | grep dist/cli/ | sed 's/.*[/]//'`;
 
-describe.runIf(canRunSshd)('a command that the keeper runs', () => {
+describe.runIf(canRunSshd)('a command that the daemon runs', () => {
   let sshd: Sshd;
   beforeAll(async () => {
     sshd = await startSshd();
@@ -22,7 +22,7 @@ describe.runIf(canRunSshd)('a command that the keeper runs', () => {
   const kept = async (files: Readonly<Record<string, string>> = {}): Promise<string> => {
     const dir = project(files);
     expect((await kplay(dir, ['exec', 'web1', '-i', 'hosts', '-m', 'ping', ...KEEP])).code).toBe(0);
-    expect(keepers(dir)).toHaveLength(1);
+    expect(daemons(dir)).toHaveLength(1);
     return dir;
   };
   const shell = (script: string): string[] => ['exec', 'localhost', '-i', 'hosts', '-c', 'local', '-m', 'shell', '-a', script];
@@ -67,9 +67,9 @@ describe.runIf(canRunSshd)('a command that the keeper runs', () => {
     }
   });
 
-  test('is interrupted as it is without one, and the keeper runs the next one', async () => {
+  test('is interrupted as it is without one, and the daemon runs the next one', async () => {
     const dir = await kept();
-    const before = keepers(dir);
+    const before = daemons(dir);
     const { child, ran } = started(dir, [
       'exec',
       'web1',
@@ -88,20 +88,20 @@ describe.runIf(canRunSshd)('a command that the keeper runs', () => {
     expect(stdout + stderr).toContain('SIGINT: stopping what runs on the hosts');
     expect(existsSync(`/proc/${readFileSync(join(dir, 'begun'), 'utf8').trim()}`)).toBe(false);
     expect((await kplay(dir, ['exec', 'web1', '-i', 'hosts', '-m', 'ping', ...KEEP])).code).toBe(0);
-    expect(keepers(dir)).toEqual(before);
+    expect(daemons(dir)).toEqual(before);
   });
 
-  test('leaves the keeper no login that it has given up', async () => {
+  test('leaves the daemon no login that it has given up', async () => {
     const dir = await kept({ 'reset.yml': '- hosts: web1\n  gather_facts: false\n  tasks:\n    - ping:\n    - meta: reset_connection\n' });
     expect((await kplay(dir, ['run', 'reset.yml', '-i', 'hosts', ...KEEP])).code).toBe(0);
-    await expect.poll(() => keepers(dir)).toEqual([]);
+    await expect.poll(() => daemons(dir)).toEqual([]);
   });
 
-  test('whose keeper is killed says so, and the next one runs by itself', async () => {
+  test('whose daemon is killed says so, and the next one runs by itself', async () => {
     const dir = await kept({ 'wait.yml': '- hosts: web1\n  gather_facts: false\n  tasks:\n    - {name: long, command: sleep 1000}\n' });
-    const [keeper] = keepers(dir) as [number];
+    const [daemon] = daemons(dir) as [number];
     const { child, ran } = started(dir, ['run', 'wait.yml', '-i', 'hosts', ...KEEP]);
-    child.stdout!.on('data', (text: string) => text.includes('TASK [long]') && process.kill(keeper, 'SIGKILL'));
+    child.stdout!.on('data', (text: string) => text.includes('TASK [long]') && process.kill(daemon, 'SIGKILL'));
     const { code, stderr } = await ran;
     expect(code).toBe(1);
     expect(stderr).toContain('the keeper of connections ended while it ran this command');
@@ -160,7 +160,7 @@ describe.runIf(canRunSshd)('a command that the keeper runs', () => {
     await vi.waitFor(() => expect(readFileSync(`/proc/${child.pid}/syscall`, 'utf8')).toMatch(/^(?:0|63) 0x0 /), { timeout: 10_000 });
     child.stdin!.end('secret\n');
     expect((await ran).stdout).toMatch(/^main\.js$/m);
-    // This fails, because Node.js gives its children a socket as stdin, which cannot be opened by name. But the keeper must not have run it.
+    // This fails, because Node.js gives its children a socket as stdin, which cannot be opened by name. But the daemon must not have run it.
     expect(await said(dir, 'sh who.sh', ...KEEP, '--become-password-file', '/dev/stdin')).not.toContain('daemon.js');
     await said(dir, 'chmod 700 password', ...KEEP);
     expect(await said(dir, 'sh who.sh', ...KEEP, '--vault-password-file', 'password')).toBe('main.js');

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { findScenarios } from '../../../src/app/scenario/find.ts';
-import { fenceAround, yamlText } from '../../../src/app/scenario/inventory.ts';
+import { restrictToLab, yamlText } from '../../../src/app/scenario/inventory.ts';
 import { hostOf, labHere } from '../../../src/lab/lab.ts';
 import type { Address } from '../../../src/model/session.ts';
 import { fromPlain } from '../../../src/ansible/value/value.ts';
@@ -88,7 +88,7 @@ test('variables reach the inventory as they were written', () => {
 
 describe('the fence', () => {
   const lab = labHere({ KPLAY_LAB_DIR: '/nowhere', KPLAY_LAB_NETWORK: '10.89.24.0/26' });
-  const fence = fenceAround([{ ...hostOf(lab, 1), name: 'web', docker: false, bare: false }], lab);
+  const fence = restrictToLab([{ ...hostOf(lab, 1), name: 'web', docker: false, bare: false }], lab);
   const web: Address = { name: 'web', connection: 'ssh', host: '10.89.24.11', timeoutMs: 1 };
 
   test("leads to the lab's hosts by no other way, and to localhost", () => {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Event } from '../../../src/model/event.ts';
-import { partsOf, requireFitForShards } from '../../../src/app/shards/partition.ts';
+import { partitionHosts, requireShardable } from '../../../src/app/shards/partition.ts';
 import { World } from '../../engine/_fake.ts';
 import { membersOn } from '../../engine/_members.ts';
 import { type Options, runOn } from '../../engine/_run.ts';
@@ -76,7 +76,7 @@ test('members of a guarded group go down one at a time, and all shards go on beh
     options.inventory.addGroup('etcds');
     for (const name of ['h1', 'h2', 'h3']) options.inventory.addHost(name, { group: 'etcds' });
     options.inventory.reconcile();
-    expect(partsOf(options, 3).map(part => part.hosts)).toEqual([['h1', 'h2', 'h3'], ['n1'], ['n2', 'n3']]);
+    expect(partitionHosts(options, 3).map(part => part.hosts)).toEqual([['h1', 'h2', 'h3'], ['n1'], ['n2', 'n3']]);
     return inShards(3)(options);
   };
   const guards = new Map([['etcds', 'etcd_quorum']]);
@@ -89,7 +89,7 @@ test('members of a guarded group go down one at a time, and all shards go on beh
 test.for<[string, Data, Data?]>([
   ['rolling', { ping: {} }, { rolling: { batch: 1 } }],
   ['strategy: free', { ping: {} }, { strategy: 'free' }],
-  ['order: shuffle', { ping: {} }, { order: 'shuffle' }],
+  ['order: shuffle', { ping: {} }, { assignment: 'shuffle' }],
   ['vars_prompt', { ping: {} }, { vars_prompt: [{ name: 'x' }] }],
   ['a task on the controller', { ping: {} }, { hosts: 'localhost' }],
   ['a task on the controller', { block: [{ ping: {} }], delegate_to: 'localhost' }],
@@ -98,7 +98,7 @@ test.for<[string, Data, Data?]>([
   ['a pause for an answer', { pause: { prompt: 'sure?' } }],
   ['delegate_facts', { setup: {}, delegate_to: 'b', delegate_facts: true }],
 ])('%s is refused before anything runs', async ([what, task, more]) => {
-  const run: Options['run'] = async options => (requireFitForShards(options), { exitCode: 0 });
+  const run: Options['run'] = async options => (requireShardable(options), { exitCode: 0 });
   const ran = runOn(new World(1), plays([task], more), { isReal: true, run });
   await expect(ran).rejects.toMatchObject({ code: 'E_USAGE', message: expect.stringContaining(what), at: { file: '/play.yml' } });
 });
@@ -118,7 +118,7 @@ test('any text comes through, however many shards are asked for', async () => {
 });
 
 test('what tags leave out is not refused', async () => {
-  const run: Options['run'] = async options => (requireFitForShards(options), { exitCode: 0 });
+  const run: Options['run'] = async options => (requireShardable(options), { exitCode: 0 });
   const tasks = [{ ping: {}, tags: 'mine' }, { group_by: { key: 'x' } }];
   expect((await runOn(new World(1), plays(tasks), { isReal: true, tags: ['mine'], run })).exitCode).toBe(0);
 });

@@ -4,8 +4,8 @@ import { chmodSync, readFileSync, statSync, symlinkSync, truncateSync } from 'no
 import { connect, type Socket } from 'node:net';
 import { join, relative } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { DOORMAN, PORT, unpacking } from '../../../src/app/shards/pod-bootstrap.ts';
-import { luggageOf } from '../../../src/app/shards/file-bundle.ts';
+import { POD_BOOTSTRAP, PORT, bootstrapPayload } from '../../../src/app/shards/pod-bootstrap.ts';
+import { bundleFiles } from '../../../src/app/shards/file-bundle.ts';
 import { folder, kplay } from '../../cli/_kplay.ts';
 import { freePort } from '../../hosts/transport/_keys.ts';
 
@@ -14,7 +14,7 @@ test('has each file once, with what links lead to, and of a file that is named n
   symlinkSync('../far', join(dir, 'p/linked'));
   symlinkSync('.', join(dir, 'p/roles/circle'));
   symlinkSync('nowhere', join(dir, 'p/broken'));
-  const { roots, files } = luggageOf(['p', 'p/roles', 'keys/mine'].map(path => join(dir, path)));
+  const { roots, files } = bundleFiles(['p', 'p/roles', 'keys/mine'].map(path => join(dir, path)));
   expect(roots.map(root => relative(dir, root))).toEqual(['p', 'keys']);
   expect(files.map(({ path }) => relative(dir, path)).toSorted()).toEqual(['keys/mine', 'p/linked/x', 'p/roles/r/main.yml', 'p/site.yml']);
 });
@@ -22,9 +22,9 @@ test('has each file once, with what links lead to, and of a file that is named n
 test('refuses what is missing, too large, or in a folder of the image', () => {
   const dir = folder({ large: '' });
   truncateSync(join(dir, 'large'), 200 << 20);
-  expect(() => luggageOf([join(dir, 'none')])).toThrow(expect.objectContaining({ code: 'E_FILE' }));
-  expect(() => luggageOf([dir])).toThrow(/more than 128 MiB/);
-  expect(() => luggageOf(['/etc/passwd'])).toThrow(/would hide/);
+  expect(() => bundleFiles([join(dir, 'none')])).toThrow(expect.objectContaining({ code: 'E_FILE' }));
+  expect(() => bundleFiles([dir])).toThrow(/more than 128 MiB/);
+  expect(() => bundleFiles(['/etc/passwd'])).toThrow(/would hide/);
 });
 
 test('the doorman writes it, starts the program on the same connection, lets nobody else in, and ends with the connection', async () => {
@@ -35,7 +35,7 @@ test('the doorman writes it, starts the program on the same connection, lets nob
     await freePort(),
   ];
   chmodSync(join(from, odd), 0o751);
-  const doorman = spawn(process.execPath, ['-e', DOORMAN.replace(String(PORT), String(port))], { stdio: 'inherit' });
+  const doorman = spawn(process.execPath, ['-e', POD_BOOTSTRAP.replace(String(PORT), String(port))], { stdio: 'inherit' });
   onTestFinished(() => void doorman.kill('SIGKILL'));
   const knock = async (): Promise<Socket> => {
     const socket = connect(port, '127.0.0.1');
@@ -43,7 +43,7 @@ test('the doorman writes it, starts the program on the same connection, lets nob
     return socket;
   };
   const socket = await vi.waitFor(knock, { timeout: 60_000 });
-  socket.write(unpacking(luggageOf([from]), [join(to, 'bin/echo.js')], () => to));
+  socket.write(bootstrapPayload(bundleFiles([from]), [join(to, 'bin/echo.js')], () => to));
   expect(String(await once(socket, 'data'))).toBe('here\n');
   expect([readFileSync(join(to, odd), 'utf8'), statSync(join(to, odd)).mode & 0o777]).toEqual(['ü\0', 0o751]);
   await expect(knock()).rejects.toMatchObject({ code: 'ECONNREFUSED' });

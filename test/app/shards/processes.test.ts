@@ -7,9 +7,9 @@ import type { Io } from '../../../src/app/io.ts';
 import { loadConfig } from '../../../src/app/settings/config.ts';
 import { type RunSettings, runSettings } from '../../../src/app/settings/settings.ts';
 import { runPlaybooks } from '../../../src/app/run/playbooks.ts';
-import { conductOver } from '../../../src/app/shards/controller.ts';
+import { coordinateOverStreams } from '../../../src/app/shards/controller.ts';
 import type { System } from '../../../src/app/system.ts';
-import { partsOf } from '../../../src/app/shards/partition.ts';
+import { partitionHosts } from '../../../src/app/shards/partition.ts';
 import { encrypt } from '../../../src/ansible/vault/vault.ts';
 import { folder } from '../../cli/_kplay.ts';
 
@@ -33,7 +33,7 @@ const inProcesses = async (tasks: readonly object[], meanwhile: (dir: string) =>
   const told: string[] = [];
   const runElsewhere: RunSettings['runElsewhere'] = options => {
     meanwhile(dir);
-    return conductOver([shard(), shard()], partsOf(options, 2), settings, options, system);
+    return coordinateOverStreams([shard(), shard()], partitionHosts(options, 2), settings, options, system);
   };
   const emit: Io['emit'] = event =>
     void (event.type === 'outcome' && told.push(settings.secrets.redact(`${event.outcome.host} ${event.outcome.result['msg']}`)));

@@ -1,7 +1,7 @@
 import { PassThrough } from 'node:stream';
 import { expect, test } from 'vitest';
 import type { Clock } from '../../../src/model/clock.ts';
-import { Wire } from '../../../src/app/shards/protocol.ts';
+import { MessageStream } from '../../../src/app/shards/protocol.ts';
 
 /** Each wait takes one turn of the event loop; `onWait` is told how long all of them would have taken. */
 const hurried = (onWait: (passedMs: number) => void): Clock => {
@@ -13,18 +13,18 @@ const hurried = (onWait: (passedMs: number) => void): Clock => {
 test('a link that breaks without a word is given up after two minutes, and one that only has nothing to say is not', async () => {
   const [input, output] = [new PassThrough(), new PassThrough()];
   const clock = hurried(passedMs => passedMs <= 600_000 && input.write(passedMs === 600_000 ? '{"last":true}\n' : '\n'));
-  using wire = new Wire(input, output, clock);
-  expect(await Array.fromAsync(wire.messages())).toEqual([{ last: true }]);
+  using channel = new MessageStream(input, output, clock);
+  expect(await Array.fromAsync(channel.messages())).toEqual([{ last: true }]);
   expect(Math.round(clock.tick() / 60_000)).toBe(12);
   expect(String(output.read())).toMatch(/^\n+$/);
 });
 
 test('nothing is believed behind a line that is damaged', async () => {
   const input = new PassThrough().end('{"a":1}\n{"b":\n{"c":3}\n');
-  using wire = new Wire(
+  using channel = new MessageStream(
     input,
     new PassThrough(),
     hurried(() => undefined),
   );
-  expect(await Array.fromAsync(wire.messages())).toEqual([{ a: 1 }]);
+  expect(await Array.fromAsync(channel.messages())).toEqual([{ a: 1 }]);
 });

@@ -1,6 +1,7 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { expect, test } from 'vitest';
-import { COMMANDS, type CommandDefinition, nameOf } from '../../../src/cli/command-tree/index.ts';
+import { COMMANDS, nameOf } from '../../../src/cli/command-tree/index.ts';
+import type { CommandDefinition } from '../../../src/cli/command.ts';
 import { manualPage } from '../../../src/cli/docs/manual-page.ts';
 import { kplayHere } from '../_in-process.ts';
 import { folder, kplay, onTerminal } from '../_kplay.ts';

@@ -1,7 +1,7 @@
 import type { Entry } from '../../../src/engine/journal/entry.ts';
 import { Journal } from '../../../src/engine/journal/journal.ts';
-import { Past } from '../../../src/engine/journal/history.ts';
-import { Questions } from '../../../src/engine/journal/rerun-prompts.ts';
+import { RunHistory } from '../../../src/engine/journal/history.ts';
+import { RerunPrompts } from '../../../src/engine/journal/rerun-prompts.ts';
 import { Secrets } from '../../../src/model/secrets.ts';
 
 /** A journal in memory; with `before`, of a run that resumes a killed one. */
@@ -10,7 +10,7 @@ export const journalOf = (written: Entry[], before?: readonly Entry[]): Journal 
     { write: entry => written.push(entry), flush: () => undefined, sync: () => Promise.resolve() },
     new Secrets(),
     before && {
-      past: new Past([{ entries: before, isFinished: false, mayLackEnd: false }]),
-      questions: new Questions({ run: 'test', answers: { again: [], done: [] } }),
+      past: new RunHistory([{ entries: before, isFinished: false, mayLackEnd: false }]),
+      questions: new RerunPrompts({ run: 'test', answers: { again: [], done: [] } }),
     },
   );

@@ -18,18 +18,18 @@ import {
   frameReader,
   FRAMES,
   type Greeting,
-  type KeeperMessage,
+  type DaemonMessage,
   onMessages,
   type ProgramEnd,
   readFirstLine,
   toLine,
 } from './protocol.ts';
 
-/** The keeper ended. The run then connects without it. */
-export class KeeperGone extends Error {}
+/** The daemon ended. The run then connects without it. */
+export class DaemonGone extends Error {}
 const GONE = 'the keeper of connections ended';
 
-/** A login that the keeper gave to this run. */
+/** A login that the daemon gave to this run. */
 interface Lease {
   /** What messages call the host. */
   readonly host: string;
@@ -40,7 +40,7 @@ interface Lease {
 
 interface ClientSessionOptions {
   readonly socket: Socket;
-  /** The path of the keeper's socket. */
+  /** The path of the daemon's socket. */
   readonly path: string;
   readonly clock: Clock;
   readonly askPassphrase: AskPassphrase;
@@ -48,7 +48,7 @@ interface ClientSessionOptions {
   readonly onEnd: () => void;
 }
 
-/** A run's side of its session with a keeper, which lasts from the first connection until the last one is closed. */
+/** A run's side of its session with a daemon, which lasts from the first connection until the last one is closed. */
 export class ClientSession {
   readonly #run = randomBytes(16).toString('hex');
   readonly #options: ClientSessionOptions;
@@ -64,14 +64,14 @@ export class ClientSession {
       onEnd();
       for (const lease of this.#leases.values()) {
         lease.lost ??= GONE;
-        lease.login.reject(new KeeperGone());
+        lease.login.reject(new DaemonGone());
       }
     });
-    onMessages<KeeperMessage>(socket, message => void this.#onMessage(message));
+    onMessages<DaemonMessage>(socket, message => void this.#onMessage(message));
     this.#send({ type: 'run', run: this.#run });
   }
 
-  /** Tries kept logins until one answers. The keeper makes a new one if there is none. */
+  /** Tries kept logins until one answers. The daemon makes a new one if there is none. */
   async connect(route: Route, keepMs: number, signal: AbortSignal | undefined): Promise<Connection> {
     this.#connecting += 1;
     try {
@@ -81,7 +81,7 @@ export class ClientSession {
         try {
           return await this.#connectOver(id, route, isReused);
         } catch (error) {
-          if (this.#options.socket.destroyed) throw new KeeperGone();
+          if (this.#options.socket.destroyed) throw new DaemonGone();
           if (!isReused) throw error;
         }
       }
@@ -111,7 +111,7 @@ export class ClientSession {
   /** Resolves with whether the login is one that was kept. */
   async #login(id: number, route: Route, keepMs: number, signal: AbortSignal | undefined): Promise<boolean> {
     const { inventoryName: host } = route.target.identity;
-    if (!this.#options.socket.writable) throw new KeeperGone();
+    if (!this.#options.socket.writable) throw new DaemonGone();
     if (signal?.aborted) throw interrupted(host);
     const login = Promise.withResolvers<boolean>();
     const onAbort = (): void => login.reject(interrupted(host));
@@ -128,7 +128,7 @@ export class ClientSession {
     }
   }
 
-  async #onMessage(message: KeeperMessage): Promise<void> {
+  async #onMessage(message: DaemonMessage): Promise<void> {
     if (message.type === 'askPassphrase') {
       const { file } = message;
       const passphrase = await this.#options.askPassphrase(file);
@@ -171,7 +171,7 @@ export class ClientSession {
     const reply = socket && (await readFirstLine<ChannelReply>(socket));
     if (socket && reply && reply.error === undefined) return socket;
     socket?.destroy();
-    // No reply means that the keeper ended.
+    // No reply means that the daemon ended.
     if (!reply && lease === this.#leases.get(id)) this.#options.socket.destroy();
     const lost = reply ? reply.lost : GONE;
     if (lease && lost !== undefined) lease.lost ??= lost;

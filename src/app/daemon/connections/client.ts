@@ -4,29 +4,24 @@ import { KplayError } from '../../../model/errors.ts';
 import type { Connection } from '../../../model/session.ts';
 import type { AskPassphrase } from '../../../hosts/transport/ssh/credentials.ts';
 import type { Route } from '../../../hosts/transport/ssh/route.ts';
-import { ClientSession, KeeperGone } from './client-session.ts';
-import { connectToKeeper, ensurePrivateFolder, type KeeperLocation, startKeeper } from './location.ts';
+import { ClientSession, DaemonGone } from './client-session.ts';
+import { connectToDaemon, ensurePrivateDirectory, type DaemonLocation, startDaemon } from './location.ts';
+import type { DaemonClient } from '../../../hosts/transport/daemon-client.ts';
 
-/** Connects over logins that a keeper keeps for later runs. */
-export interface KeeperClient {
-  /** Reuses a kept login, or makes one that will be kept. Resolves with undefined if none can be kept; fails as any other connect does. */
-  connect(route: Route, keepMs: number, signal: AbortSignal | undefined): Promise<Connection | undefined>;
-}
-
-interface KeeperClientOptions {
-  readonly location: () => KeeperLocation;
+interface DaemonClientOptions {
+  readonly location: () => DaemonLocation;
   readonly clock: Clock;
-  readonly askPassphrase?: AskPassphrase;
+  readonly askPassphrase: AskPassphrase | undefined;
   /** Called once if connections cannot be kept, which does not stop the run. */
   readonly warn: (message: string) => void;
 }
 
-/** The client of a keeper in another process. It looks for a keeper, or starts one, when the first connection is needed. */
-export class SocketKeeperClient implements KeeperClient {
-  readonly #options: KeeperClientOptions;
+/** The client of a daemon in another process. It looks for a daemon, or starts one, when the first connection is needed. */
+export class SocketDaemonClient implements DaemonClient {
+  readonly #options: DaemonClientOptions;
   readonly #passphrases = new Map<string, Promise<string | undefined>>();
   #session: Promise<ClientSession | undefined> | undefined;
-  constructor(options: KeeperClientOptions) {
+  constructor(options: DaemonClientOptions) {
     this.#options = options;
   }
 
@@ -35,12 +30,12 @@ export class SocketKeeperClient implements KeeperClient {
     try {
       return await session?.connect(route, keepMs, signal);
     } catch (error) {
-      if (error instanceof KeeperGone) return undefined;
+      if (error instanceof DaemonGone) return undefined;
       throw error;
     }
   }
 
-  /** Asks once for each file, however many sessions the run has with the keeper. */
+  /** Asks once for each file, however many sessions the run has with the daemon. */
   #askPassphrase(file: string): Promise<string | undefined> {
     const passphrase = this.#passphrases.get(file) ?? Promise.resolve(this.#options.askPassphrase?.(file));
     this.#passphrases.set(file, passphrase);
@@ -49,24 +44,24 @@ export class SocketKeeperClient implements KeeperClient {
 
   async #startSession(): Promise<ClientSession | undefined> {
     const { clock, warn } = this.#options;
-    const keeper = await this.#findKeeper().catch((error: unknown) => {
+    const daemon = await this.#findDaemon().catch((error: unknown) => {
       if (!(error instanceof KplayError)) throw error;
       warn(`connections are not kept: ${error.message} ${error.hint ?? ''}`.trimEnd());
     });
-    if (!keeper) return undefined;
+    if (!daemon) return undefined;
     return new ClientSession({
-      ...keeper,
+      ...daemon,
       clock,
       askPassphrase: file => this.#askPassphrase(file),
       onEnd: () => (this.#session = undefined),
     });
   }
 
-  async #findKeeper(): Promise<{ socket: Socket; path: string }> {
+  async #findDaemon(): Promise<{ socket: Socket; path: string }> {
     const location = this.#options.location();
-    ensurePrivateFolder(location.folder);
-    const keeper = (await connectToKeeper(location)) ?? (await startKeeper(location).then(() => connectToKeeper(location)));
-    if (keeper) return keeper;
+    ensurePrivateDirectory(location.folder);
+    const daemon = (await connectToDaemon(location)) ?? (await startDaemon(location).then(() => connectToDaemon(location)));
+    if (daemon) return daemon;
     throw new KplayError('E_CONNECT', `No keeper answers in ${location.folder}.`);
   }
 }

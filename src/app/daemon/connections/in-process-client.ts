@@ -5,12 +5,12 @@ import { JumpLogins, type LoginHandle, loginOverRoute } from '../../../hosts/tra
 import type { LoginContext } from '../../../hosts/transport/ssh/login.ts';
 import type { Route } from '../../../hosts/transport/ssh/route.ts';
 import { linkOver } from '../../../hosts/transport/ssh/ssh.ts';
-import type { KeeperClient } from './client.ts';
+import type { DaemonClient } from '../../../hosts/transport/daemon-client.ts';
 import type { ConnectionPool, IdleConnection } from './connection-pool.ts';
 import { PoolKeys } from './pool-keys.ts';
 
-/** The client for a command that the keeper runs itself. It uses the connection pool directly, so no streams are relayed. */
-export class InProcessKeeperClient implements KeeperClient {
+/** The client for a command that the daemon runs itself. It uses the connection pool directly, so no streams are relayed. */
+export class InProcessDaemonClient implements DaemonClient {
   readonly #pool: ConnectionPool;
   readonly #context: LoginContext;
   readonly #jumpLogins = new JumpLogins();

@@ -7,13 +7,13 @@ import { makeDirectory } from '../../../model/files/make-directory.ts';
 import { KplayError } from '../../../model/errors.ts';
 import { sh } from '../../../hosts/shell/sh.ts';
 
-/** Where this user's keepers are, and how to start one. */
-export interface KeeperLocation {
+/** Where this user's daemons are, and how to start one. */
+export interface DaemonLocation {
   /** An absolute path. */
   readonly folder: string;
-  /** The version of kplay and Node.js. A run uses only keepers of its own version. */
+  /** The version of kplay and Node.js. A run uses only daemons of its own version. */
   readonly version: string;
-  /** Starts a keeper. The folder and the version are added as its last arguments. It prints the name of its socket once it listens. */
+  /** Starts a daemon. The folder and the version are added as its last arguments. It prints the name of its socket once it listens. */
   readonly command: readonly string[];
   /** Its whole environment. */
   readonly env: Readonly<Record<string, string>>;
@@ -21,11 +21,11 @@ export interface KeeperLocation {
 
 /** The path in sockaddr_un has 108 bytes, of which the last one is zero (unix(7)). */
 const MAX_PATH_BYTES = 107;
-/** Room for `/` and the name of a keeper's socket. */
+/** Room for `/` and the name of a daemon's socket. */
 const NAME_BYTES = 32;
 
 /** Makes the folder if there is none. Fails with E_USAGE unless it belongs to this user and nobody else can enter it. */
-export const ensurePrivateFolder = (folder: string): void => {
+export const ensurePrivateDirectory = (folder: string): void => {
   if (Buffer.byteLength(folder) + NAME_BYTES > MAX_PATH_BYTES)
     throw new KplayError('E_USAGE', `The folder for kept connections has too long a name for a socket: ${folder}.`, {
       hint: 'Set XDG_RUNTIME_DIR to a private folder with a shorter name.',
@@ -41,11 +41,11 @@ export const ensurePrivateFolder = (folder: string): void => {
   throw new KplayError('E_USAGE', message, { hint: `It must be a folder of your own: ${sh`chmod 700 ${folder}`}` });
 };
 
-/** The symbolic link to the socket of a version's current keeper. */
+/** The symbolic link to the socket of a version's current daemon. */
 export const currentLink = (folder: string, version: string): string => join(folder, `current-${version}`);
 
-/** Opens a socket to the current keeper. Resolves with undefined if there is none. */
-export const connectToKeeper = async ({ folder, version }: KeeperLocation): Promise<{ socket: Socket; path: string } | undefined> => {
+/** Opens a socket to the current daemon. Resolves with undefined if there is none. */
+export const connectToDaemon = async ({ folder, version }: DaemonLocation): Promise<{ socket: Socket; path: string } | undefined> => {
   const name = await readlink(currentLink(folder, version)).catch(() => undefined);
   if (name === undefined) return undefined;
   const path = join(folder, basename(name));
@@ -54,7 +54,7 @@ export const connectToKeeper = async ({ folder, version }: KeeperLocation): Prom
   try {
     return { socket: await openSocket(path), path };
   } catch {
-    // The keeper was killed and left its socket file.
+    // The daemon was killed and left its socket file.
     await rm(path, { force: true });
     return undefined;
   }
@@ -69,8 +69,8 @@ export const openSocket = (path: string): Promise<Socket> =>
     });
   });
 
-/** Starts a keeper, which outlives this process. Resolves when it listens, or when it has failed. */
-export const startKeeper = ({ command, folder, version, env }: KeeperLocation): Promise<void> =>
+/** Starts a daemon, which outlives this process. Resolves when it listens, or when it has failed. */
+export const startDaemon = ({ command, folder, version, env }: DaemonLocation): Promise<void> =>
   new Promise(resolve => {
     const [file = '', ...args] = command;
     const child = spawn(file, [...args, folder, version], { detached: true, stdio: ['ignore', 'pipe', 'ignore'], cwd: '/', env });

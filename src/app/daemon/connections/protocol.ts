@@ -3,12 +3,12 @@ import { type ErrorCode, KplayError } from '../../../model/errors.ts';
 import type { Route } from '../../../hosts/transport/ssh/route.ts';
 
 /**
- * The protocol between runs and the keeper, over Unix sockets. The first line on each socket is a `Greeting`, whose type says what the socket is for:
+ * The protocol between runs and the daemon, over Unix sockets. The first line on each socket is a `Greeting`, whose type says what the socket is for:
  *
- * - `run`: a run's session. `ClientMessage` and `KeeperMessage` follow, one JSON object a line.
- * - `channel`: a program or a TCP stream for that run. The keeper answers with a `ChannelReply`. Then a program's stdin travels as it is, and its stdout and
+ * - `run`: a run's session. `ClientMessage` and `DaemonMessage` follow, one JSON object a line.
+ * - `channel`: a program or a TCP stream for that run. The daemon answers with a `ChannelReply`. Then a program's stdin travels as it is, and its stdout and
  *   stderr in frames. The bytes of a TCP stream travel as they are, in both directions.
- * - `command`: a command of the command line, which the keeper runs. What follows is defined in src/app/daemon.
+ * - `command`: a command of the command line, which the daemon runs. What follows is defined in src/app/daemon.
  */
 export type Greeting =
   | { readonly type: 'run'; readonly run: string }
@@ -20,14 +20,14 @@ export type ChannelRequest =
   | { readonly command: string; readonly env: Readonly<Record<string, string>> }
   | { readonly host: string; readonly port: number };
 
-/** From the run to the keeper. `id` is the run's number for a login. */
+/** From the run to the daemon. `id` is the run's number for a login. */
 export type ClientMessage =
   | { readonly type: 'login'; readonly id: number; readonly route: Route; readonly keepMs: number }
   | { readonly type: 'end'; readonly id: number; readonly keep: boolean }
   | { readonly type: 'passphrase'; readonly file: string; readonly passphrase?: string };
 
-/** From the keeper to the run. */
-export type KeeperMessage =
+/** From the daemon to the run. */
+export type DaemonMessage =
   | { readonly type: 'loggedIn'; readonly id: number; readonly isReused: boolean }
   | { readonly type: 'failed'; readonly id: number; readonly error: SerializedError }
   | { readonly type: 'lost'; readonly id: number; readonly reason: string }
@@ -45,7 +45,7 @@ export interface ProgramEnd {
   readonly lost?: string;
 }
 
-/** A KplayError without its cause, or the stack of another error, which is a bug in the keeper. */
+/** A KplayError without its cause, or the stack of another error, which is a bug in the daemon. */
 type SerializedError = Pick<KplayError, 'code' | 'message' | 'at' | 'detail' | 'hint'> | { readonly bug: string };
 
 export const serializeError = (error: unknown): SerializedError => {

@@ -6,7 +6,7 @@ import { createLoginContext, type LoginContext } from '../../../hosts/transport/
 import type { Route } from '../../../hosts/transport/ssh/route.ts';
 import type { ConnectionPool } from './connection-pool.ts';
 import { PoolKeys } from './pool-keys.ts';
-import { type ClientMessage, type KeeperMessage, onMessages, serializeError, toLine } from './protocol.ts';
+import { type ClientMessage, type DaemonMessage, onMessages, serializeError, toLine } from './protocol.ts';
 
 /** A login that belongs to one run for the time being. */
 export interface Lease {
@@ -27,7 +27,7 @@ interface ServerSessionOptions {
 }
 
 /**
- * The keeper's side of its session with one run. Decrypted keys, known_hosts as it was read and jump hosts live as long as the session, as they do in a run
+ * The daemon's side of its session with one run. Decrypted keys, known_hosts as it was read and jump hosts live as long as the session, as they do in a run
  * that connects by itself.
  */
 export class ServerSession {
@@ -68,7 +68,7 @@ export class ServerSession {
     else this.#giveBack(message.id, message.keep);
   }
 
-  #send(message: KeeperMessage): void {
+  #send(message: DaemonMessage): void {
     if (this.#socket.writable) this.#socket.write(toLine(message));
   }
 

@@ -6,28 +6,28 @@ import { join } from 'node:path';
 import type { Clock } from '../../../model/clock.ts';
 import type { AskPassphrase } from '../../../hosts/transport/ssh/credentials.ts';
 import { createLoginContext } from '../../../hosts/transport/ssh/login.ts';
-import type { KeeperClient } from './client.ts';
+import type { DaemonClient, CreateDaemonClient } from '../../../hosts/transport/daemon-client.ts';
 import { ConnectionPool } from './connection-pool.ts';
-import { InProcessKeeperClient } from './in-process-client.ts';
-import { currentLink, ensurePrivateFolder } from './location.ts';
+import { InProcessDaemonClient } from './in-process-client.ts';
+import { currentLink, ensurePrivateDirectory } from './location.ts';
 import { type Greeting, readFirstLine } from './protocol.ts';
 import { relay } from './relay.ts';
 import { ServerSession } from './server-session.ts';
 
-interface KeeperServerOptions {
+interface DaemonServerOptions {
   readonly folder: string;
   readonly version: string;
   readonly clock: Clock;
   readonly commands?: CommandRunner;
 }
-/** Runs commands of the command line in the keeper's process, which has loaded everything already. */
+/** Runs commands of the command line in the daemon's process, which has loaded everything already. */
 export interface CommandRunner {
   /** Runs a command that a client sent over a socket, and ends the socket. `createClient` makes the client for the command's own connections. */
-  run(socket: Socket, command: unknown, createClient: (askPassphrase: AskPassphrase | undefined) => KeeperClient): Promise<void>;
+  run(socket: Socket, command: unknown, createClient: CreateDaemonClient): Promise<void>;
   /** Called when a run has ended and left connections, so commands may follow soon. */
   prepare(): Promise<void>;
 }
-export interface RunningKeeper {
+export interface RunningDaemon {
   /** The name of its socket in the folder. */
   readonly name: string;
   readonly ended: Promise<void>;
@@ -37,11 +37,11 @@ export interface RunningKeeper {
 const FIRST_RUN_MS = 10_000;
 
 /**
- * Keeps ssh logins between the runs of one user. Each login serves one run at a time. The keeper logs in as a run itself would, and relays the streams of
+ * Keeps ssh logins between the runs of one user. Each login serves one run at a time. The daemon logs in as a run itself would, and relays the streams of
  * programs. It ends when there is no run and no login left.
  */
-export const startKeeperServer = async ({ folder, version, clock, commands }: KeeperServerOptions): Promise<RunningKeeper> => {
-  ensurePrivateFolder(folder);
+export const startDaemonServer = async ({ folder, version, clock, commands }: DaemonServerOptions): Promise<RunningDaemon> => {
+  ensurePrivateDirectory(folder);
   const name = `keeper-${process.pid}-${randomBytes(4).toString('hex')}`;
   const ended = Promise.withResolvers<void>();
   const sockets = new Set<Socket>();
@@ -57,8 +57,8 @@ export const startKeeperServer = async ({ folder, version, clock, commands }: Ke
   };
   const pool = new ConnectionPool(clock, endIfIdle);
   const { ssh2 } = await import('../../../hosts/transport/ssh/ssh2.ts');
-  const createClient = (askPassphrase: AskPassphrase | undefined): KeeperClient =>
-    new InProcessKeeperClient(pool, createLoginContext(ssh2, clock, askPassphrase));
+  const createClient = (askPassphrase: AskPassphrase | undefined): DaemonClient =>
+    new InProcessDaemonClient(pool, createLoginContext(ssh2, clock, askPassphrase));
 
   const runCommand = async (socket: Socket, command: unknown): Promise<void> => {
     if (!commands) return void socket.destroy();
@@ -97,7 +97,7 @@ export const startKeeperServer = async ({ folder, version, clock, commands }: Ke
   return { name, ended: ended.promise };
 };
 
-/** Makes runs of this version use this keeper from now on. If several keepers start at once, the last one wins, and the others end with their runs. */
+/** Makes runs of this version use this daemon from now on. If several daemons start at once, the last one wins, and the others end with their runs. */
 const publish = (folder: string, version: string, name: string): void => {
   const link = join(folder, `${name}.link`);
   symlinkSync(name, link);

@@ -98,7 +98,7 @@ export const stringEncryption = group({
 });
 
 /** `kplay operate`, `kplay machines`. */
-export const declaredObjects = group(
+export const managementCluster = group(
   {
     kubeconfig: {
       type: type.path,
@@ -111,7 +111,7 @@ export const declaredObjects = group(
 );
 export const operating = group(
   {
-    ...declaredObjects.options,
+    ...managementCluster.options,
     inventories: { type: type.path, flag: '--inventories <folder>', help: 'has a folder for each cluster (default: inventories)' },
   },
   'Clusters and Machines:',

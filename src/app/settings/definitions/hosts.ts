@@ -248,7 +248,7 @@ export const connection = group(
   'Connection:',
 );
 
-export const becoming = group(
+export const privilegeEscalation = group(
   {
     become: {
       type: type.yesNo,

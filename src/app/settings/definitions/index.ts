@@ -3,7 +3,7 @@ import { encryption, inventoryView } from './commands.ts';
 import { galaxyServer } from './galaxy.ts';
 import { callbacks } from './callbacks.ts';
 import { factRules } from './facts.ts';
-import { becoming, connection, hosts, vaultPasswords } from './hosts.ts';
+import { privilegeEscalation, connection, hosts, vaultPasswords } from './hosts.ts';
 import { testResults } from './reports.ts';
 import { taskRules } from './task-rules.ts';
 import { guardOverrides, lines, listings, oneRun, otherOutput, playbookRules, resuming, tasks } from './run.ts';
@@ -15,7 +15,7 @@ export const OPTIONS = {
   ...hosts.options,
   ...inventoryView.options,
   ...connection.options,
-  ...becoming.options,
+  ...privilegeEscalation.options,
   ...tasks.options,
   ...guardOverrides.options,
   ...oneRun.options,

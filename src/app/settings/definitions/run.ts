@@ -2,6 +2,7 @@ import { DEFAULT_GUARDS } from '../../../cluster/guard/required-permits.ts';
 import { group } from '../option.ts';
 import { inventoryView } from './commands.ts';
 import * as type from '../value-types.ts';
+import type { Retention } from '../../../engine/journal/retention.ts';
 
 const WHAT_TO_RUN = 'What to run:';
 
@@ -96,10 +97,10 @@ export const resuming = group(
     },
     takeAsDone: { type: type.taskPlaces, flag: '--take-as-done <file:line>', help: 'it is not', default: [] },
     keepRuns: {
-      type: type.keptRuns,
+      type: type.runRetention,
       config: 'keep_runs',
       docs: 'how long journals are kept, or how many; 0 writes none (journal.md)',
-      default: { ageMs: 30 * 86_400_000 } as type.Retention,
+      default: { ageMs: 30 * 86_400_000 } as Retention,
     },
   },
   'After a kill or a failure (docs/guides/resume-a-run.md):',

@@ -1,5 +1,5 @@
 import { KplayError } from '../../../model/errors.ts';
-import type { CommandDefinition } from '../../command-tree/index.ts';
+import type { CommandDefinition } from '../../command.ts';
 import type { System } from '../../../app/system.ts';
 import { SHELLS, type Shell } from '../choices.ts';
 import { commandName } from '../../usage.ts';

@@ -1,4 +1,4 @@
-import type { CommandDefinition } from '../../command-tree/index.ts';
+import type { CommandDefinition } from '../../command.ts';
 import { argumentsOf, commandName, type Flag, flagsOf, type Placeholder } from '../../usage.ts';
 
 /** A value on the line, or the place for one. */

@@ -6,7 +6,7 @@ import { fileAt } from '../../../model/file-at.ts';
 import { isProgram } from '../../../model/program.ts';
 import { type Config, loadConfig } from '../../../app/settings/config.ts';
 import type { Options } from '../../../app/settings/definitions/index.ts';
-import { machineInventory, merge } from '../../../app/settings/settings.ts';
+import { systemInventory, merge } from '../../../app/settings/settings.ts';
 import { fromHome } from '../../../app/settings/value-types.ts';
 import type { System } from '../../../app/system.ts';
 import { orNothing } from './files.ts';
@@ -40,7 +40,7 @@ export const asExpanded = (text: string, env: System['env']): string =>
 export const inventoryIn = ({ flags, config }: Project): Inventory | undefined => {
   const settings = merge(flags, config);
   return orNothing(() =>
-    loadInventory(settings.inventory ?? machineInventory(), {
+    loadInventory(settings.inventory ?? systemInventory(), {
       ...settings,
       enabled: settings.inventoryPlugins,
       anyUnparsedFails: false,

@@ -1,9 +1,9 @@
 import type { AnyModule, ModuleDefinition } from '../../../model/catalog.ts';
 import { digest, writtenOf } from '../../journal/digest.ts';
-import type { Ending, StepName } from '../../journal/entry.ts';
+import type { StepResult, StepName } from '../../journal/entry.ts';
 import type { Journal, Resumed } from '../../journal/journal.ts';
-import type { PastStep } from '../../journal/history.ts';
-import type { Doubt } from '../../journal/rerun-prompts.ts';
+import type { RecordedStep } from '../../journal/history.ts';
+import type { RerunReason } from '../../journal/rerun-prompts.ts';
 import { execute } from '../execute.ts';
 import { guardClientFor } from '../module-runtime.ts';
 import { failure, isChanged, isFailed, isHidden, isSkipped, isUnreachable, type Result } from '../result/result.ts';
@@ -29,7 +29,7 @@ class Step {
   readonly #journal: Journal;
   readonly #noLog: boolean;
   readonly #name: StepName;
-  readonly #past: PastStep | undefined;
+  readonly #past: RecordedStep | undefined;
   /** A digest of the content that this edit was to leave in an earlier sitting. */
   readonly #pastContent: string | undefined;
 
@@ -65,8 +65,8 @@ class Step {
     const doubt = this.#name.command === undefined ? await this.#doubtOfEdit() : this.#doubt(past);
     if (doubt === undefined) return undefined;
     const isProven = doubt === 'open' && (await this.#isProven());
-    if (!isProven && (await questions.answer({ host: host.name, task: info, doubt })) === 'again') return undefined;
-    if (doubt === 'changed') past.takeNamesake(this.#name);
+    if (!isProven && (await questions.answer({ host: host.name, task: info, reason: doubt })) === 'again') return undefined;
+    if (doubt === 'changed') past.takeVariant(this.#name);
     const result = this.#recorded() ?? assumedResult(task, this.#past?.ended);
     this.#journal.end(this.#name, endingOf(this.#journal.secrets, task, result, false));
     return { ...result, isReplayed: true };
@@ -91,8 +91,8 @@ class Step {
     return { ...result, isReplayed: true };
   }
 
-  #doubt(past: Resumed['past']): Doubt | undefined {
-    if (!this.#past) return past.hasNamesake(this.#name) ? 'changed' : undefined;
+  #doubt(past: Resumed['past']): RerunReason | undefined {
+    if (!this.#past) return past.hasVariant(this.#name) ? 'changed' : undefined;
     const { isOpen, actedIn, ended, redo } = this.#past;
     if (isOpen) return 'open';
     if (actedIn === 0 || !ended || redo === 'failed') return undefined;
@@ -107,7 +107,7 @@ class Step {
     return !isChanged(seen) && !isSkipped(seen) && !isFailed(seen);
   }
   /** There is none where the edit finds nothing to do, or would leave what it was to leave before. */
-  async #doubtOfEdit(): Promise<Doubt | undefined> {
+  async #doubtOfEdit(): Promise<RerunReason | undefined> {
     const { definition } = this.#execution;
     if (this.#pastContent === undefined || !isEdit(definition)) return undefined;
     let after: Buffer | undefined;
@@ -161,7 +161,7 @@ class Step {
     this.#journal.end(this.#name, isOpen ? undefined : this.#ending(result));
     return result;
   }
-  #ending(result: Result): Ending {
+  #ending(result: Result): StepResult {
     const job = leftJobOf(this.#execution, result);
     const isLost = job !== undefined && !canAdopt(this.#execution, job);
     return endingOf(this.#journal.secrets, this.#execution.taskRun.task, result, this.#hides(result) || isLost);

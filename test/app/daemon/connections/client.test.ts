@@ -2,12 +2,12 @@ import { chmodSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import type { Connection } from '../../../../src/model/session.ts';
-import { ensurePrivateFolder, type KeeperLocation } from '../../../../src/app/daemon/connections/location.ts';
+import { ensurePrivateDirectory, type DaemonLocation } from '../../../../src/app/daemon/connections/location.ts';
 import { isAlive, outputOf, tempFolder } from '../../../hosts/transport/_shells.ts';
 import { addressOf, canRunSshd, knownHostsOf, writeKnownHosts, type Sshd, startSshd, connectorTo } from '../../../hosts/transport/_sshd.ts';
-import { connectRun, keeperOptions, type KeeperUser, locationIn, portOf } from './_runs.ts';
+import { connectRun, daemonOptions, type DaemonUser, locationIn, portOf } from './_runs.ts';
 
-describe.runIf(canRunSshd)('a keeper in a process of its own', () => {
+describe.runIf(canRunSshd)('a daemon in a process of its own', () => {
   let sshd: Sshd;
   let file: string;
   beforeAll(async () => {
@@ -16,15 +16,15 @@ describe.runIf(canRunSshd)('a keeper in a process of its own', () => {
   });
   afterAll(() => sshd.stop());
 
-  const connect = (user: KeeperUser): Promise<Connection> => connectRun(sshd, user, { knownHostsFiles: [file] });
+  const connect = (user: DaemonUser): Promise<Connection> => connectRun(sshd, user, { knownHostsFiles: [file] });
 
-  const newUser = (): KeeperUser => {
-    const location = locationIn(join(tempFolder(), 'keeper'));
-    ensurePrivateFolder(location.folder);
+  const newUser = (): DaemonUser => {
+    const location = locationIn(join(tempFolder(), 'daemon'));
+    ensurePrivateDirectory(location.folder);
     onTestFinished(() => pids(location).forEach(pid => isAlive(pid) && process.kill(pid, 'SIGKILL')));
     return { location, warnings: [] };
   };
-  const pids = ({ folder }: KeeperLocation): readonly number[] =>
+  const pids = ({ folder }: DaemonLocation): readonly number[] =>
     readdirSync(folder).flatMap(name => (name.startsWith('keeper-') ? [Number(name.split('-')[1])] : []));
 
   test('outlives the run, and is there for the next one of the same version only', async () => {
@@ -45,7 +45,7 @@ describe.runIf(canRunSshd)('a keeper in a process of its own', () => {
 
   test('that is killed is a lost link, and then another one is started', async () => {
     const user = newUser();
-    const connector = connectorTo([sshd], keeperOptions(user));
+    const connector = connectorTo([sshd], daemonOptions(user));
     const connection = await connector.connect(addressOf(sshd));
     const running = connection.run({ script: 'sleep 1000' });
     await Promise.race([running, connection.forward('127.0.0.1', sshd.port)]);

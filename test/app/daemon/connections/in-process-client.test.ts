@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import type { Connection } from '../../../../src/model/session.ts';
 import { createLoginContext } from '../../../../src/hosts/transport/ssh/login.ts';
-import { InProcessKeeperClient } from '../../../../src/app/daemon/connections/in-process-client.ts';
+import { InProcessDaemonClient } from '../../../../src/app/daemon/connections/in-process-client.ts';
 import { ConnectionPool } from '../../../../src/app/daemon/connections/connection-pool.ts';
 import type { ConnectorOptions } from '../../../../src/hosts/transport/connector.ts';
 import { ManualClock } from '../../../hosts/transport/_clock.ts';
@@ -32,18 +32,15 @@ describe.runIf(canRunSshd)('connections of runs in one process', () => {
     const { ssh2 } = await import('../../../../src/hosts/transport/ssh/ssh2.ts');
     const clock = new ManualClock();
     const pool = new ConnectionPool(clock, () => undefined);
-    const createClient: NonNullable<ConnectorOptions['keeper']>['createClient'] = ask =>
-      new InProcessKeeperClient(pool, createLoginContext(ssh2, clock, ask));
-    const location = () => {
-      throw new Error('no other process is wanted');
-    };
-    const keeper = { location, createClient, keepMs: MINUTE_MS, warn: (message: string) => expect.unreachable(message) };
+    const createClient: NonNullable<ConnectorOptions['daemon']>['createClient'] = ask =>
+      new InProcessDaemonClient(pool, createLoginContext(ssh2, clock, ask));
+    const daemon = { createClient, keepMs: MINUTE_MS };
     onTestFinished(async () => {
       clock.advance(MINUTE_MS);
       await expect.poll(() => pool.isEmpty).toBe(true);
     });
     const connect = (more: Partial<ConnectorOptions> = {}, address = addressOf(sshd)): Promise<Connection> =>
-      connectorTo([sshd], { keeper, knownHostsFiles: [file], ...more }).connect(address);
+      connectorTo([sshd], { daemon, knownHostsFiles: [file], ...more }).connect(address);
     return { connect, clock, pool };
   };
 

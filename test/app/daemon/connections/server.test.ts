@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { Connection } from '../../../../src/model/session.ts';
 import type { ConnectorOptions } from '../../../../src/hosts/transport/connector.ts';
-import { type RunningKeeper, startKeeperServer } from '../../../../src/app/daemon/connections/server.ts';
+import { type RunningDaemon, startDaemonServer } from '../../../../src/app/daemon/connections/server.ts';
 import { ManualClock } from '../../../hosts/transport/_clock.ts';
 import { endlessInput, outputOf, tempFolder } from '../../../hosts/transport/_shells.ts';
 import { keygen } from '../../../hosts/transport/_keys.ts';
@@ -20,19 +20,19 @@ import {
   startSshd,
   connectorTo,
 } from '../../../hosts/transport/_sshd.ts';
-import { connectRun, keeperOptions, type KeeperUser, locationIn, MINUTE_MS, portOf } from './_runs.ts';
+import { connectRun, daemonOptions, type DaemonUser, locationIn, MINUTE_MS, portOf } from './_runs.ts';
 
-interface RunningUser extends KeeperUser {
+interface RunningUser extends DaemonUser {
   readonly clock: ManualClock;
-  readonly keeper: RunningKeeper;
+  readonly daemon: RunningDaemon;
 }
 
-/** A user with a keeper in this process, whose clock the test moves. */
+/** A user with a daemon in this process, whose clock the test moves. */
 const startUser = async (): Promise<RunningUser> => {
-  const folder = join(tempFolder(), 'keeper');
+  const folder = join(tempFolder(), 'daemon');
   const clock = new ManualClock();
-  const keeper = await startKeeperServer({ folder, version: 'v1', clock });
-  return { location: { ...locationIn(folder), command: ['false'] }, clock, keeper, warnings: [] };
+  const daemon = await startDaemonServer({ folder, version: 'v1', clock });
+  return { location: { ...locationIn(folder), command: ['false'] }, clock, daemon, warnings: [] };
 };
 
 describe.runIf(canRunSshd)('a kept connection', () => {
@@ -44,7 +44,7 @@ describe.runIf(canRunSshd)('a kept connection', () => {
   });
   afterAll(() => sshd.stop());
 
-  const connect = (user: KeeperUser, options: Partial<ConnectorOptions> = {}, address = addressOf(sshd)): Promise<Connection> =>
+  const connect = (user: DaemonUser, options: Partial<ConnectorOptions> = {}, address = addressOf(sshd)): Promise<Connection> =>
     connectRun(sshd, user, { knownHostsFiles: [file], ...options }, address);
   /** Another way to the same host, which can be cut. */
   const behindProxy = async () => {
@@ -91,7 +91,7 @@ describe.runIf(canRunSshd)('a kept connection', () => {
     expect(await runOnce(user)).not.toBe(port);
   });
 
-  test('ends when its time is over, and the keeper with the last one', async () => {
+  test('ends when its time is over, and the daemon with the last one', async () => {
     const user = await startUser();
     const port = await runOnce(user);
     await expect.poll(() => user.clock.isAwaited(MINUTE_MS)).toBe(true);
@@ -99,14 +99,14 @@ describe.runIf(canRunSshd)('a kept connection', () => {
     expect(await runOnce(user)).toBe(port);
     await expect.poll(() => user.clock.isAwaited(MINUTE_MS)).toBe(true);
     user.clock.advance(MINUTE_MS);
-    await user.keeper.ended;
+    await user.daemon.ended;
     expect(readdirSync(user.location.folder)).toEqual([]);
   });
 
-  test('that nobody wanted leaves no keeper behind', async () => {
+  test('that nobody wanted leaves no daemon behind', async () => {
     const user = await startUser();
     user.clock.advance(10_000);
-    await user.keeper.ended;
+    await user.daemon.ended;
   });
 
   test('that was cut is not gone on with', async () => {
@@ -202,14 +202,14 @@ describe.runIf(canRunSshd)('a kept connection', () => {
     await connection.close();
   });
 
-  test('that cannot be made fails as without a keeper', async () => {
+  test('that cannot be made fails as without a daemon', async () => {
     const user = await startUser();
     await expect(connect(user, {}, addressOf(sshd, { port: 1 }))).rejects.toMatchObject({
       code: 'E_CONNECT',
       hint: expect.stringContaining('Is sshd running'),
     });
     const aborted = AbortSignal.abort(new Error('stop'));
-    await expect(connectorTo([sshd], keeperOptions(user)).connect(addressOf(sshd), aborted)).rejects.toMatchObject({
+    await expect(connectorTo([sshd], daemonOptions(user)).connect(addressOf(sshd), aborted)).rejects.toMatchObject({
       code: 'E_INTERRUPTED',
     });
   });

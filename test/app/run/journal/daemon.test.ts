@@ -5,7 +5,7 @@ import { canRunSshd, startSshd } from '../../../hosts/transport/_sshd.ts';
 import { kplay, started } from '../../../cli/_kplay.ts';
 import { sshProject } from '../../daemon/_daemons.ts';
 
-test.runIf(canRunSshd)('a run that the keeper ran for a process which was killed is resumed', async () => {
+test.runIf(canRunSshd)('a run that the daemon ran for a process which was killed is resumed', async () => {
   const sshd = await startSshd();
   onTestFinished(() => sshd.stop());
   const site = `- {hosts: localhost, connection: local, gather_facts: false, tasks: [
@@ -18,7 +18,7 @@ test.runIf(canRunSshd)('a run that the keeper ran for a process which was killed
   const { child } = started(dir, ['run', 'site.yml', ...keep]);
   await expect.poll(() => existsSync(join(dir, 'begun')), { timeout: 60_000 }).toBe(true);
   child.kill('SIGKILL');
-  // The keeper outlives it, and stops in order.
+  // The daemon outlives it, and stops in order.
   await expect.poll(async () => (await kplay(dir, ['runs'])).stdout, { timeout: 60_000 }).toContain('interrupted');
   expect((await kplay(dir, ['run', '--resume', ...keep])).stdout).toContain('nobody saw how it ended');
   expect((await kplay(dir, ['run', '--resume', '--take-as-done', 'site.yml:3', ...keep])).code).toBe(0);

@@ -1,0 +1,21 @@
+import { KplayError } from '../../model/errors.ts';
+import { place } from '../../model/source.ts';
+import { sourceExcerpt } from '../report/diagnostics.ts';
+
+/** Why, unless the message says it itself. */
+const causeOf = (message: string, cause: unknown): string =>
+  cause instanceof Error && !message.includes(cause.message) ? cause.message : '';
+
+/** A known error for people: short text, as Ansible begins it, place, everything known, what to do. */
+export const errorText = ({ message, at, detail, hint, cause }: KplayError, read: (file: string) => string | undefined): string =>
+  [
+    `ERROR! ${message}`,
+    ...(at === undefined ? [] : [`  at: ${place(at)}`, ...sourceExcerpt(read(at.file), at.line, at.col)]),
+    ...(detail ?? causeOf(message, cause))
+      .trimEnd()
+      .split('\n')
+      .filter(line => line !== '')
+      .map(line => `  ${line}`),
+    ...(hint === undefined ? [] : [`  hint: ${hint}`]),
+    '',
+  ].join('\n');
