@@ -2,7 +2,7 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { variableSections } from '../src/cluster/variables/schema.ts';
 import type { Variable } from '../src/cluster/variables/types.ts';
-import { fileAt } from '../src/model/file-at.ts';
+import { fileAt } from '../src/model/files/file-at.ts';
 import { toJson } from '../src/ansible/value/json.ts';
 import { isText } from '../src/ansible/value/kinds.ts';
 import { str } from '../src/ansible/value/repr.ts';

@@ -2,7 +2,7 @@ import { homedir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { existsSync, readdirSync } from '../model/files/reads.ts';
 import { KplayError, extendError } from '../model/errors.ts';
-import { isFolder } from '../model/file-at.ts';
+import { isFolder } from '../model/files/file-at.ts';
 import { pythonRegex } from '../ansible/value/text/python-regex.ts';
 import { Vault } from '../ansible/vault/vault.ts';
 import { Inventory, type InventoryRules } from './inventory.ts';

@@ -1,6 +1,6 @@
 import { readFileSync } from '../model/files/reads.ts';
 import { KplayError } from '../model/errors.ts';
-import { fileAt } from '../model/file-at.ts';
+import { fileAt } from '../model/files/file-at.ts';
 import { nearest } from '../model/text/nearest.ts';
 import { decodeText } from '../model/text/decode-text.ts';
 import { fnmatch } from '../ansible/value/text/fnmatch.ts';

@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { isFolder } from '../../model/file-at.ts';
+import { isFolder } from '../../model/files/file-at.ts';
 import { str } from '../value/repr.ts';
 import { parseYaml } from '../yaml/parse.ts';
 import { collectionInfo } from './collection-files.ts';

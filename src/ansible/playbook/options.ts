@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, readFileSync } from '../../model/files/reads.ts';
 import { KplayError } from '../../model/errors.ts';
-import { isFolder } from '../../model/file-at.ts';
+import { isFolder } from '../../model/files/file-at.ts';
 import type { Catalog } from '../../model/catalog.ts';
 import type { Value } from '../value/value.ts';
 import { Vault } from '../vault/vault.ts';

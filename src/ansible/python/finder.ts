@@ -1,6 +1,6 @@
 import { extname, join } from 'node:path';
 import { existsSync, readdirSync, readFileSync, reportRead } from '../../model/files/reads.ts';
-import { isFolder } from '../../model/file-at.ts';
+import { isFolder } from '../../model/files/file-at.ts';
 import { Routing } from './routing.ts';
 
 /** A module that somebody else wrote, as it lies on the controller. */

@@ -2,7 +2,7 @@ import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { makeDirectory } from '../../model/files/make-directory.ts';
 import { withReadListener } from '../../model/files/reads.ts';
-import { fileAt } from '../../model/file-at.ts';
+import { fileAt } from '../../model/files/file-at.ts';
 import { fromJson, toJson } from '../value/json.ts';
 import { VaultedText } from '../value/vaulted.ts';
 import type { Value } from '../value/value.ts';

@@ -1,7 +1,7 @@
 import { extname, join } from 'node:path';
 import { readdirSync, readFileSync } from '../../model/files/reads.ts';
 import { KplayError } from '../../model/errors.ts';
-import { fileAt, isFolder } from '../../model/file-at.ts';
+import { fileAt, isFolder } from '../../model/files/file-at.ts';
 import { str } from '../value/repr.ts';
 import type { Value } from '../value/value.ts';
 import { Vault } from '../vault/vault.ts';

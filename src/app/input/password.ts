@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { openSync, readFileSync, readSync, writeSync } from 'node:fs';
 import { ReadStream } from 'node:tty';
 import { KplayError } from '../../model/errors.ts';
-import { fileAt } from '../../model/file-at.ts';
+import { fileAt } from '../../model/files/file-at.ts';
 import { isExecutable, isProgram, startFailure } from '../../model/program.ts';
 import { sh } from '../../hosts/shell/sh.ts';
 import { STOP_SIGNALS } from '../signals.ts';

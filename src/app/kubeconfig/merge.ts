@@ -4,7 +4,7 @@ import { dirname, join, resolve } from 'node:path';
 import { makeDirectory } from '../../model/files/make-directory.ts';
 import { type AdminAccess, type Kubeconfig, mergedKubeconfig, parseKubeconfig, refuseCollision } from '../../cluster/kubeconfig.ts';
 import { KplayError } from '../../model/errors.ts';
-import { fileAt } from '../../model/file-at.ts';
+import { fileAt } from '../../model/files/file-at.ts';
 import { PRIVATE, replaceFile } from '../../model/files/replace-file.ts';
 import type { System } from '../system.ts';
 

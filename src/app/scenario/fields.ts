@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { MOST_HOSTS } from '../../lab/test-labs.ts';
 import { KplayError } from '../../model/errors.ts';
-import { fileAt } from '../../model/file-at.ts';
+import { fileAt } from '../../model/files/file-at.ts';
 import { decodeText } from '../../model/text/decode-text.ts';
 import { didYouMean } from '../../model/text/nearest.ts';
 import { str } from '../../ansible/value/repr.ts';

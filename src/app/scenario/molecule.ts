@@ -1,6 +1,6 @@
 import { readdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { isFolder } from '../../model/file-at.ts';
+import { isFolder } from '../../model/files/file-at.ts';
 import { place as placeText } from '../../model/source.ts';
 import { str } from '../../ansible/value/repr.ts';
 import type { YamlNode } from '../../ansible/yaml/node.ts';

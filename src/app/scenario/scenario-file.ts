@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { isFolder } from '../../model/file-at.ts';
+import { isFolder } from '../../model/files/file-at.ts';
 import { str } from '../../ansible/value/repr.ts';
 import type { Dict } from '../../ansible/value/value.ts';
 import type { YamlEntry, YamlNode } from '../../ansible/yaml/node.ts';

@@ -1,6 +1,6 @@
 import { realpathSync } from 'node:fs';
 import type { Event, Outcome, Untimed } from '../../model/event.ts';
-import { fileAt } from '../../model/file-at.ts';
+import { fileAt } from '../../model/files/file-at.ts';
 import type { StepResult, TaskFinding } from './report.ts';
 import { EXIT } from '../exit-codes.ts';
 import type { RunSettings } from '../settings/settings.ts';

@@ -6,7 +6,7 @@ import { expandHosts } from '../../inventory/hostname.ts';
 import { Inventory } from '../../inventory/inventory.ts';
 import { SourceFile } from '../../inventory/source-file.ts';
 import { KplayError } from '../../model/errors.ts';
-import { fileAt, isFolder } from '../../model/file-at.ts';
+import { fileAt, isFolder } from '../../model/files/file-at.ts';
 import type { Source } from '../../model/source.ts';
 import { str } from '../../ansible/value/repr.ts';
 import type { Value } from '../../ansible/value/value.ts';

@@ -1,6 +1,6 @@
 import { globSync, readFileSync, realpathSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { fileAt } from '../../model/file-at.ts';
+import { fileAt } from '../../model/files/file-at.ts';
 import { asText, isTemplate } from '../../ansible/playbook/fields.ts';
 import type { CompileOptions } from '../../ansible/playbook/options.ts';
 import { findRole } from '../../ansible/playbook/role-files.ts';

@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { linkSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { fileAt } from '../../model/file-at.ts';
+import { fileAt } from '../../model/files/file-at.ts';
 import { PRIVATE } from '../../model/files/replace-file.ts';
 
 /** The key of the digests of secrets in journals. It lies outside their directory, which may be passed on. It is created when it is first needed. */

@@ -1,6 +1,6 @@
 import { globSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join } from 'node:path';
-import { fileAt } from '../../model/file-at.ts';
+import { fileAt } from '../../model/files/file-at.ts';
 import { VerbatimText } from '../../ansible/value/kinds.ts';
 
 /* Finds the names of files in templates that cannot be evaluated yet. In a name, `*` stands for a part that only the run will know. */

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import * as z from 'zod';
 import { KplayError } from '../../model/errors.ts';
-import { fileAt, isFolder } from '../../model/file-at.ts';
+import { fileAt, isFolder } from '../../model/files/file-at.ts';
 import { parseJson } from '../../model/json.ts';
 import type { Plan } from '../../model/plan.ts';
 

@@ -5,7 +5,7 @@ import { isNotYetKnown } from '../task/overseer.ts';
 import type { TaskRunner } from '../task/task-runner.ts';
 import { globSync, reportRead } from '../../model/files/reads.ts';
 import { KplayError } from '../../model/errors.ts';
-import { fileAt } from '../../model/file-at.ts';
+import { fileAt } from '../../model/files/file-at.ts';
 import { compileInclude } from '../../ansible/playbook/include.ts';
 import { findFile, findIncludedTasks } from '../../ansible/playbook/paths.ts';
 import type { Node, RawVars, Task } from '../../ansible/playbook/types.ts';

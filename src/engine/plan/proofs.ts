@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { isNotYetKnown } from '../task/overseer.ts';
 import type { TaskRun } from '../task/task-run.ts';
 import type { TaskRunner } from '../task/task-runner.ts';
-import { fileAt } from '../../model/file-at.ts';
+import { fileAt } from '../../model/files/file-at.ts';
 import type { Proof } from '../../model/plan.ts';
 import { findFile } from '../../ansible/playbook/paths.ts';
 import type { Task } from '../../ansible/playbook/types.ts';

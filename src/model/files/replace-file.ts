@@ -1,7 +1,7 @@
 import { chmodSync, chownSync, mkdtempSync, realpathSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { KplayError } from '../errors.ts';
-import { fileAt } from '../file-at.ts';
+import { fileAt } from './file-at.ts';
 
 export const PRIVATE = 0o600;
 

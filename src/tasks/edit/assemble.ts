@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import type * as z from 'zod';
 import { readdirSync } from '../../model/files/reads.ts';
 import { KplayError } from '../../model/errors.ts';
-import { fileAt, isFolder } from '../../model/file-at.ts';
+import { fileAt, isFolder } from '../../model/files/file-at.ts';
 import type { Controller } from '../../model/module.ts';
 import type { ProbeKind } from '../../model/probe.ts';
 import { shellPath } from '../../hosts/shell/path.ts';

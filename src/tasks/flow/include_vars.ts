@@ -2,7 +2,7 @@ import { extname, join, relative, resolve } from 'node:path';
 import * as z from 'zod';
 import { readdirSync } from '../../model/files/reads.ts';
 import { KplayError } from '../../model/errors.ts';
-import { fileAt, isFolder } from '../../model/file-at.ts';
+import { fileAt, isFolder } from '../../model/files/file-at.ts';
 import { isFields, mergedFields } from '../../model/json.ts';
 import type { ActionContext, Fields } from '../../model/module.ts';
 import { pythonRegex } from '../../ansible/value/text/python-regex.ts';

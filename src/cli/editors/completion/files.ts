@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { fileAt, isFolder } from '../../../model/file-at.ts';
+import { fileAt, isFolder } from '../../../model/files/file-at.ts';
 import { expandPath } from '../../../app/settings/value-types.ts';
 import { type Candidate, type Offer, offer } from './offer.ts';
 

@@ -2,7 +2,7 @@
 import type { Inventory } from '../../../inventory/inventory.ts';
 import { loadInventory } from '../../../inventory/load.ts';
 import { KplayError } from '../../../model/errors.ts';
-import { fileAt } from '../../../model/file-at.ts';
+import { fileAt } from '../../../model/files/file-at.ts';
 import { isProgram } from '../../../model/program.ts';
 import { type Config, loadConfig } from '../../../app/settings/config.ts';
 import type { Options } from '../../../app/settings/definitions/index.ts';

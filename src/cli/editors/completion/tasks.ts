@@ -1,5 +1,5 @@
 import { KplayError } from '../../../model/errors.ts';
-import { fileAt } from '../../../model/file-at.ts';
+import { fileAt } from '../../../model/files/file-at.ts';
 import { Compilation } from '../../../ansible/playbook/compilation.ts';
 import { asText, isTemplate } from '../../../ansible/playbook/fields.ts';
 import { importRole, importTasks } from '../../../ansible/playbook/imports.ts';
