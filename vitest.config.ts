@@ -2,11 +2,11 @@ import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { defineConfig } from 'vitest/config';
-import { inventoryOf, labHere } from './src/lab/lab.ts';
+import { inventoryOf, labFromEnv } from './src/lab/lab.ts';
 import { summary } from './test/setup/summary.ts';
 import { caseCountsOf, filesOf, tierOf } from './test/setup/tiers.ts';
 
-const lab = labHere();
+const lab = labFromEnv();
 const tier = tierOf(process.env);
 const files = filesOf(tier);
 

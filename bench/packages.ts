@@ -2,7 +2,7 @@ import { basename, join } from 'node:path';
 import { baseSystem, SUITE } from '../src/lab/base.ts';
 import { downloadPackages } from '../src/lab/images/archive.ts';
 import { cached, keyOf } from '../src/lab/images/cache.ts';
-import { labHere } from '../src/lab/lab.ts';
+import { labFromEnv } from '../src/lab/lab.ts';
 import { timed } from './timed.ts';
 import type { Bench } from './tools.ts';
 
@@ -14,7 +14,7 @@ const PACKAGES = [
 
 /** Lab hosts reach no archive: they get the packages from here, once. */
 export const installPackages = async ({ home, scratch, inventory, limit }: Bench): Promise<void> => {
-  const lab = labHere();
+  const lab = labFromEnv();
   const tell = (line: string): void => void process.stderr.write(`${line}\n`);
   const base = await baseSystem(lab, 'usual', tell);
   const packages = await cached(join(lab.cacheDir, 'packages', keyOf([SUITE, PACKAGES, basename(base)])), into =>

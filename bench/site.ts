@@ -4,7 +4,7 @@ import { cpus, loadavg, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { cgroupsFor } from '../src/lab/cgroup.ts';
-import { hostOf, labHere } from '../src/lab/lab.ts';
+import { hostOf, labFromEnv } from '../src/lab/lab.ts';
 import type { Event } from '../src/model/event.ts';
 import { median } from './table.ts';
 import { type Ran, timed } from './timed.ts';
@@ -39,7 +39,7 @@ const freshHosts = async (): Promise<void> => {
 
 /** User and system seconds of all hosts since they booted; NaN where systemd, and not the lab, made their control groups. */
 const cpuOfHosts = async (): Promise<number> => {
-  const folders = await Promise.all(HOSTS.map(number => cgroupsFor(hostOf(labHere(env), number).machine)));
+  const folders = await Promise.all(HOSTS.map(number => cgroupsFor(hostOf(labFromEnv(env), number).machine)));
   const stats = folders.flat().map(folder => join(folder, 'cpu.stat'));
   const used = stats.flatMap(stat => (existsSync(stat) ? (/^usage_usec (\d+)$/m.exec(readFileSync(stat, 'utf8')) ?? []).slice(1) : []));
   return used.length === HOSTS.length ? used.reduce((sum, microseconds) => sum + Number(microseconds) / 1e6, 0) : NaN;

@@ -3,22 +3,22 @@ import { createHash } from 'node:crypto';
 import { copyFile, mkdir, readFile, readdir, symlink, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { SUITE, baseSystem } from '../../src/lab/base.ts';
-import { requireBehind } from '../../src/lab/bridge.ts';
+import { requireMirrorReachable } from '../../src/lab/bridge.ts';
 import { unpackPackages } from '../../src/lab/images/archive.ts';
 import { cached, keyOf } from '../../src/lab/images/cache.ts';
 import type { CondaPackage } from '../../src/lab/images/conda.ts';
 import { condaPrograms } from '../../src/lab/images/conda.ts';
 import type { GoPrograms } from '../../src/lab/images/go.ts';
 import { goPrograms } from '../../src/lab/images/go.ts';
-import { repositoryOf, serveFolder } from '../../src/lab/images/packages.ts';
+import { repositoryOf, serveDirectory } from '../../src/lab/images/packages.ts';
 import { pushImage } from '../../src/lab/images/push.ts';
 import type { Recipe } from '../../src/lab/images/recipe.ts';
 import { imageOf } from '../../src/lab/images/recipe.ts';
 import { kubeadmRecipes } from '../../src/lab/kubernetes/recipes.ts';
-import { labHere, registryOf } from '../../src/lab/lab.ts';
+import { labFromEnv, registryOf } from '../../src/lab/lab.ts';
 import { run } from '../../src/lab/run.ts';
 
-const lab = labHere();
+const lab = labFromEnv();
 const progress = (line: string): void => void process.stderr.write(`${line}\n`);
 
 /** What kubespray installs on Debian 12, and what it takes for granted there. */
@@ -138,7 +138,7 @@ const publish = async (path: string, from: string): Promise<void> => {
   );
 };
 
-await requireBehind(lab);
+await requireMirrorReachable(lab);
 for (const { alsoIn = [], ...image } of [...recipes, ...IMAGES]) {
   const built = await imageOf(lab, image, progress);
   for (const name of [image.repository, ...alsoIn]) await pushImage({ registry: registryOf(lab), repository: name, tag: image.tag }, built);
@@ -168,4 +168,4 @@ const files = await cached(join(lab.cacheDir, 'kubespray', keyOf(recipe)), async
   await unpackPackages(lab, SUITE, ['runc'], join(scratch, 'runc'));
   await publish(join(root, `github.com/opencontainers/runc/${releases}/v1.1.5/runc.amd64`), join(scratch, 'runc/usr/sbin/runc'));
 });
-progress(`files are at ${await serveFolder(lab, files)}`);
+progress(`files are at ${await serveDirectory(lab, files)}`);

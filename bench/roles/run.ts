@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { closeSync, existsSync, mkdirSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { hostOf, keyOf, knownHostsOf, labHere } from '../../src/lab/lab.ts';
+import { hostOf, keyOf, knownHostsOf, labFromEnv } from '../../src/lab/lab.ts';
 import { withPart } from '../page.ts';
 import { serveArchive } from './archive.ts';
 import { cell, compare, type Compared, type Trial } from './compare.ts';
@@ -23,7 +23,7 @@ const { values: flags, positionals } = parseArgs({
 const ARCHIVE_PORT = 10502;
 const home = join(import.meta.dirname, '../..');
 const kplay = join(home, 'bin/kplay');
-const lab = labHere();
+const lab = labFromEnv();
 const pins = createHash('sha256').update(readFileSync(join(home, 'test/setup/oracle.txt'))).digest('hex').slice(0, 12); // prettier-ignore
 const oracle = process.env['KPLAY_ORACLE'] ?? join(lab.cacheDir, `oracle-${pins}/bin`);
 const cache = join(lab.cacheDir, 'roles');

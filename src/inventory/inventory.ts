@@ -51,7 +51,7 @@ const inventoryError = (message: string): KplayError => new KplayError('E_INVENT
 export class Inventory {
   /** Of loading; those without -v are warnings. */
   readonly remarks: Remark[] = [];
-  /** Folders in which group_vars and host_vars are looked for, in the order of the sources. */
+  /** Directories in which group_vars and host_vars are looked for, in the order of the sources. */
   readonly folders: string[] = [];
   #hosts = new Map<string, Host>();
   #groups = new Map<string, Group>();

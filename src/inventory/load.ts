@@ -18,7 +18,7 @@ const MACHINE_INVENTORY = '/etc/ansible/hosts';
 export interface LoadOptions extends Partial<Omit<ReaderContext, 'inventory'>>, InventoryRules {
   /** What relative paths are taken from. */
   readonly cwd?: string;
-  /** Ends of names that are passed over in folders of sources, instead of Ansible's. */
+  /** Ends of names that are passed over in directories of sources, instead of Ansible's. */
   readonly ignoreExtensions?: readonly string[] | undefined;
   /** Python's regular expressions: names they fit somewhere are passed over too. */
   readonly ignorePatterns?: readonly string[] | undefined;
@@ -33,12 +33,12 @@ export interface LoadOptions extends Partial<Omit<ReaderContext, 'inventory'>>, 
   readonly allUnparsedFail?: boolean;
   /** Whether it is told that no source could be read. */
   readonly warnsOfNone?: boolean;
-  /** Sources, and files in folders of sources, that are not even opened. */
+  /** Sources, and files in directories of sources, that are not even opened. */
   readonly passesOver?: (source: string) => boolean;
 }
 
 /**
- * Reads inventory sources in their order: INI and YAML files, executables, folders of them, and lists of hosts (`a,b` or `a,`). Throws
+ * Reads inventory sources in their order: INI and YAML files, executables, directories of them, and lists of hosts (`a,b` or `a,`). Throws
  * E_INVENTORY or E_YAML with the place, E_FILE for what is not there, E_VAULT.
  */
 export const loadInventory = (sources: readonly string[], { cwd = process.cwd(), ...options }: LoadOptions = {}): Inventory => {
@@ -96,7 +96,7 @@ class Loader {
   /** Whether there was anything in it that could be read. */
   source(source: string): boolean {
     if (this.#passesOver?.(source)) return false;
-    const isParsed = isFolder(source) ? this.#folder(source) : this.#file(source);
+    const isParsed = isFolder(source) ? this.#directory(source) : this.#file(source);
     const isMissing = !existsSync(source);
     if (isParsed || (source === MACHINE_INVENTORY && isMissing)) return isParsed;
     if (this.#anyFails ?? !(isMissing || isFolder(source))) throw unparsed(source);
@@ -104,11 +104,11 @@ class Loader {
     return false;
   }
 
-  #folder(folder: string): boolean {
-    const names = readdirSync(folder).filter(name => !this.#isIgnored(name));
+  #directory(directory: string): boolean {
+    const names = readdirSync(directory).filter(name => !this.#isIgnored(name));
     return names
       .toSorted()
-      .map(name => this.source(join(folder, name)))
+      .map(name => this.source(join(directory, name)))
       .includes(true);
   }
   #isIgnored(name: string): boolean {

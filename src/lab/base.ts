@@ -6,8 +6,8 @@ import { writeFiles } from './files.ts';
 import { mirror } from './images/archive.ts';
 import { keyOf } from './images/cache.ts';
 import type { Lab } from './lab.ts';
-import { lockInTurn } from './lock.ts';
-import { exists, maySysResource } from './prerequisites.ts';
+import { waitForLock } from './lock.ts';
+import { exists, hasSysResourceCapability } from './prerequisites.ts';
 import { unmountUnder } from './mounts.ts';
 import { run } from './run.ts';
 
@@ -16,11 +16,11 @@ export const SUITE = 'bookworm';
 /** `usual`: what most machines have, and Docker. `bare`: what boots and answers on port 22, on Debian's smallest system. */
 export type BaseKind = 'usual' | 'bare';
 
-export const BARE = 'systemd systemd-sysv dbus openssh-server sudo iproute2';
+export const BASE_PACKAGES = 'systemd systemd-sysv dbus openssh-server sudo iproute2';
 const PACKAGES: Readonly<Record<BaseKind, readonly string[]>> = {
-  bare: BARE.split(' '),
+  bare: BASE_PACKAGES.split(' '),
   usual: [
-    BARE,
+    BASE_PACKAGES,
     'cron kmod procps acl curl ca-certificates busybox-static',
     'iptables iputils-ping netbase python3-minimal python3-apt python3-requests docker.io',
   ].flatMap(line => line.split(' ')),
@@ -60,7 +60,7 @@ const SETUP: Readonly<Record<BaseKind, string>> = {
   // No mirror of Debian's can be reached from the bridge, and apt fails where one of its sources does.
   bare: sh`rm /etc/apt/sources.list`,
 };
-export const SETUP_EVERY = [
+export const COMMON_SETUP = [
   sh`set -eu`,
   ...USERS.map(({ name, uid }) => sh`useradd -m -s /bin/bash -u ${uid} ${name}`),
   sh`echo ops:secret | chpasswd`,
@@ -94,15 +94,15 @@ chmod 755 /usr/sbin/runc`;
  * recipe gives another base.
  */
 export const baseSystem = async (lab: Lab, kind: BaseKind, progress: (line: string) => void, signal?: AbortSignal): Promise<string> => {
-  const wrapped = !(await maySysResource());
+  const wrapped = !(await hasSysResourceCapability());
   const recipe = {
     packages: PACKAGES[kind],
     files: wrapped ? { ...FILES, '/usr/sbin/runc.wrapper': RUNC } : FILES,
-    setup: [SETUP_EVERY, SETUP[kind], ...(wrapped ? [WRAP_RUNC] : [])].join('\n'),
+    setup: [COMMON_SETUP, SETUP[kind], ...(wrapped ? [WRAP_RUNC] : [])].join('\n'),
   };
   const base = join(lab.cacheDir, `base-${keyOf([SUITE, recipe])}`);
   if (await exists(base)) return base;
-  using _lock = await lockInTurn(lab.cacheDir, () => progress('waiting for another kplay, which builds a base system'), signal);
+  using _lock = await waitForLock(lab.cacheDir, () => progress('waiting for another kplay, which builds a base system'), signal);
   if (await exists(base)) return base;
   progress(`building the ${kind} base system, ${SUITE} with ${recipe.packages.length} packages (once, a minute or two)`);
   await build(lab, base, recipe);

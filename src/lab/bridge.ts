@@ -14,10 +14,10 @@ const rules = ({ bridge }: Lab): readonly (readonly string[])[] => [
 
 export const isUp = ({ bridge }: Lab): Promise<boolean> => exists(`/sys/class/net/${bridge}`);
 
-/** The folder of the lab that the bridge was made for; this one's where an interrupted `up` has not said so yet. */
+/** The directory of the lab that the bridge was made for; this one's where an interrupted `up` has not said so yet. */
 const ownerOf = async ({ bridge, dir }: Lab): Promise<string> => (await readFile(`/sys/class/net/${bridge}/ifalias`, 'utf8')).trim() || dir;
 
-export const raiseBridge = async (lab: Lab): Promise<void> => {
+export const createBridge = async (lab: Lab): Promise<void> => {
   if (await isUp(lab)) return await refuseForeign(lab);
   refuseTaken(lab);
   await run('ip', ['link', 'add', lab.bridge, 'type', 'bridge']);
@@ -50,7 +50,7 @@ const FREE = 'set KPLAY_LAB_NETWORK to a network that is free, like 10.90.0.0/24
  * Fails with E_LAB unless the kernel sends what is for an address over this lab's own bridge. Without it, somebody else may have the address. The gateway is
  * this machine itself.
  */
-export const requireBehind = async (lab: Lab, address: string = lab.gateway): Promise<void> => {
+export const requireMirrorReachable = async (lab: Lab, address: string = lab.gateway): Promise<void> => {
   const isOwn = (await isUp(lab)) && (await ownerOf(lab)) === lab.dir;
   const way = isOwn ? await run('ip', ['-4', 'route', 'get', address]) : '';
   if (way.startsWith(address === lab.gateway ? `local ${address} ` : `${address} dev ${lab.bridge} `)) return;

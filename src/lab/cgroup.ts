@@ -8,20 +8,20 @@ import { until } from './wait.ts';
 export const isSystemdMachine = (): Promise<boolean> => exists('/run/systemd/system');
 
 /**
- * The folders of one host's control groups, one in each hierarchy, below those that this process is in. Hosts that shared one would meet:
+ * The directories of one host's control groups, one in each hierarchy, below those that this process is in. Hosts that shared one would meet:
  * a service stopped in one host would take the service of the same name in the others with it.
  */
 export const cgroupsFor = async (machine: string): Promise<readonly string[]> => {
   if (await isSystemdMachine()) return [];
   const lines = (await readFile('/proc/self/cgroup', 'utf8')).trim().split('\n');
-  const folders = await Promise.all(
+  const directories = await Promise.all(
     lines.map(async line => {
       const [, controllers = '', ...path] = line.split(':');
       return join(await hierarchy(controllers), path.join(':'), machine);
     }),
   );
-  const mounted = await Promise.all(folders.map(folder => exists(join(dirname(folder), 'cgroup.procs'))));
-  return folders.filter((_, i) => mounted[i]);
+  const mounted = await Promise.all(directories.map(directory => exists(join(dirname(directory), 'cgroup.procs'))));
+  return directories.filter((_, i) => mounted[i]);
 };
 
 // cgroups(7): version 2 is the hierarchy without controllers' names; in a hybrid layout it is mounted beside the others.
@@ -31,27 +31,29 @@ const hierarchy = async (controllers: string): Promise<string> => {
   return (await exists(join(root, 'unified'))) ? join(root, 'unified') : root;
 };
 
-export const makeCgroups = async (folders: readonly string[]): Promise<void> => {
-  for (const folder of folders) {
-    makeDirectory(folder);
+export const makeCgroups = async (directories: readonly string[]): Promise<void> => {
+  for (const directory of directories) {
+    makeDirectory(directory);
     // cpuset(7): a new one has neither processor nor memory, and takes no process.
     for (const file of ['cpuset.cpus', 'cpuset.mems']) {
-      if (await exists(join(dirname(folder), file))) await writeFile(join(folder, file), await readFile(join(dirname(folder), file)));
+      if (await exists(join(dirname(directory), file)))
+        await writeFile(join(directory, file), await readFile(join(dirname(directory), file)));
     }
   }
 };
 
 /** The kernel lets go of a group some moments after its last process. */
-export const removeCgroups = (folders: readonly string[]): Promise<void> =>
-  until(`leaving the control groups of ${basename(folders[0] ?? '')}`, 10_000, async () => {
-    const gone = await Promise.all(folders.map(removeTree));
+export const removeCgroups = (directories: readonly string[]): Promise<void> =>
+  until(`leaving the control groups of ${basename(directories[0] ?? '')}`, 10_000, async () => {
+    const gone = await Promise.all(directories.map(removeTree));
     return gone.every(Boolean);
   });
 
-const removeTree = async (folder: string): Promise<boolean> => {
-  if (!(await exists(folder))) return true;
-  for (const entry of await readdir(folder, { withFileTypes: true })) if (entry.isDirectory()) await removeTree(join(folder, entry.name));
-  return rmdir(folder).then(
+const removeTree = async (directory: string): Promise<boolean> => {
+  if (!(await exists(directory))) return true;
+  for (const entry of await readdir(directory, { withFileTypes: true }))
+    if (entry.isDirectory()) await removeTree(join(directory, entry.name));
+  return rmdir(directory).then(
     () => true,
     (error: NodeJS.ErrnoException) => {
       if (error.code === 'EBUSY' || error.code === 'ENOTEMPTY') return false;

@@ -4,7 +4,7 @@ import { addressNumber } from '../cluster/ipv4.ts';
 import { sh } from '../hosts/shell/sh.ts';
 import { kindOf } from './kinds/index.ts';
 import type { Host, Lab } from './lab.ts';
-import { exists, requireMachine } from './prerequisites.ts';
+import { exists, requirePrerequisites } from './prerequisites.ts';
 import { detach, kill, processesWith } from './processes.ts';
 import { run } from './run.ts';
 import { until } from './wait.ts';
@@ -53,7 +53,7 @@ export const isGuestRunning = async (host: Host): Promise<boolean> => (await pro
 
 /** QEMU outlives this process, boots the guest again at a reboot, and exits at a poweroff. */
 export const startGuest = async (lab: Lab, host: Host): Promise<void> => {
-  await requireMachine(GUEST_PROGRAMS);
+  await requirePrerequisites(GUEST_PROGRAMS);
   if (!(await exists(join(host.dir, 'disk')))) await makeDisks(host);
   await writeFile(join(host.dir, 'plug'), `#!/bin/sh\n${sh`exec ip link set "$1" master ${lab.bridge} up`}\n`, { mode: 0o755 });
   await detach(qemuCommand(host, await hasKvm()), join(host.dir, 'log'));

@@ -10,17 +10,17 @@ import { kindNamed, recordKind, repositoryUrl } from './kinds/index.ts';
 import type { KindName } from './kinds/names.ts';
 import type { Host, Lab } from './lab.ts';
 import { hostnameOf, keyOf, registryOf } from './lab.ts';
-import { exists, maySysResource } from './prerequisites.ts';
+import { exists, hasSysResourceCapability } from './prerequisites.ts';
 import { mountsUnder } from './mounts.ts';
 import { run } from './run.ts';
 import { RUNC_WRAPPER } from './runc.ts';
 import { secondInterfaceScript } from './second-network.ts';
 
-/** Folders of a host that lie on the machine's own file system: container engines cannot work on an overlay. */
+/** Directories of a host that lie on the machine's own file system: container engines cannot work on an overlay. */
 export const DATA = ['docker', 'containerd', 'kubelet'] as const;
 
 const baseRecordOf = ({ dir }: Host): string => join(dir, 'base');
-export const isMade = (host: Host): Promise<boolean> => exists(baseRecordOf(host));
+export const isCreated = (host: Host): Promise<boolean> => exists(baseRecordOf(host));
 
 /** What a new host is made of. */
 export interface Template {
@@ -34,7 +34,7 @@ export interface Template {
 export const prepareHost = async (lab: Lab, host: Host, template: Template): Promise<void> => {
   const { base, kind } = template;
   const madeOf = baseRecordOf(host);
-  const isNew = !(await isMade(host));
+  const isNew = !(await isCreated(host));
   for (const name of ['upper', 'work', 'root', ...DATA]) makeDirectory(join(host.dir, name));
   if ((await mountsUnder(host.root)).length === 0) await mountRoot(host, isNew ? base : await readFile(madeOf, 'utf8'));
   if (!isNew) return;
@@ -69,7 +69,7 @@ const individualize = async (lab: Lab, host: Host, { kind: name, secondAddress }
     '/etc/hosts': `127.0.0.1 localhost\n::1 localhost\n`,
     [BOOT]: boot.filter(Boolean).join('\n'),
     ...((await exists(join(host.root, 'usr/sbin/dockerd'))) ? docker : {}),
-    ...(name === 'vm' || (await maySysResource()) ? {} : RUNC_WRAPPER),
+    ...(name === 'vm' || (await hasSysResourceCapability()) ? {} : RUNC_WRAPPER),
     ...(name && kind?.files({ lab, host, repository: repositoryUrl(lab, name) })),
   });
   for (const path of HOST_KEYS) await makeKey(join(host.root, path), `root@${host.name}`);
@@ -79,7 +79,7 @@ const individualize = async (lab: Lab, host: Host, { kind: name, secondAddress }
 };
 
 /** Makes the hosts know each other's names, without touching what someone else wrote into their /etc/hosts. */
-export const introduce = async (hosts: readonly Host[]): Promise<void> => {
+export const writeEtcHosts = async (hosts: readonly Host[]): Promise<void> => {
   for (const { root } of hosts) {
     const file = join(root, 'etc/hosts');
     const known = (await readFile(file, 'utf8')).split('\n');
@@ -89,13 +89,13 @@ export const introduce = async (hosts: readonly Host[]): Promise<void> => {
 };
 
 const authorize = async (home: string, uid: number, key: string): Promise<void> => {
-  const folder = join(home, '.ssh');
-  const file = join(folder, 'authorized_keys');
-  makeDirectory(folder);
+  const directory = join(home, '.ssh');
+  const file = join(directory, 'authorized_keys');
+  makeDirectory(directory);
   await writeFile(file, key);
-  await chmod(folder, 0o700);
+  await chmod(directory, 0o700);
   await chmod(file, 0o600);
-  for (const path of [folder, file]) await chown(path, uid, uid);
+  for (const path of [directory, file]) await chown(path, uid, uid);
 };
 
 const addressScript = (lab: Lab, { address }: Host): string => sh`ip address replace ${address}/${lab.prefix} dev host0

@@ -3,9 +3,9 @@ import { join } from 'node:path';
 import { makeDirectory } from '../model/files/make-directory.ts';
 import { KplayError } from '../model/errors.ts';
 import { baseSystem } from './base.ts';
-import { raiseBridge, removeBridge, requireBehind } from './bridge.ts';
+import { createBridge, removeBridge, requireMirrorReachable } from './bridge.ts';
 import { GUEST_PROGRAMS } from './guest.ts';
-import { type Template, introduce, isMade, prepareHost } from './host.ts';
+import { type Template, writeEtcHosts, isCreated, prepareHost } from './host.ts';
 import type { ImageSet } from './images/sets.ts';
 import { images as buildImages } from './serve-images.ts';
 import { inventoryIni, writeInventory } from './inventory.ts';
@@ -13,23 +13,23 @@ import { makeKey } from './keys.ts';
 import { type Built, buildKind, distributionsService, kindOf, serveRepository } from './kinds/index.ts';
 import type { KindName } from './kinds/names.ts';
 import type { Host, Lab } from './lab.ts';
-import { asRecorded, hostOf, keyOf, labHere, recordHost, recordNetwork } from './lab.ts';
+import { asRecorded, hostOf, keyOf, labFromEnv, recordHost, recordNetwork } from './lab.ts';
 import { withLock } from './lock.ts';
-import { exists, requireMachine } from './prerequisites.ts';
+import { exists, requirePrerequisites } from './prerequisites.ts';
 import { mirrorServices, serveMirror, stopServingMirror } from './mirror/mirror.ts';
 import { unmountUnder } from './mounts.ts';
 import { packagesService, servePackages } from './images/packages.ts';
 import { registryService, startRegistry } from './images/registry.ts';
 import { secondAddressOf } from './second-network.ts';
 import { stopServing } from './service.ts';
-import { sshTo, untilReady } from './ssh.ts';
+import { sshTo, waitUntilReady } from './ssh.ts';
 import { isRunning, startHost, stopHost } from './supervisor.ts';
 
 export type { ImageSet } from './images/sets.ts';
 export type { KindName } from './kinds/names.ts';
 export type { Host, Lab } from './lab.ts';
 export { mirrorCaOf, mirrorUrlOf } from './mirror/server.ts';
-export { inventoryOf, labHere, registryOf } from './lab.ts';
+export { inventoryOf, labFromEnv, registryOf } from './lab.ts';
 
 /** Takes one line for people each time something took a while. */
 export type Progress = (line: string) => void;
@@ -54,7 +54,7 @@ export interface UpOptions {
  * Boots the hosts that are not up yet and returns when all have booted. Fails with E_LAB on a machine that cannot hold them; what is up by
  * then stays up, `down` removes it.
  */
-export const up = async (options: UpOptions, progress: Progress, lab: Lab = labHere()): Promise<readonly Host[]> => {
+export const up = async (options: UpOptions, progress: Progress, lab: Lab = labFromEnv()): Promise<readonly Host[]> => {
   const { count, from = 1, docker = false, registry = docker, bare = false, kind, secondNetwork } = options;
   if (!Number.isInteger(count) || count < 1) throw new KplayError('E_USAGE', `a lab has at least one host, not ${count}`);
   if (kind === 'vm' && secondNetwork !== undefined)
@@ -73,12 +73,12 @@ export const up = async (options: UpOptions, progress: Progress, lab: Lab = labH
 };
 
 /** A host as it is to be. One that is new may have another name than its number gives it. */
-export interface Wanted extends Host, Omit<Template, 'base'> {
+export interface HostSpec extends Host, Omit<Template, 'base'> {
   readonly docker: boolean;
   readonly bare: boolean;
 }
 interface Booting {
-  readonly hosts: readonly Wanted[];
+  readonly hosts: readonly HostSpec[];
   readonly registry: boolean;
   readonly signal?: AbortSignal;
 }
@@ -86,7 +86,7 @@ interface Booting {
 /** `up` for hosts that differ. When it ends, well or not, nothing of it goes on. */
 export const bootHosts = async ({ hosts: wanted, registry, signal }: Booting, progress: Progress, lab: Lab): Promise<void> => {
   const kinds = new Set(wanted.flatMap(({ kind }) => kind ?? []));
-  await requireMachine([
+  await requirePrerequisites([
     ...NEEDED,
     ...(registry ? (['docker-registry'] as const) : []),
     ...(kinds.size > 0 ? (['busybox', 'dpkg-deb'] as const) : []),
@@ -103,7 +103,7 @@ export const bootHosts = async ({ hosts: wanted, registry, signal }: Booting, pr
     }
     makeDirectory(lab.dir);
     await makeKey(keyOf(lab), 'kplay-lab');
-    await raiseBridge(lab);
+    await createBridge(lab);
     await recordNetwork(lab);
     if (registry) await startRegistry(lab);
     for (const [kind, files] of built) await serveRepository(lab, kind, files);
@@ -111,7 +111,7 @@ export const bootHosts = async ({ hosts: wanted, registry, signal }: Booting, pr
     const hosts = await hostsOf(lab);
     // One that an interrupted `up` has left unfinished becomes like the first.
     await allEnded(hosts.map(host => prepareHost(lab, host, bases.get(host.dir) ?? bases.get(wanted[0]!.dir)!)));
-    await introduce(hosts);
+    await writeEtcHosts(hosts);
     await writeInventory(lab, hosts);
     await allEnded(wanted.map(host => boot(lab, host, progress, signal)));
   });
@@ -130,24 +130,24 @@ const refuseAnother = ({ dir, gateway, refused }: Lab): void => {
   throw new KplayError('E_LAB', `the lab in ${dir} is there already and not in ${refused}: its gateway is ${gateway}`, { hint });
 };
 
-const refuseOtherKind = async (host: Wanted): Promise<void> => {
-  if (host.kind === undefined || !(await isMade(host)) || (await kindOf(host)) === host.kind) return;
+const refuseOtherKind = async (host: HostSpec): Promise<void> => {
+  if (host.kind === undefined || !(await isCreated(host)) || (await kindOf(host)) === host.kind) return;
   const hint = `kplay lab down ${host.name} removes it; --from gives new hosts other numbers`;
   throw new KplayError('E_LAB', `${host.name} exists and is not of the kind ${host.kind}`, { hint });
 };
 
 const NEEDED = ['systemd-nspawn', 'debootstrap', 'ssh-keygen', 'ssh', 'ip', 'iptables'] as const;
 
-const boot = async (lab: Lab, host: Wanted, progress: Progress, signal?: AbortSignal): Promise<void> => {
+const boot = async (lab: Lab, host: HostSpec, progress: Progress, signal?: AbortSignal): Promise<void> => {
   const startedAt = performance.now();
   if (!(await isRunning(host))) await startHost(lab, host);
-  await untilReady(lab, host, host.docker, signal);
+  await waitUntilReady(lab, host, host.docker, signal);
   progress(`${host.name} ${host.address} is up (${((performance.now() - startedAt) / 1000).toFixed(1)} s)`);
 };
 
 /** Stops everything of the lab and removes it; only the cache stays. Does nothing where no lab is. */
-export const down = async (progress: Progress, lab: Lab = labHere()): Promise<void> => {
-  await requireMachine(['ip', 'iptables']);
+export const down = async (progress: Progress, lab: Lab = labFromEnv()): Promise<void> => {
+  await requirePrerequisites(['ip', 'iptables']);
   await withLock(lab.dir, async () => {
     const hosts = await hostsOf(lab);
     await allEnded(hosts.map(stopHost));
@@ -160,7 +160,7 @@ export const down = async (progress: Progress, lab: Lab = labHere()): Promise<vo
 };
 
 /** Stops these hosts and removes them with their disks; `up` makes new ones in their places. */
-export const remove = async (names: readonly string[], progress: Progress, lab: Lab = labHere()): Promise<void> =>
+export const remove = async (names: readonly string[], progress: Progress, lab: Lab = labFromEnv()): Promise<void> =>
   withLock(lab.dir, async () => {
     const hosts = await hostsOf(lab);
     const leaving = names.map(name => hostNamed(name, hosts));
@@ -182,15 +182,15 @@ export interface Listed extends Host {
 }
 
 /** The lab's hosts in the order of their numbers. */
-export const list = async (lab: Lab = labHere()): Promise<readonly Listed[]> => {
+export const list = async (lab: Lab = labFromEnv()): Promise<readonly Listed[]> => {
   const hosts = await hostsOf(lab);
   return Promise.all(hosts.map(async host => ({ ...host, running: await isRunning(host) })));
 };
 
-/** All that a folder was made for, those of an interrupted `up` included. */
+/** All that a directory was made for, those of an interrupted `up` included. */
 const hostsOf = async (lab: Lab): Promise<readonly Host[]> => {
-  const folder = join(lab.dir, 'hosts');
-  const names = (await exists(folder)) ? await readdir(folder) : [];
+  const directory = join(lab.dir, 'hosts');
+  const names = (await exists(directory)) ? await readdir(directory) : [];
   const numbers = names
     .filter(name => /^h\d+$/.test(name))
     .map(name => Number(name.slice(1)))
@@ -199,9 +199,9 @@ const hostsOf = async (lab: Lab): Promise<readonly Host[]> => {
 };
 
 /** The command line that logs in to a host of the lab, given as `h1` or `1`, as root. */
-export const sshCommand = async (name: string, command: readonly string[], lab: Lab = labHere()): Promise<readonly string[]> => {
+export const sshCommand = async (name: string, command: readonly string[], lab: Lab = labFromEnv()): Promise<readonly string[]> => {
   const host = hostNamed(name, await hostsOf(lab));
-  await requireBehind(lab, host.address);
+  await requireMirrorReachable(lab, host.address);
   return sshTo(lab, host, command);
 };
 
@@ -212,24 +212,24 @@ const hostNamed = (name: string, hosts: readonly Host[]): Host => {
 };
 
 /** The lab as an inventory; the same text lies in the file `inventoryOf(lab)`. */
-export const inventoryText = async (lab: Lab = labHere()): Promise<string> => inventoryIni(lab, await hostsOf(lab));
+export const inventoryText = async (lab: Lab = labFromEnv()): Promise<string> => inventoryIni(lab, await hostsOf(lab));
 
 /**
  * Builds a set of images and puts them into the lab's registry; gives their names. `etcd` is etcd in two versions and a broken one, and
  * busybox; `kubernetes` all that a cluster needs, compiled from Go modules once.
  */
-export const images = (progress: Progress, set: ImageSet = 'etcd', lab: Lab = labHere()): Promise<readonly string[]> =>
+export const images = (progress: Progress, set: ImageSet = 'etcd', lab: Lab = labFromEnv()): Promise<readonly string[]> =>
   buildImages(lab, set, progress);
 
 /**
  * Builds, once, a repository of Debian packages that has Docker and all that a bare host lacks for it, serves it on the bridge, and gives its URL.
  * It is flat and not signed (sources.list(5)).
  */
-export const packages = (progress: Progress, lab: Lab = labHere()): Promise<string> => servePackages(lab, progress);
+export const packages = (progress: Progress, lab: Lab = labFromEnv()): Promise<string> => servePackages(lab, progress);
 
 /** Serves upstream's images and release files for these versions of Kubernetes, and DNS, on the bridge. Returns the mirror's URL. */
-export const mirror = (progress: Progress, versions: readonly string[] = [], lab: Lab = labHere()): Promise<string> =>
+export const mirror = (progress: Progress, versions: readonly string[] = [], lab: Lab = labFromEnv()): Promise<string> =>
   serveMirror(lab, versions, progress);
 
 /** Stops the mirror. The hosts and DNS keep running. */
-export const stopMirror = (lab: Lab = labHere()): Promise<void> => stopServingMirror(lab);
+export const stopMirror = (lab: Lab = labFromEnv()): Promise<void> => stopServingMirror(lab);

@@ -27,9 +27,9 @@ export type Env = Readonly<Record<string, string | undefined>>;
 
 /**
  * The lab that `kplay lab` means. KPLAY_LAB_DIR and KPLAY_CACHE say where it lives, KPLAY_LAB_NETWORK which addresses it takes if not
- * 10.89.0.0/24; labs with folders and networks of their own live side by side. A lab that is there has its network on record.
+ * 10.89.0.0/24; labs with directories and networks of their own live side by side. A lab that is there has its network on record.
  */
-export const labHere = (env: Env = process.env): Lab => {
+export const labFromEnv = (env: Env = process.env): Lab => {
   const dir = labDirOf(env);
   const wanted = env['KPLAY_LAB_NETWORK'];
   const asked = parseNetwork(wanted ?? '10.89.0.0/24');
@@ -52,7 +52,7 @@ const recordOf = (dir: string): string => join(dir, 'network');
 const recordedIn = (dir: string): string | undefined =>
   existsSync(recordOf(dir)) ? readFileSync(recordOf(dir), 'utf8').trim() : undefined;
 
-/** Lets later commands find the lab by its folder alone. */
+/** Lets later commands find the lab by its directory alone. */
 export const recordNetwork = async ({ dir, network, prefix }: Lab): Promise<void> => {
   // In one step: other commands read it at any time.
   const unfinished = `${recordOf(dir)}.new`;
@@ -105,7 +105,7 @@ export const hostOf = (lab: Lab, number: number): Host => {
 };
 
 const nameFileOf = ({ dir }: Host): string => join(dir, 'name');
-/** Makes a host's folder. A host keeps the name that it was made with. */
+/** Makes a host's directory. A host keeps the name that it was made with. */
 export const recordHost = async (host: Host): Promise<void> => {
   const isNew = makeDirectory(host.dir);
   if (isNew) await writeFile(nameFileOf(host), host.name);

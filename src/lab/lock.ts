@@ -23,7 +23,7 @@ export const withLock = async <T>(name: string, work: () => Promise<T>): Promise
 };
 
 /** Waits for a lock, and says so once if it has to. */
-export const lockInTurn = async (name: string, onWait: () => void, signal?: AbortSignal): Promise<Disposable> => {
+export const waitForLock = async (name: string, onWait: () => void, signal?: AbortSignal): Promise<Disposable> => {
   let lock = await tryLock(name);
   if (!lock) onWait();
   while (!lock) {

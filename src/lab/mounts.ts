@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { run } from './run.ts';
 
-/** Mount points at or below a folder, innermost first (proc(5), /proc/self/mounts: blanks are octal). */
+/** Mount points at or below a directory, innermost first (proc(5), /proc/self/mounts: blanks are octal). */
 export const mountsUnder = async (dir: string): Promise<readonly string[]> => {
   const lines = (await readFile('/proc/self/mounts', 'utf8')).split('\n');
   const points = lines.map(line =>

@@ -29,7 +29,7 @@ const PACKAGES = {
 export type Program = keyof typeof PACKAGES;
 
 /** Refuses with E_LAB what would fail halfway: another system, another user, a missing program. */
-export const requireMachine = async (programs: readonly Program[], path: string = SYSTEM_PATH): Promise<void> => {
+export const requirePrerequisites = async (programs: readonly Program[], path: string = SYSTEM_PATH): Promise<void> => {
   if (process.platform !== 'linux') throw new KplayError('E_LAB', 'a lab needs Linux: its hosts are systemd-nspawn containers');
   if (process.getuid?.() !== 0) throw new KplayError('E_LAB', 'a lab needs root', { hint: 'run the same command with sudo' });
   const found = await Promise.all(programs.map(program => isInstalled(program, path)));
@@ -53,7 +53,7 @@ export const exists = (path: string, mode: number = constants.F_OK): Promise<boo
 const CAP_SYS_RESOURCE = 24n;
 
 /** Whether processes of this machine may ever lower an oom_score_adj; in some sandboxes not even root may. */
-export const maySysResource = async (): Promise<boolean> => {
+export const hasSysResourceCapability = async (): Promise<boolean> => {
   const bounding = /^CapBnd:\s*(\w+)/m.exec(await readFile('/proc/self/status', 'utf8'))?.[1] ?? '0';
   return ((BigInt(`0x${bounding}`) >> CAP_SYS_RESOURCE) & 1n) === 1n;
 };

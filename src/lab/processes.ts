@@ -9,7 +9,7 @@ const AT_ONCE = 64;
 
 /**
  * This machine's processes that were started with exactly this word among their arguments. A lab's words hold the path of its
- * own folder, so no file of process ids is needed, and none can be stale.
+ * own directory, so no file of process ids is needed, and none can be stale.
  */
 export const processesWith = async (word: string): Promise<readonly number[]> => {
   const pids = (await readdir('/proc')).map(Number).filter(pid => pid > 0);

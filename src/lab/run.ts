@@ -7,7 +7,7 @@ const execute = promisify(execFile);
 /** Variables of a program's environment, beside those of this process. */
 export type Variables = Readonly<Record<string, string>>;
 
-/** Runs a program of this machine, in a folder, to its end and gives its stdout. Fails with E_LAB, everything it said as detail. */
+/** Runs a program of this machine, in a directory, to its end and gives its stdout. Fails with E_LAB, everything it said as detail. */
 export const run = async (file: string, args: readonly string[], cwd = '/', variables: Variables = {}): Promise<string> => {
   try {
     const env = { ...process.env, LC_ALL: 'C', PATH: SYSTEM_PATH, ...variables };

@@ -1,11 +1,11 @@
 import { join } from 'node:path';
 import { KplayError } from '../model/errors.ts';
-import { requireBehind } from './bridge.ts';
+import { requireMirrorReachable } from './bridge.ts';
 import { kubeadmRecipes, kubernetesRecipes, kwokRecipes } from './kubernetes/recipes.ts';
 import type { Lab } from './lab.ts';
 import { registryOf } from './lab.ts';
 import { withLock } from './lock.ts';
-import { requireMachine } from './prerequisites.ts';
+import { requirePrerequisites } from './prerequisites.ts';
 import { ADDONS } from './platform/addons.ts';
 import { DELIVERY } from './platform/delivery.ts';
 import { INGRESS } from './platform/ingress.ts';
@@ -70,9 +70,9 @@ const RECIPES: Readonly<Record<ImageSet, () => Promise<readonly Recipe[]>>> = {
 
 /** Builds what the cache lacks, without a container engine, and pushes what the lab's registry lacks. Gives the images' full names. */
 export const images = async (lab: Lab, set: ImageSet, progress: (line: string) => void): Promise<readonly string[]> => {
-  await requireMachine(['dpkg-deb']);
+  await requirePrerequisites(['dpkg-deb']);
   if (!(await isServing(registryService(lab)))) throw new KplayError('E_LAB', 'no registry is up', { hint: 'kplay lab up 3 --docker' });
-  await requireBehind(lab);
+  await requireMirrorReachable(lab);
   // A lock for each set: who wants the quick one does not wait for a compiler.
   return withLock(join(lab.cacheDir, 'images', set), async () => {
     const names: string[] = [];

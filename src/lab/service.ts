@@ -8,7 +8,7 @@ export interface Service {
   readonly name: string;
   readonly port: number;
   readonly command: readonly string[];
-  /** The word of its command that no other process of this machine has: a path in the lab's folder. */
+  /** The word of its command that no other process of this machine has: a path in the lab's directory. */
   readonly word: string;
 }
 

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { KplayError } from '../model/errors.ts';
 import { sh } from '../hosts/shell/sh.ts';
-import { requireBehind } from './bridge.ts';
+import { requireMirrorReachable } from './bridge.ts';
 import { isGuest, isGuestRunning } from './guest.ts';
 import type { Host, Lab } from './lab.ts';
 import { keyOf, knownHostsOf } from './lab.ts';
@@ -30,8 +30,8 @@ export const sshTo = async (lab: Lab, host: Host, command: readonly string[]): P
 };
 
 /** Returns when the host has booted to the end and, if wanted, its container engine answers. */
-export const untilReady = async (lab: Lab, host: Host, docker: boolean, signal?: AbortSignal): Promise<void> => {
-  await requireBehind(lab, host.address);
+export const waitUntilReady = async (lab: Lab, host: Host, docker: boolean, signal?: AbortSignal): Promise<void> => {
+  await requireMirrorReachable(lab, host.address);
   const log = `what it said is in ${join(host.dir, 'log')}`;
   const guest = await isGuest(host);
   const slowness = guest ? GUEST_SLOWNESS : 1;

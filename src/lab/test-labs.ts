@@ -4,18 +4,18 @@ import { makeDirectory } from '../model/files/make-directory.ts';
 import { addressNumber, addressText } from '../cluster/ipv4.ts';
 import { KplayError } from '../model/errors.ts';
 import { down, type Progress } from './index.ts';
-import { type Env, type Lab, labDirOf, labHere, parseNetwork } from './lab.ts';
+import { type Env, type Lab, labDirOf, labFromEnv, parseNetwork } from './lab.ts';
 import { tryLock } from './lock.ts';
-import { exists, requireMachine } from './prerequisites.ts';
+import { exists, requirePrerequisites } from './prerequisites.ts';
 import { run } from './run.ts';
 
-// Each test has a lab of its own: a part of the tests' network, and a folder named for it beside that of the user's lab. Who holds the lock of the part
-// owns both, so a folder whose lock is free was left by a process that is gone.
+// Each test has a lab of its own: a part of the tests' network, and a directory named for it beside that of the user's lab. Who holds the lock of the part
+// owns both, so a directory whose lock is free was left by a process that is gone.
 
 const NETWORKS = '10.89.24.0/22';
 const PREFIX = 26;
 /** What has room in a network of that size. */
-export const MOST_HOSTS = 52;
+export const MAX_HOSTS = 52;
 
 /** A lab that nobody else has. It goes with all that is in it, unless it is kept. */
 export interface TestLab extends AsyncDisposable {
@@ -25,13 +25,13 @@ export interface TestLab extends AsyncDisposable {
 
 const stemOf = (env: Env): string => `${labDirOf(env)}-test-`;
 const labAt = (address: string, env: Env): Lab =>
-  labHere({ ...env, KPLAY_LAB_DIR: `${stemOf(env)}${address}`, KPLAY_LAB_NETWORK: `${address}/${PREFIX}` });
+  labFromEnv({ ...env, KPLAY_LAB_DIR: `${stemOf(env)}${address}`, KPLAY_LAB_NETWORK: `${address}/${PREFIX}` });
 const keptMarkOf = ({ dir }: Lab): string => join(dir, 'kept');
 const quiet: Progress = () => undefined;
 
-/** Takes the first network that is free, and makes the lab's folder. No host boots yet. */
+/** Takes the first network that is free, and makes the lab's directory. No host boots yet. */
 export const reserveLab = async (env: Env): Promise<TestLab> => {
-  await requireMachine(['ip', 'iptables']);
+  await requirePrerequisites(['ip', 'iptables']);
   const range = env['KPLAY_TEST_NETWORK'] ?? NETWORKS;
   for (const address of partsOf(range)) {
     const lock = await tryLock(address);
@@ -76,9 +76,9 @@ const owned = async (lab: Lab, lock: Disposable): Promise<TestLab> => {
   };
 };
 
-/** Removes the labs of tests that were killed, and if asked those that were kept. Gives the folders that would not go, each with why. */
-export const sweepLabs = async (env: Env, { kept }: { readonly kept: boolean }, progress: Progress): Promise<readonly string[]> => {
-  await requireMachine(['ip', 'iptables']);
+/** Removes the labs of tests that were killed, and if asked those that were kept. Gives the directories that would not go, each with why. */
+export const removeStaleLabs = async (env: Env, { kept }: { readonly kept: boolean }, progress: Progress): Promise<readonly string[]> => {
+  await requirePrerequisites(['ip', 'iptables']);
   const stem = stemOf(env);
   const names = (await exists(dirname(stem))) ? await readdir(dirname(stem)) : [];
   const addresses = names.filter(name => name.startsWith(basename(stem))).map(name => name.slice(basename(stem).length));

@@ -12,12 +12,12 @@ import { splitLines } from '../ansible/value/text/methods.ts';
 /**
  * The user's own programs (command, shell, script, raw). They run in a session of their own, and what they print goes to files that nobody else can
  * read and is passed on when they end: a daemon left behind can neither hold our shell's output open nor write into a later task's. The files are in memory
- * where the host has such a folder, and have no name any more when the program begins. Where none can be written (a full or read-only disk) programs write
+ * where the host has such a directory, and have no name any more when the program begins. Where none can be written (a full or read-only disk) programs write
  * straight to us.
  */
 
 /**
- * `prepare` sets the words to run as `$@`; it may call kplay_refuse ERRNO TEXT, and name a folder to remove at the end in kplay_home. The
+ * `prepare` sets the words to run as `$@`; it may call kplay_refuse ERRNO TEXT, and name a directory to remove at the end in kplay_home. The
  * program reads `stdin`, or nothing.
  */
 export const programStep = (prepare: string, stdin?: Input): Step => ({
@@ -73,7 +73,7 @@ const WATCH_OUTPUT = `kplay_watch() {
   exit 0
 }`;
 
-/** Afterwards there must be room in that folder still, more than a file system keeps beside a file's name: else something may be missing. */
+/** Afterwards there must be room in that directory still, more than a file system keeps beside a file's name: else something may be missing. */
 const RUN_PROGRAM = cached(`${WATCH_OUTPUT}
 for kplay_at in /dev/shm /run "\${TMPDIR:-/tmp}" ''; do
   [ -n "$kplay_at" ] || break
@@ -95,7 +95,7 @@ if [ -s /proc/self/fd/9 ] || [ ! -e /proc/self/fd/9 ]; then cat <&9 >&2; fi
 exit $kplay_rc`);
 
 /**
- * Refuses what execve(2) would: the shell itself would run its builtins, take any text for commands and call other errors 127. What the system's own folders
+ * Refuses what execve(2) would: the shell itself would run its builtins, take any text for commands and call other errors 127. What the system's own directories
  * hold is not looked into.
  */
 export const FIND_PROGRAM = cached(`${IS_PROGRAM}
@@ -122,7 +122,7 @@ case $? in
   *) kplay_refuse 13 "[Errno 13] Permission denied: b'$1'" ;;
 esac`);
 
-/** Goes to a folder, given as one shell word, whatever links lead there, or refuses with errno 0: the program's own status is then null. */
+/** Goes to a directory, given as one shell word, whatever links lead there, or refuses with errno 0: the program's own status is then null. */
 export const changeDir = (word: string): string => `kplay_at=${word}
 ${CHANGE_DIR}`;
 const CHANGE_DIR = cached(`if ! [ -d "$kplay_at" ]; then

@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { cpus, loadavg, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, vi } from 'vitest';
-import { labHere, packages } from '../../src/lab/index.ts';
+import { labFromEnv, packages } from '../../src/lab/index.ts';
 import type { Event, Outcome } from '../../src/model/event.ts';
 import type { Report } from './etcd/load.ts';
 import type { Seen } from './probe.ts';
@@ -154,7 +154,7 @@ export const addressHolder = (): Promise<Host> =>
 
 /** Every host's repositories have newer versions of what runs its containers. */
 export const newerPackages = async (): Promise<void> => {
-  const repository = await packages(() => undefined, labHere(ENV));
+  const repository = await packages(() => undefined, labFromEnv(ENV));
   const script = readFileSync('test/cluster/newer.sh', 'utf8');
   await everywhere(HOSTS, `set -- ${repository}\n${script}`);
 };

@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, test, vi } from 'vitest';
-import { labHere, stopMirror } from '../../src/lab/index.ts';
+import { labFromEnv, stopMirror } from '../../src/lab/index.ts';
 import { everywhere, type Host, keepEtcdInMemory, LAB, lab, MASTERS, NEW, OLD, on, probe, told, typed, writer } from './_cluster.ts';
 import {
   addressOf,
@@ -95,7 +95,7 @@ describe.runIf(process.env['KPLAY_LAB'])('fresh servers', () => {
       const { rc, stderr } = await typed('bundle', '-i', INVENTORY, '--arch', 'amd64', ...args);
       expect(rc, stderr).toBe(0);
     }
-    await stopMirror(labHere({ KPLAY_LAB_DIR: LAB }));
+    await stopMirror(labFromEnv({ KPLAY_LAB_DIR: LAB }));
     set('artifact_mirror=', `artifact_bundle=${first}`);
     await succeeds('site.yaml');
     await expectWorkingCluster(['h1']);

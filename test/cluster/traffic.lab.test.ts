@@ -3,13 +3,13 @@ import { connect } from 'node:net';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { images } from '../../src/lab/index.ts';
-import { hostOf, keyOf, knownHostsOf, labHere } from '../../src/lab/lab.ts';
+import { hostOf, keyOf, knownHostsOf, labFromEnv } from '../../src/lab/lab.ts';
 import { changedBy, kplay, REGISTRY, type Run, told } from './etcd/_cluster.ts';
 import { execute } from '../tasks/_converge.ts';
 import { labShell } from '../tasks/_lab.ts';
 import { SCRATCH } from './_cluster.ts';
 
-const lab = labHere();
+const lab = labFromEnv();
 const address = (host: number): string => hostOf(lab, host).address;
 /** The balancers h1 and h2 share it. */
 const SHARED = address(60);

@@ -4,7 +4,7 @@ import { tapOf } from '../../src/lab/guest.ts';
 import { list, remove, up } from '../../src/lab/index.ts';
 import { hostOf } from '../../src/lab/lab.ts';
 import { processesWith } from '../../src/lab/processes.ts';
-import { untilReady } from '../../src/lab/ssh.ts';
+import { waitUntilReady } from '../../src/lab/ssh.ts';
 import { ownLab, quiet } from './_kinds.ts';
 
 // Needs QEMU: test/setup/prepare.sh vm.
@@ -35,7 +35,7 @@ test('a guest keeps its files through a reboot of its kernel', { timeout }, asyn
     `echo kept >/root/note; ${bootId}; systemd-run --quiet --on-active=3 --timer-property=AccuracySec=1 reboot`,
   );
   await expect.poll(() => ssh('h1', bootId), { timeout, interval: 15_000 }).not.toBe(before);
-  await untilReady(lab, guest, false);
+  await waitUntilReady(lab, guest, false);
   expect(await ssh('h1', 'cat /root/note')).toBe('kept');
 });
 

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { type KindName, list, up } from '../../src/lab/index.ts';
 import { hostOf } from '../../src/lab/lab.ts';
-import { untilReady } from '../../src/lab/ssh.ts';
+import { waitUntilReady } from '../../src/lab/ssh.ts';
 import { ownLab, quiet } from './_kinds.ts';
 
 const { lab, ssh } = ownLab('10.89.20.0/25');
@@ -85,7 +85,7 @@ describe.each(CASES)('$kind', ({ kind, number, release, has, install }) => {
   test('comes back from a reboot with both networks', async () => {
     await on('touch /run/before; systemd-run --quiet --on-active=100ms --timer-property=AccuracySec=1ms systemctl reboot');
     await expect.poll(() => on('test ! -e /run/before && echo rebooted'), { timeout: 90_000, interval: 500 }).toBe('rebooted');
-    await untilReady(lab, host, false);
+    await waitUntilReady(lab, host, false);
     const addresses = await on("ip -4 -o address show scope global | awk '{ print $2, $4 }'");
     expect(addresses).toBe(`host0 ${host.address}/${lab.prefix}\nhost1 192.168.77.${10 + number}/24`);
     expect(await accepts(`192.168.77.${10 + number}`, 22)).toBe(true);

@@ -2,10 +2,10 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { qemuCommand, tapOf } from '../../src/lab/guest.ts';
 import { specOf, upstreamVersion } from '../../src/lab/kinds/rpm.ts';
-import { hostOf, labHere } from '../../src/lab/lab.ts';
+import { hostOf, labFromEnv } from '../../src/lab/lab.ts';
 import { secondAddressOf } from '../../src/lab/second-network.ts';
 
-const labIn = (network: string, dir = '/nowhere/lab') => labHere({ KPLAY_LAB_DIR: dir, KPLAY_LAB_NETWORK: network });
+const labIn = (network: string, dir = '/nowhere/lab') => labFromEnv({ KPLAY_LAB_DIR: dir, KPLAY_LAB_NETWORK: network });
 const lab = labIn('10.89.0.128/25');
 
 test.each([

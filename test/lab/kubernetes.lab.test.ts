@@ -1,9 +1,9 @@
 import { spawnSync } from 'node:child_process';
 import { describe, expect, test } from 'vitest';
-import { images, labHere, registryOf, sshCommand } from '../../src/lab/index.ts';
+import { images, labFromEnv, registryOf, sshCommand } from '../../src/lab/index.ts';
 import { kubernetesRecipes } from '../../src/lab/kubernetes/recipes.ts';
 
-const lab = labHere();
+const lab = labFromEnv();
 const recipes = await kubernetesRecipes();
 
 describe('images of a cluster', () => {

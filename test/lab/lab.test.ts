@@ -5,9 +5,9 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { sshCommand, up } from '../../src/lab/index.ts';
 import { inventoryIni } from '../../src/lab/inventory.ts';
-import { hostOf, isInside, labHere, recordNetwork } from '../../src/lab/lab.ts';
+import { hostOf, isInside, labFromEnv, recordNetwork } from '../../src/lab/lab.ts';
 
-const lab = labHere({ KPLAY_LAB_DIR: '/srv/lab' });
+const lab = labFromEnv({ KPLAY_LAB_DIR: '/srv/lab' });
 
 describe('addresses', () => {
   test('the gateway is .1, the hosts begin at .11', () => {
@@ -25,7 +25,7 @@ describe('addresses', () => {
     });
     fc.assert(
       fc.property(networks, fc.integer({ min: 1, max: 4 }), fc.integer({ min: 1, max: 4 }), (network, one, other) => {
-        const there = labHere({ KPLAY_LAB_DIR: '/srv/lab', KPLAY_LAB_NETWORK: network });
+        const there = labFromEnv({ KPLAY_LAB_DIR: '/srv/lab', KPLAY_LAB_NETWORK: network });
         const [a, b] = [hostOf(there, one), hostOf(there, other)];
         expect(isInside(there, a.address)).toBe(true);
         expect(a.address).not.toBe(there.gateway);
@@ -34,7 +34,7 @@ describe('addresses', () => {
     );
   });
   test.for(['10.89.0.0', '10.89.0.1/24', '10.89.0.0/31', '10.89.0.256/24', 'lab'])('%s is no network', network => {
-    expect(() => labHere({ KPLAY_LAB_NETWORK: network })).toThrow(expect.objectContaining({ code: 'E_USAGE' }));
+    expect(() => labFromEnv({ KPLAY_LAB_NETWORK: network })).toThrow(expect.objectContaining({ code: 'E_USAGE' }));
   });
 });
 
@@ -43,11 +43,11 @@ describe('a lab that is there', () => {
   afterAll(() => rmSync(dir, { recursive: true }));
 
   test('is found by its folder, whatever network is asked for', async () => {
-    await recordNetwork(labHere({ KPLAY_LAB_DIR: dir, KPLAY_LAB_NETWORK: '10.90.7.128/25' }));
-    const found = labHere({ KPLAY_LAB_DIR: dir });
+    await recordNetwork(labFromEnv({ KPLAY_LAB_DIR: dir, KPLAY_LAB_NETWORK: '10.90.7.128/25' }));
+    const found = labFromEnv({ KPLAY_LAB_DIR: dir });
     expect([found.gateway, found.prefix, found.refused]).toEqual(['10.90.7.129', 25, undefined]);
-    expect(() => labHere({ KPLAY_LAB_DIR: dir, KPLAY_LAB_NETWORK: 'lab' })).toThrow(expect.objectContaining({ code: 'E_USAGE' }));
-    const another = labHere({ KPLAY_LAB_DIR: dir, KPLAY_LAB_NETWORK: '10.90.8.0/24' });
+    expect(() => labFromEnv({ KPLAY_LAB_DIR: dir, KPLAY_LAB_NETWORK: 'lab' })).toThrow(expect.objectContaining({ code: 'E_USAGE' }));
+    const another = labFromEnv({ KPLAY_LAB_DIR: dir, KPLAY_LAB_NETWORK: '10.90.8.0/24' });
     expect([another.gateway, another.refused]).toEqual(['10.90.7.129', '10.90.8.0/24']);
     await expect(up({ count: 1 }, () => undefined, another)).rejects.toMatchObject({
       code: 'E_LAB',
@@ -57,7 +57,7 @@ describe('a lab that is there', () => {
 
   test('has no host that is reached without its own bridge', async () => {
     mkdirSync(join(dir, 'hosts/h1'), { recursive: true });
-    const there = labHere({ KPLAY_LAB_DIR: dir, KPLAY_LAB_NETWORK: '10.90.7.128/25' });
+    const there = labFromEnv({ KPLAY_LAB_DIR: dir, KPLAY_LAB_NETWORK: '10.90.7.128/25' });
     await expect(sshCommand('h1', [], there)).rejects.toMatchObject({ code: 'E_LAB', message: expect.stringContaining('10.90.7.139') });
   });
 });

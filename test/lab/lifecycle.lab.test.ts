@@ -3,12 +3,12 @@ import { existsSync, mkdtempSync, readFileSync, readdirSync, rmSync } from 'node
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { down, images, inventoryOf, labHere, list, packages, registryOf, remove, sshCommand, up } from '../../src/lab/index.ts';
-import { untilReady } from '../../src/lab/ssh.ts';
+import { down, images, inventoryOf, labFromEnv, list, packages, registryOf, remove, sshCommand, up } from '../../src/lab/index.ts';
+import { waitUntilReady } from '../../src/lab/ssh.ts';
 
 // A second lab beside the one that other tests use.
 const scratch = mkdtempSync(join(tmpdir(), 'kplay-lab-'));
-const lab = labHere({ ...process.env, KPLAY_LAB_DIR: join(scratch, 'lab'), KPLAY_LAB_NETWORK: '10.89.0.128/25' });
+const lab = labFromEnv({ ...process.env, KPLAY_LAB_DIR: join(scratch, 'lab'), KPLAY_LAB_NETWORK: '10.89.0.128/25' });
 const quiet = (): void => {};
 
 const ssh = async (host: string, command: string, user = 'root') => {
@@ -68,7 +68,7 @@ describe('a lab', () => {
     await expect(sshCommand('h9', [], lab)).rejects.toMatchObject({ code: 'E_LAB' });
   });
   test('is found by its folder, and no host is dialled but over its bridge', async () => {
-    const found = labHere({ KPLAY_LAB_DIR: lab.dir });
+    const found = labFromEnv({ KPLAY_LAB_DIR: lab.dir });
     expect(await sshCommand('h1', [], found)).toEqual(await sshCommand('h1', [], lab));
     execFileSync('ip', ['link', 'set', lab.bridge, 'down']);
     try {
@@ -135,7 +135,7 @@ describe('a host', () => {
     await ssh('h1', 'systemctl reboot');
     await expect.poll(() => bootOf('h1'), { timeout: 60_000, interval: 200 }).toSatisfy((boot: string) => boot !== '' && boot !== before);
     const [h1] = await list(lab);
-    await untilReady(lab, h1!, true);
+    await waitUntilReady(lab, h1!, true);
     expect(await ssh('h1', 'cat /root/note; docker ps --format "{{.Names}}"')).toMatchObject({ stdout: 'kept\nbox' });
   });
   test('that was powered off is booted by up; one that runs is left alone', async () => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { lockInTurn, tryLock, withLock } from '../../src/lab/lock.ts';
+import { waitForLock, tryLock, withLock } from '../../src/lab/lock.ts';
 
 const name = `test-${process.pid}`;
 
@@ -9,8 +9,8 @@ test('one at a time, and free again afterwards, even after a failure', async () 
 });
 
 test('who waits for it gets it when it is free, or gives up when told to', async () => {
-  const first = await lockInTurn(name, () => expect.unreachable());
-  await expect(lockInTurn(name, () => undefined, AbortSignal.abort('stop'))).rejects.toBe('stop');
-  using _second = await lockInTurn(name, () => first[Symbol.dispose]());
+  const first = await waitForLock(name, () => expect.unreachable());
+  await expect(waitForLock(name, () => undefined, AbortSignal.abort('stop'))).rejects.toBe('stop');
+  using _second = await waitForLock(name, () => first[Symbol.dispose]());
   await expect(tryLock(name)).resolves.toBeUndefined();
 });

@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { describe, test } from 'vitest';
-import { labHere, registryOf } from '../../src/lab/lab.ts';
+import { labFromEnv, registryOf } from '../../src/lab/lab.ts';
 import { expectAgreement, type Played } from './_agree.ts';
 import { answered } from './_answers.ts';
 import { ansible, kplay, type Player } from './_play.ts';
@@ -12,7 +12,7 @@ import { shell, treeOf } from './_tree.ts';
 
 const LAB = process.env['KPLAY_LAB'];
 const SCRATCH = '/srv/scratch';
-const REGISTRY = registryOf(labHere());
+const REGISTRY = registryOf(labFromEnv());
 /** Where a theme is run. Both hosts are called the same, so that nothing tells them apart. */
 const HOSTS = { lab: { ansible: 'h4', kplay: 'h5' }, docker: { ansible: 'h1', kplay: 'h2' } } as const;
 const THEMES = (['lab', 'docker'] as const).flatMap(on => themes(on).map(theme => ({ ...theme, hosts: HOSTS[on] })));

@@ -1,5 +1,5 @@
 import { vi } from 'vitest';
-import { hostOf, labHere } from '../../src/lab/lab.ts';
+import { hostOf, labFromEnv } from '../../src/lab/lab.ts';
 import { stopHost } from '../../src/lab/supervisor.ts';
 import { type Host, kubectl, LAB, NETWORK, on } from '../cluster/_cluster.ts';
 import { MINUTES } from './_platform.ts';
@@ -22,7 +22,7 @@ export const retag = (from: string, to: string): Promise<string> =>
 /** SIGKILL for the processes of a program on a host of the lab; fails where there are none. */
 export const crash = (host: Host, program: string): Promise<string> => on(host, `kill -KILL $(pidof ${program})`);
 
-export const pullPlug = (host: Host): Promise<void> => stopHost(hostOf(labHere({ KPLAY_LAB_DIR: LAB }), Number(host.slice(1))));
+export const pullPlug = (host: Host): Promise<void> => stopHost(hostOf(labFromEnv({ KPLAY_LAB_DIR: LAB }), Number(host.slice(1))));
 
 /** What a set has outside of namespaces, those themselves, and its record. */
 export const leftOf = async (set: string): Promise<string> =>

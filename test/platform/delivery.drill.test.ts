@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { condaPrograms } from '../../src/lab/images/conda.ts';
-import { labHere } from '../../src/lab/index.ts';
+import { labFromEnv } from '../../src/lab/index.ts';
 import { program } from '../cluster/kubernetes/_cluster.ts';
 import { changedBy, command, kubectl, type Run, SCRATCH, told } from '../cluster/_cluster.ts';
 import { DIRECT, eventually, REGISTRY } from './_objects.ts';
@@ -144,7 +144,7 @@ describe.runIf(process.env['KPLAY_LAB'])('delivery', { timeout: 15 * MINUTES }, 
 
   test('objects of manifests, kustomize and a chart run the version', async () => {
     writeFiles(SCRATCH, OWN);
-    const helm = join(await condaPrograms(labHere(), HELM, console.log), 'helm');
+    const helm = join(await condaPrograms(labFromEnv(), HELM, console.log), 'helm');
     const programs = { deploy_helm: [helm], deploy_kustomize: [await program('kubectl'), 'kustomize'] };
     const version = await built('shop', 'own');
     for (const kind of KINDS) {

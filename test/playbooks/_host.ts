@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll } from 'vitest';
-import { down, inventoryOf, labHere, sshCommand } from '../../src/lab/index.ts';
+import { down, inventoryOf, labFromEnv, sshCommand } from '../../src/lab/index.ts';
 import type { Lab } from '../../src/lab/lab.ts';
 import { folder, kplay } from '../cli/_kplay.ts';
 
@@ -31,7 +31,7 @@ interface OneHost {
 export const oneHost = (): OneHost => {
   const scratch = mkdtempSync(join(tmpdir(), 'kplay-host-'));
   const network = (process.env['KPLAY_LAB_NETWORK'] ?? '10.89.0.0/24').replace(/0\/24$/, '128/25');
-  const lab = labHere({ ...process.env, KPLAY_LAB_DIR: join(scratch, 'lab'), KPLAY_LAB_NETWORK: network });
+  const lab = labFromEnv({ ...process.env, KPLAY_LAB_DIR: join(scratch, 'lab'), KPLAY_LAB_NETWORK: network });
   afterAll(async () => {
     await down(quiet, lab);
     rmSync(scratch, { recursive: true });

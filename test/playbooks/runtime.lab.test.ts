@@ -3,13 +3,13 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
-import { down, images, inventoryOf, labHere, packages, registryOf, sshCommand, up } from '../../src/lab/index.ts';
+import { down, images, inventoryOf, labFromEnv, packages, registryOf, sshCommand, up } from '../../src/lab/index.ts';
 import { folder, kplay } from '../cli/_kplay.ts';
 
 // A lab of its own: one host that has neither Python nor Docker, with all that it lacks on its bridge.
 const scratch = mkdtempSync(join(tmpdir(), 'kplay-bare-'));
 const network = (process.env['KPLAY_LAB_NETWORK'] ?? '10.89.0.0/24').replace(/0\/24$/, '128/25');
-const lab = labHere({ ...process.env, KPLAY_LAB_DIR: join(scratch, 'lab'), KPLAY_LAB_NETWORK: network });
+const lab = labFromEnv({ ...process.env, KPLAY_LAB_DIR: join(scratch, 'lab'), KPLAY_LAB_NETWORK: network });
 const quiet = (): void => {};
 let repository = '';
 

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { labHere, registryOf } from '../../src/lab/lab.ts';
+import { labFromEnv, registryOf } from '../../src/lab/lab.ts';
 import type { Shell } from './_converge.ts';
 
 /** Hands its last argument to /bin/sh on a host over ssh; stdin, outputs and the status are the program's. */
@@ -23,7 +23,7 @@ export const labShell = (name: string): Shell => {
 };
 
 /** Where the lab's images are. */
-export const REGISTRY = registryOf(labHere());
+export const REGISTRY = registryOf(labFromEnv());
 
 /** A host that no other tests look at: it may be renamed, mounted on, rebooted. */
 export const SPARE_HOST = 'h8';

@@ -1,11 +1,11 @@
 import { Parser, type ReadEntry } from 'tar';
 import { KplayError } from '../../model/errors.ts';
 import { decompress } from './decompress.ts';
-import { type Entry, type Tree, foldersOf, linksOutside } from './tree.ts';
+import { type Entry, type Tree, directoriesOf, linksOutside } from './tree.ts';
 
 /**
- * What a tar archive holds, compressed or not. Fails with E_GALAXY where it is none, or where anything in it would leave the folder that
- * it is unpacked to, or is neither file, folder nor link. `name` is for messages.
+ * What a tar archive holds, compressed or not. Fails with E_GALAXY where it is none, or where anything in it would leave the directory that
+ * it is unpacked to, or is neither file, directory nor link. `name` is for messages.
  */
 export const readArchive = async (archive: Uint8Array, name: string): Promise<Tree> => {
   const refuse = (why: string): KplayError => new KplayError('E_GALAXY', `${name} is not unpacked: ${why}`);
@@ -20,8 +20,8 @@ export const readArchive = async (archive: Uint8Array, name: string): Promise<Tr
     if (!entry) throw refuse(`${path} is neither a file, a folder nor a link in it`);
     if (path !== '') entries.set(path, entry);
   }
-  const tree = withFolders(entries);
-  const below = [...tree.keys()].find(path => foldersOf(path).some(parent => tree.get(parent)?.kind !== 'folder'));
+  const tree = withDirectories(entries);
+  const below = [...tree.keys()].find(path => directoriesOf(path).some(parent => tree.get(parent)?.kind !== 'folder'));
   if (below !== undefined) throw refuse(`${below} lies in what is no folder`);
   return tree;
 };
@@ -82,11 +82,11 @@ const normalPath = (path: string): string => {
   const parts = path.split('/').filter(part => part !== '' && part !== '.');
   return (path.startsWith('/') ? '/' : '') + parts.join('/');
 };
-/** With the folders that an archive need not name, before what is in them. */
-const withFolders = (entries: ReadonlyMap<string, Entry>): Tree => {
+/** With the directories that an archive need not name, before what is in them. */
+const withDirectories = (entries: ReadonlyMap<string, Entry>): Tree => {
   const tree = new Map<string, Entry>();
   for (const [path, entry] of entries) {
-    for (const parent of foldersOf(path)) if (!tree.has(parent)) tree.set(parent, entries.get(parent) ?? { kind: 'folder' });
+    for (const parent of directoriesOf(path)) if (!tree.has(parent)) tree.set(parent, entries.get(parent) ?? { kind: 'folder' });
     tree.set(path, entry);
   }
   return tree;

@@ -1,10 +1,10 @@
-import { withoutLogin } from './url-credentials.ts';
+import { withoutUrlCredentials } from './url-credentials.ts';
 import type { CollectionFiles } from './collection-files.ts';
-import { type InstalledCollection, fetchCollections, fetchPublished, installedCollection, originNote } from './collections.ts';
+import { type InstalledCollection, fetchCollections, fetchPublished, installedCollection, installInfoFiles } from './collections.ts';
 import type { Installation } from './installation.ts';
 import { type LockEntry, wantedKey } from './lock.ts';
 import type { CollectionRequirement } from './requirements.ts';
-import type { Candidate, Wanted } from './resolve.ts';
+import type { Candidate, RequiredCollection } from './resolve.ts';
 import type { GalaxyServer } from './server.ts';
 import type { Tree } from './tree.ts';
 import { isPreRelease, isVersion, newestFirst } from './version-range.ts';
@@ -24,7 +24,7 @@ export interface Choice extends Candidate {
 
 /** What was asked for, and where each collection may come from. */
 export class CollectionChoices {
-  readonly wanted: Wanted[] = [];
+  readonly wanted: RequiredCollection[] = [];
   readonly #installation: Installation;
   /** All of these by the collections' names. The requirement as the lock file has it: */
   readonly #requests = new Map<string, string>();
@@ -47,7 +47,7 @@ export class CollectionChoices {
     }
     const locked = Object.entries(lock.collections).filter(([, { wanted }]) => wanted === key);
     if (['git', 'url'].includes(type) && this.#areThere(locked, key)) return;
-    say(`getting collections from ${withoutLogin(source)}`);
+    say(`getting collections from ${withoutUrlCredentials(source)}`);
     const commit = locked.find(([, entry]) => entry.commit !== undefined)?.[1].commit;
     for (const fetched of await fetchCollections(requirement, commit, this.#installation)) {
       this.#fetched.set(fetched.name, fetched);
@@ -101,7 +101,7 @@ export class CollectionChoices {
         dependencies: this.#needed(async () => (await server.collection(name, version)).dependencies),
         fetch: async () => {
           const published = await server.collection(name, version);
-          const note = await originNote(name, version, published, server);
+          const note = await installInfoFiles(name, version, published, server);
           return { ...(await fetchPublished(name, published, server)), source: server.settings.url, note };
         },
       }));

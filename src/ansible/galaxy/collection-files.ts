@@ -65,25 +65,25 @@ export const publishedFiles = (archive: Tree, source: string): CollectionFiles =
 };
 
 /** What a build leaves out wherever it is, and by its path. */
-const TOOL_FOLDERS = ['CVS', '.bzr', '.hg', '.git', '.svn', '__pycache__', '.tox'];
+const TOOL_DIRECTORIES = ['CVS', '.bzr', '.hg', '.git', '.svn', '__pycache__', '.tox'];
 const NOT_BUILT = ['MANIFEST.json', 'FILES.json', 'galaxy.yml', 'galaxy.yaml', '.git', '*.pyc', '*.retry', 'tests/output'];
 
 /**
  * A collection made of its source, or of where it is installed, as `ansible-galaxy collection build` makes it. Of galaxy.yml's `manifest`, which leaves out what
  * is of no use to those who install it, nothing is heeded.
  */
-export const builtFiles = (folder: string): CollectionFiles => {
-  const { build_ignore: ignored, ...info } = sourceInfo(folder);
+export const builtFiles = (directory: string): CollectionFiles => {
+  const { build_ignore: ignored, ...info } = sourceInfo(directory);
   const patterns = [...NOT_BUILT, `${info.namespace}-${info.name}-*.tar.gz`, ...(ignored ?? [])].map(fnmatch);
-  const all = readTree(folder, (path, isFolder) => {
-    const isTool = isFolder && TOOL_FOLDERS.includes(path.split('/').at(-1)!);
+  const all = readTree(directory, (path, isFolder) => {
+    const isTool = isFolder && TOOL_DIRECTORIES.includes(path.split('/').at(-1)!);
     return isTool || patterns.some(pattern => pattern.test(path));
   });
   // They lead to what only the author has.
   const outside = new Set(linksOutside(all));
   const tree = new Map([...all].filter(([path]) => !outside.has(path)));
   const list = json({
-    files: [{ name: '.', ftype: 'dir', ...checksum(undefined) }, ...[...tree.keys()].map(path => listed(folder, path))],
+    files: [{ name: '.', ftype: 'dir', ...checksum(undefined) }, ...[...tree.keys()].map(path => listed(directory, path))],
     format: 1,
   });
   const manifest = json({
@@ -95,8 +95,8 @@ export const builtFiles = (folder: string): CollectionFiles => {
   return { ...described(info), tree: new Map([['MANIFEST.json', file(manifest)], ['FILES.json', file(list)], ...tree]) };
 };
 
-/** What a folder with a MANIFEST.json or a galaxy.yml is. */
-export const collectionInfo = (folder: string): CollectionInfo => described(sourceInfo(folder));
+/** What a directory with a MANIFEST.json or a galaxy.yml is. */
+export const collectionInfo = (directory: string): CollectionInfo => described(sourceInfo(directory));
 
 const checksum = (digest: string | undefined): object => ({
   chksum_type: digest === undefined ? null : 'sha256',
@@ -104,8 +104,8 @@ const checksum = (digest: string | undefined): object => ({
   format: 1,
 });
 /** Links are listed as what they lead to. */
-const listed = (folder: string, path: string): object => {
-  const place = join(folder, path);
+const listed = (directory: string, path: string): object => {
+  const place = join(directory, path);
   const isFolder = existsSync(place) && statSync(place).isDirectory();
   const digest = isFolder || !existsSync(place) ? undefined : sha256(readFileSync(place));
   return { name: path, ftype: isFolder ? 'dir' : 'file', ...checksum(digest) };
@@ -114,9 +114,9 @@ const json = (value: unknown): string => JSON.stringify(value, undefined, 1);
 
 const SOURCE = INFO.extend({ authors: texts, license: texts, tags: texts, build_ignore: texts });
 type SourceInfo = z.infer<typeof SOURCE>;
-const sourceInfo = (folder: string): SourceInfo => {
-  const installed = join(folder, 'MANIFEST.json');
-  const source = join(folder, 'galaxy.yml');
+const sourceInfo = (directory: string): SourceInfo => {
+  const installed = join(directory, 'MANIFEST.json');
+  const source = join(directory, 'galaxy.yml');
   const [file, given] = existsSync(installed)
     ? [installed, MANIFEST.safeParse(parseJson(readFileSync(installed, 'utf8'))).data?.collection_info]
     : [source, toPlain(parseYaml(readFileSync(source, 'utf8'), source).value)];

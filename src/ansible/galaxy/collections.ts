@@ -2,22 +2,22 @@ import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { KplayError } from '../../model/errors.ts';
-import { withoutLogin } from './url-credentials.ts';
+import { withoutUrlCredentials } from './url-credentials.ts';
 import { readArchive } from './archive.ts';
 import { type CollectionFiles, type CollectionInfo, builtFiles, collectionInfo, publishedFiles } from './collection-files.ts';
-import { type Surroundings, download } from './download.ts';
+import { type FetchContext, download } from './download.ts';
 import { checkOut } from './git.ts';
 import { type CollectionRequirement, isCollection } from './requirements.ts';
 import type { GalaxyServer, PublishedCollection } from './server.ts';
 import { type Tree, digestOf, readTree } from './tree.ts';
 
-/** All collections that a repository, an archive or a folder holds; of a repository the commit, if one is given. Fails with E_GALAXY or E_CONNECT. */
+/** All collections that a repository, an archive or a directory holds; of a repository the commit, if one is given. Fails with E_GALAXY or E_CONNECT. */
 export const fetchCollections = async (
   { type, source = '', version, at }: CollectionRequirement,
   commit: string | undefined,
-  around: Surroundings,
+  around: FetchContext,
 ): Promise<readonly (CollectionFiles & { readonly source: string; readonly commit?: string })[]> => {
-  const shown = withoutLogin(source);
+  const shown = withoutUrlCredentials(source);
   const path = resolve(around.cwd, source);
   switch (type) {
     case 'git': {
@@ -38,7 +38,7 @@ export const fetchCollections = async (
   }
 };
 
-/** `git+URL#/folder/,version`, of which only the URL has to be. */
+/** `git+URL#/directory/,version`, of which only the URL has to be. */
 const repositoryOf = (source: string, version: string | undefined): { url: string; folder: string; revision: string | undefined } => {
   const [, address = '', named] = /^(?:git\+)?([^,]*)(?:,(.*))?$/s.exec(source) ?? [];
   const [url = '', folder = ''] = address.split('#');
@@ -46,16 +46,16 @@ const repositoryOf = (source: string, version: string | undefined): { url: strin
   return { url, folder: resolve('/', folder), revision: revision === 'HEAD' ? undefined : revision };
 };
 
-/** The folder itself is one, or those in it are. */
+/** The directory itself is one, or those in it are. */
 const collectionsIn = (folder: string, source: string): readonly CollectionFiles[] => {
   if (!existsSync(folder)) throw new KplayError('E_GALAXY', `there is no folder ${folder} for the collection ${source}`);
-  const folders = isCollection(folder)
+  const directories = isCollection(folder)
     ? [folder]
     : readdirSync(folder)
         .map(name => join(folder, name))
         .filter(isCollection);
-  if (folders.length === 0) throw new KplayError('E_GALAXY', `${source} holds no collection: no galaxy.yml is there`);
-  return folders.map(builtFiles);
+  if (directories.length === 0) throw new KplayError('E_GALAXY', `${source} holds no collection: no galaxy.yml is there`);
+  return directories.map(builtFiles);
 };
 
 /** A published version, and its digest compared. */
@@ -73,8 +73,9 @@ export const fetchPublished = async (
   return publishedFiles(await readArchive(archive, url), url);
 };
 
-/** The folder of collections below a path, whether that is it already. */
-const collectionsFolder = (path: string): string => (basename(path) === 'ansible_collections' ? path : join(path, 'ansible_collections'));
+/** The directory of collections below a path, whether that is it already. */
+const collectionsDirectory = (path: string): string =>
+  basename(path) === 'ansible_collections' ? path : join(path, 'ansible_collections');
 
 /** A collection that is there. */
 export interface InstalledCollection extends CollectionInfo {
@@ -87,7 +88,7 @@ export interface InstalledCollection extends CollectionInfo {
 }
 /** In the first place that has it, as for Ansible. */
 export const installedCollection = (paths: readonly string[], name: string): InstalledCollection | undefined => {
-  const folder = paths.map(path => folderOf(path, name)).find(isCollection);
+  const folder = paths.map(path => directoryOf(path, name)).find(isCollection);
   if (folder === undefined) return undefined;
   const tree = readTree(folder);
   const digest = digestOf(tree);
@@ -101,16 +102,22 @@ const digestAsInstalled = (tree: Tree): string | undefined => {
     return undefined;
   }
 };
-export const folderOf = (path: string, name: string): string => join(collectionsFolder(path), ...name.split('.'));
+export const directoryOf = (path: string, name: string): string => join(collectionsDirectory(path), ...name.split('.'));
 
 /** ansible-galaxy notes beside a collection from which server it came. */
-export const noteFolders = (path: string, name: string): readonly string[] => {
-  const collections = collectionsFolder(path);
+export const trackTempDirectories = (path: string, name: string): readonly string[] => {
+  const collections = collectionsDirectory(path);
   const notes = existsSync(collections) ? readdirSync(collections) : [];
   return notes.filter(one => one.startsWith(`${name}-`) && one.endsWith('.info')).map(one => join(collections, one));
 };
-export const noteFolder = (path: string, name: string, version: string): string => join(collectionsFolder(path), `${name}-${version}.info`);
-export const originNote = async (name: string, version: string, published: PublishedCollection, server: GalaxyServer): Promise<Tree> => {
+export const installInfoDirectory = (path: string, name: string, version: string): string =>
+  join(collectionsDirectory(path), `${name}-${version}.info`);
+export const installInfoFiles = async (
+  name: string,
+  version: string,
+  published: PublishedCollection,
+  server: GalaxyServer,
+): Promise<Tree> => {
   const [namespace, short] = name.split('.');
   const said = {
     download_url: published.url,

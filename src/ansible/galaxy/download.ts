@@ -3,10 +3,10 @@ import { fileURLToPath } from 'node:url';
 import { checkLimit, LIMITS } from '../../model/limits/limits.ts';
 import type { Clock } from '../../model/clock.ts';
 import { KplayError } from '../../model/errors.ts';
-import { loginOf, withoutLogin } from './url-credentials.ts';
+import { urlCredentials, withoutUrlCredentials } from './url-credentials.ts';
 
 /** What everything needs that fetches something. */
-export interface Surroundings {
+export interface FetchContext {
   /** Relative paths begin here. */
   readonly cwd: string;
   readonly signal: AbortSignal;
@@ -23,10 +23,10 @@ const WAITS_MS = [500, 2000, 5000];
 /**
  * The content of an address; undefined where there is none (404). Any other refusal is E_GALAXY, no answer E_CONNECT, a stall E_TIMEOUT.
  */
-export const download = async (url: string, around: Surroundings, headers: RequestHeaders = {}): Promise<Buffer | undefined> => {
+export const download = async (url: string, around: FetchContext, headers: RequestHeaders = {}): Promise<Buffer | undefined> => {
   if (url.startsWith('file:')) return readLocal(fileURLToPath(url));
-  const address = withoutLogin(url);
-  const login = loginOf(url);
+  const address = withoutUrlCredentials(url);
+  const login = urlCredentials(url);
   const allHeaders = { ...headers, ...(login && { authorization: basicLogin(login.name, login.password) }) };
   for (let asked = 0; ; asked += 1) {
     const { status, body } = await ask(address, allHeaders, around);
@@ -44,7 +44,7 @@ export const basicLogin = (name: string, password: string): string => `Basic ${B
 export const ask = async (
   address: string,
   headers: RequestHeaders,
-  { signal: interrupted, stallSeconds }: Surroundings,
+  { signal: interrupted, stallSeconds }: FetchContext,
   form?: URLSearchParams,
 ): Promise<{ readonly status: number; readonly body: Buffer }> => {
   const stalled = new AbortController();

@@ -7,8 +7,8 @@ import type { Writable } from 'node:stream';
 import { buffer, text } from 'node:stream/consumers';
 import { KplayError } from '../../model/errors.ts';
 import { reasonIn } from '../../model/text/reason.ts';
-import { loginOf, withoutLogin } from './url-credentials.ts';
-import type { Surroundings } from './download.ts';
+import { urlCredentials, withoutUrlCredentials } from './url-credentials.ts';
+import type { FetchContext } from './download.ts';
 
 /** A clone of a repository, with one of its versions checked out. It goes when it is disposed of. */
 export interface Checkout extends Disposable {
@@ -25,9 +25,9 @@ export interface Checkout extends Disposable {
 export const checkOut = async (
   url: string,
   version: string | undefined,
-  { cwd, signal, stallSeconds }: Surroundings,
+  { cwd, signal, stallSeconds }: FetchContext,
 ): Promise<Checkout> => {
-  const address = withoutLogin(url);
+  const address = withoutUrlCredentials(url);
   // Git takes what begins with a dash for an option.
   if (version?.startsWith('-')) throw new KplayError('E_GALAXY', `"${version}" is no version of ${address}`);
   const folder = mkdtempSync(join(tmpdir(), 'kplay-git-'));
@@ -50,7 +50,7 @@ export const checkOut = async (
 
 /** As git's helpers tell a login (gitcredentials(7)). */
 const loginLines = (url: string): string | undefined => {
-  const login = loginOf(url);
+  const login = urlCredentials(url);
   return login && `username=${login.name}\npassword=${login.password}\n`;
 };
 

@@ -1,9 +1,9 @@
 import { KplayError } from '../../model/errors.ts';
 import { CollectionChoices } from './collection-choices.ts';
-import { folderOf, noteFolder, noteFolders } from './collections.ts';
+import { directoryOf, installInfoDirectory, trackTempDirectories } from './collections.ts';
 import type { Installation } from './installation.ts';
-import { type Entries, type LockEntry, refuseOther } from './lock.ts';
-import type { Placement } from './staged-install.ts';
+import { type Entries, type LockEntry, requireLockMatch } from './lock.ts';
+import type { StagedInstall } from './staged-install.ts';
 import type { CollectionRequirement } from './requirements.ts';
 import { resolveVersions } from './resolve.ts';
 import { type Tree, digestOf } from './tree.ts';
@@ -14,7 +14,7 @@ const NOTHING: Tree = new Map();
 export const installCollections = async (
   requested: readonly CollectionRequirement[],
   installation: Installation,
-  placement: Placement,
+  placement: StagedInstall,
 ): Promise<Entries> => {
   const choices = new CollectionChoices(installation);
   for (const requirement of requested) await choices.request(requirement);
@@ -33,7 +33,7 @@ export const installCollections = async (
           digest: digestOf(fetched.tree),
         }
       : (locked ?? { ...about, source: installed!.folder, digest: installed!.digest });
-    if (locked?.version === version) refuseOther(`the collection ${name}`, entry, locked);
+    if (locked?.version === version) requireLockMatch(`the collection ${name}`, entry, locked);
     entries[name] = entry;
     const isThere = installed?.version === version && (installed.digest === entry.digest || installed.isEdited);
     if (!fetched || (isThere && !choices.isForced(name))) {
@@ -53,12 +53,12 @@ const place = (
   version: string,
   { tree, note }: { readonly tree: Tree; readonly note?: Tree },
   { options, say }: Installation,
-  placement: Placement,
+  placement: StagedInstall,
 ): void => {
   const [path = ''] = options.collectionsPaths;
-  const folder = folderOf(path, name);
-  for (const old of noteFolders(path, name)) placement.prepare(old, NOTHING);
-  if (note) placement.prepare(noteFolder(path, name, version), note);
+  const folder = directoryOf(path, name);
+  for (const old of trackTempDirectories(path, name)) placement.prepare(old, NOTHING);
+  if (note) placement.prepare(installInfoDirectory(path, name, version), note);
   placement.prepare(folder, tree);
   say(`installing collection ${name} ${version} to ${folder}`);
 };

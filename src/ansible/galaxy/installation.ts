@@ -1,4 +1,4 @@
-import type { Surroundings } from './download.ts';
+import type { FetchContext } from './download.ts';
 import type { Lock } from './lock.ts';
 import type { GalaxyServer } from './server.ts';
 
@@ -17,7 +17,7 @@ export interface InstallOptions {
 }
 
 /** What an installation works with. */
-export interface Installation extends Surroundings {
+export interface Installation extends FetchContext {
   readonly options: InstallOptions;
   /** The first that has something gives it. */
   readonly servers: readonly GalaxyServer[];

@@ -49,7 +49,7 @@ const publicEntries = (entries: Entries): Entries =>
 const publicLock = ({ roles, collections }: Lock): Lock => ({ roles: publicEntries(roles), collections: publicEntries(collections) });
 
 /** Fails with E_GALAXY where something is not what it was when it was locked; `label` is for the message. */
-export const refuseOther = (label: string, got: LockEntry, locked: LockEntry | undefined): void => {
+export const requireLockMatch = (label: string, got: LockEntry, locked: LockEntry | undefined): void => {
   if (!locked || got.digest === locked.digest) return;
   throw new KplayError('E_GALAXY', `${label} from ${got.source} is not what the lock file says`, {
     detail: `locked: ${locked.digest}\nthere:  ${got.digest}`,

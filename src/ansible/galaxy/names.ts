@@ -1,7 +1,7 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { readArchive } from './archive.ts';
-import type { Surroundings } from './download.ts';
+import type { FetchContext } from './download.ts';
 import { type Requirements, collectionInText, isCollection, roleInText } from './requirements.ts';
 import type { GalaxyServer } from './server.ts';
 
@@ -13,7 +13,7 @@ export const requirementsNamed = async (
   names: readonly string[],
   kind: keyof Requirements | undefined,
   servers: readonly GalaxyServer[],
-  around: Surroundings,
+  around: FetchContext,
 ): Promise<Requirements> => {
   const roles: string[] = [];
   const collections: string[] = [];
@@ -21,7 +21,7 @@ export const requirementsNamed = async (
   return { roles: roles.map(roleInText), collections: collections.map(name => collectionInText(name, around.cwd)) };
 };
 
-const kindOf = async (name: string, servers: readonly GalaxyServer[], { cwd }: Surroundings): Promise<keyof Requirements> => {
+const kindOf = async (name: string, servers: readonly GalaxyServer[], { cwd }: FetchContext): Promise<keyof Requirements> => {
   const path = resolve(cwd, name);
   if (existsSync(path)) {
     const holdsCollection = statSync(path).isDirectory()

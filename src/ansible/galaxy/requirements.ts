@@ -171,8 +171,8 @@ const typeOf = (text: string, cwd: string): CollectionType | undefined => {
   }
   return undefined;
 };
-/** Does a folder hold the source of a collection, or an installed one? */
-export const isCollection = (folder: string): boolean => ['galaxy.yml', 'MANIFEST.json'].some(name => existsSync(join(folder, name)));
+/** Does a directory hold the source of a collection, or an installed one? */
+export const isCollection = (directory: string): boolean => ['galaxy.yml', 'MANIFEST.json'].some(name => existsSync(join(directory, name)));
 
 /** The text of a scalar, as Python writes it; undefined for one that is not there or says nothing. */
 const textOf = (node: YamlNode, key: string): string | undefined => {

@@ -10,7 +10,7 @@ export interface Candidate {
   dependencies(): Promise<Readonly<Record<string, string>>>;
 }
 /** A collection that somebody needs. */
-export interface Wanted {
+export interface RequiredCollection {
   readonly name: string;
   readonly range: string;
   /** For messages. */
@@ -23,11 +23,11 @@ type Chosen<C> = ReadonlyMap<string, C>;
  * sooner; where a later choice finds none, an earlier one is taken back. Fails with E_GALAXY.
  */
 export const resolveVersions = async <C extends Candidate>(
-  wanted: readonly Wanted[],
+  wanted: readonly RequiredCollection[],
   candidatesOf: (name: string) => AsyncIterable<C>,
 ): Promise<Chosen<C>> => {
-  let stuck: readonly Wanted[] | undefined;
-  const choose = async (all: readonly Wanted[], settled: number, chosen: Chosen<C>): Promise<Chosen<C> | undefined> => {
+  let stuck: readonly RequiredCollection[] | undefined;
+  const choose = async (all: readonly RequiredCollection[], settled: number, chosen: Chosen<C>): Promise<Chosen<C> | undefined> => {
     const next = all[settled];
     if (!next) return chosen;
     const before = chosen.get(next.name);
@@ -41,7 +41,7 @@ export const resolveVersions = async <C extends Candidate>(
         if (!asked.every(({ range }) => isInRange(version, range)) || (isOnlyByName && !pinned.includes(version))) continue;
         isFound = true;
         const needed = Object.entries(await candidate.dependencies());
-        const more = needed.map(([name, range]): Wanted => ({ name, range, by: `${next.name} ${version}` }));
+        const more = needed.map(([name, range]): RequiredCollection => ({ name, range, by: `${next.name} ${version}` }));
         const found = await choose([...all, ...more], settled + 1, new Map([...chosen, [next.name, candidate]]));
         if (found) return found;
       }
@@ -53,7 +53,10 @@ export const resolveVersions = async <C extends Candidate>(
   throw await conflict(stuck ?? [], candidatesOf);
 };
 
-const conflict = async (asked: readonly Wanted[], candidatesOf: (name: string) => AsyncIterable<Candidate>): Promise<KplayError> => {
+const conflict = async (
+  asked: readonly RequiredCollection[],
+  candidatesOf: (name: string) => AsyncIterable<Candidate>,
+): Promise<KplayError> => {
   const name = asked[0]?.name ?? '';
   const versions = new Set<string>();
   for await (const { version } of candidatesOf(name)) versions.add(version);

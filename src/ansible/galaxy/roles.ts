@@ -5,13 +5,13 @@ import { compareVersions } from '../template/version.ts';
 import { str } from '../value/repr.ts';
 import { parseYaml } from '../yaml/parse.ts';
 import { readArchive, refuseLinksOutside } from './archive.ts';
-import { withoutLogin } from './url-credentials.ts';
-import { type Surroundings, download } from './download.ts';
+import { withoutUrlCredentials } from './url-credentials.ts';
+import { type FetchContext, download } from './download.ts';
 import { checkOut } from './git.ts';
 import type { LockEntry } from './lock.ts';
 import { type RoleRequirement, roleOf } from './requirements.ts';
 import type { GalaxyServer } from './server.ts';
-import { type Tree, digestOf, readTree, subtree, textAt, withoutEmptyFolders } from './tree.ts';
+import { type Tree, digestOf, readTree, subtree, textAt, withoutEmptyDirectories } from './tree.ts';
 
 /** A role as it will be installed. */
 export interface FetchedRole {
@@ -28,10 +28,10 @@ export const fetchRole = async (
   role: RoleRequirement,
   locked: Pick<LockEntry, 'version' | 'commit'> | undefined,
   server: GalaxyServer,
-  around: Surroundings,
+  around: FetchContext,
 ): Promise<FetchedRole> => {
   const { name, src, scm, version = '' } = role;
-  const fetched = { version, source: withoutLogin(src) };
+  const fetched = { version, source: withoutUrlCredentials(src) };
   if (scm !== undefined) {
     if (scm !== 'git')
       throw new KplayError('E_GALAXY', `${name} lies in a repository of ${scm}, and kplay knows only git`, { at: role.at });
@@ -47,8 +47,8 @@ export const fetchRole = async (
     ? { version, url: src }
     : await publishedRole({ ...role, ...(locked && { version: locked.version }) }, server);
   const archive = await download(published.url, around);
-  if (!archive) throw new KplayError('E_GALAXY', `there is no role at ${withoutLogin(published.url)}`, { at: role.at });
-  const source = withoutLogin(published.url);
+  if (!archive) throw new KplayError('E_GALAXY', `there is no role at ${withoutUrlCredentials(published.url)}`, { at: role.at });
+  const source = withoutUrlCredentials(published.url);
   return { version: published.version, source, tree: roleIn(await readArchive(archive, source), name) };
 };
 
@@ -63,12 +63,12 @@ const publishedRole = async ({ src, version, at }: RoleRequirement, server: Gala
 };
 
 const META = /(?:^|\/)meta\/main\.ya?ml$/;
-/** The part of a tree that is the role: the outermost folder with a meta/main.yml. */
+/** The part of a tree that is the role: the outermost directory with a meta/main.yml. */
 const roleIn = (tree: Tree, name: string): Tree => {
-  const folders = [...tree.keys()].filter(path => META.test(path)).map(path => path.replace(META, ''));
-  const [folder] = folders.toSorted((a, b) => a.length - b.length);
-  if (folder === undefined) throw new KplayError('E_GALAXY', `${name} is no role: it has no meta/main.yml`);
-  return withoutEmptyFolders(refuseLinksOutside(subtree(tree, folder), name));
+  const directories = [...tree.keys()].filter(path => META.test(path)).map(path => path.replace(META, ''));
+  const [directory] = directories.toSorted((a, b) => a.length - b.length);
+  if (directory === undefined) throw new KplayError('E_GALAXY', `${name} is no role: it has no meta/main.yml`);
+  return withoutEmptyDirectories(refuseLinksOutside(subtree(tree, directory), name));
 };
 
 export const isRole = (tree: Tree): boolean => tree.has('meta/main.yml') || tree.has('meta/main.yaml');
@@ -101,16 +101,16 @@ export interface InstalledRole {
   /** Something in it is not as it was installed. */
   readonly isEdited: boolean;
 }
-/** What is in a role's folder; undefined where there is nothing. */
-export const installedRole = (folder: string): InstalledRole | undefined => {
-  if (!existsSync(folder)) return undefined;
-  if (!statSync(folder).isDirectory()) throw new KplayError('E_GALAXY', `${folder}, where a role should be, is a file`);
-  const tree = readTree(folder);
+/** What is in a role's directory; undefined where there is nothing. */
+export const installedRole = (directory: string): InstalledRole | undefined => {
+  if (!existsSync(directory)) return undefined;
+  if (!statSync(directory).isDirectory()) throw new KplayError('E_GALAXY', `${directory}, where a role should be, is a file`);
+  const tree = readTree(directory);
   if (tree.size === 0) return undefined;
   const digest = digestOf(tree);
   const text = textAt(tree, INSTALL_INFO);
   if (text === undefined) return { tree, digest, isEdited: false };
-  const info = parseYaml(text, join(folder, INSTALL_INFO));
+  const info = parseYaml(text, join(directory, INSTALL_INFO));
   const [version, before] = ['version', 'digest'].map(key => str(info.get(key)?.value ?? ''));
   return { tree, digest, version: version!, isEdited: before !== '' && before !== digest };
 };

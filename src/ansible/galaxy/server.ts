@@ -2,8 +2,8 @@ import * as z from 'zod';
 import { checkLimit } from '../../model/limits/limits.ts';
 import { KplayError } from '../../model/errors.ts';
 import { parseJson } from '../../model/json.ts';
-import { loginOf, withoutLogin } from './url-credentials.ts';
-import { type Surroundings, ask, basicLogin, download } from './download.ts';
+import { urlCredentials, withoutUrlCredentials } from './url-credentials.ts';
+import { type FetchContext, ask, basicLogin, download } from './download.ts';
 
 /** A Galaxy server, and how to log in there. */
 export interface ServerSettings {
@@ -70,15 +70,19 @@ interface Root {
 /** A client of a Galaxy server: its API v3 for collections, v1 for roles (galaxy_ng). Each answer is asked for once. */
 export class GalaxyServer {
   readonly settings: ServerSettings;
-  readonly #around: Surroundings;
+  readonly #around: FetchContext;
   readonly #answers = new Map<string, Promise<unknown>>();
   #root: Promise<Root> | undefined;
   #authorization: Promise<string | undefined> | undefined;
 
-  constructor(settings: ServerSettings, around: Surroundings) {
+  constructor(settings: ServerSettings, around: FetchContext) {
     // A login in the address would get into messages, the lock file and what is noted beside collections.
-    const login = loginOf(settings.url);
-    this.settings = { ...settings, url: withoutLogin(settings.url), ...(login && { username: login.name, password: login.password }) };
+    const login = urlCredentials(settings.url);
+    this.settings = {
+      ...settings,
+      url: withoutUrlCredentials(settings.url),
+      ...(login && { username: login.name, password: login.password }),
+    };
     this.#around = around;
   }
 

@@ -5,22 +5,22 @@ import { KplayError } from '../../model/errors.ts';
 import type { Tree } from './tree.ts';
 
 /**
- * Folders that are replaced together: all are written beside those that are there before the first one is moved. If anything fails, everything is as it was.
- * What a kill leaves half done is put back when the same folder is prepared again.
+ * Directories that are replaced together: all are written beside those that are there before the first one is moved. If anything fails, everything is as it was.
+ * What a kill leaves half done is put back when the same directory is prepared again.
  */
-export class Placement implements Disposable {
-  readonly #folders = new Set<string>();
+export class StagedInstall implements Disposable {
+  readonly #directories = new Set<string>();
 
-  /** Writes beside the folder what is to be in it. Of an empty tree nothing will be left. Fails with E_FILE. */
-  prepare(folder: string, tree: Tree): void {
-    const { fresh, old } = besides(folder);
+  /** Writes beside the directory what is to be in it. Of an empty tree nothing will be left. Fails with E_FILE. */
+  prepare(directory: string, tree: Tree): void {
+    const { fresh, old } = besides(directory);
     try {
-      if (existsSync(old) && !existsSync(folder)) renameSync(old, folder);
+      if (existsSync(old) && !existsSync(directory)) renameSync(old, directory);
       for (const rest of [old, fresh]) rmSync(rest, { recursive: true, force: true });
-      this.#folders.add(folder);
+      this.#directories.add(directory);
       if (tree.size > 0) write(tree, fresh);
     } catch (cause) {
-      throw notWritten(folder, cause);
+      throw notWritten(directory, cause);
     }
   }
 
@@ -32,30 +32,30 @@ export class Placement implements Disposable {
       renameSync(from, to);
       undo.unshift(() => renameSync(to, from));
     };
-    for (const folder of this.#folders) {
-      const { fresh, old } = besides(folder);
+    for (const directory of this.#directories) {
+      const { fresh, old } = besides(directory);
       try {
-        move(folder, old);
-        move(fresh, folder);
+        move(directory, old);
+        move(fresh, directory);
       } catch (cause) {
         for (const step of undo) step();
-        throw notWritten(folder, cause);
+        throw notWritten(directory, cause);
       }
     }
-    for (const folder of this.#folders) rmSync(besides(folder).old, { recursive: true, force: true });
+    for (const directory of this.#directories) rmSync(besides(directory).old, { recursive: true, force: true });
   }
 
   [Symbol.dispose](): void {
-    for (const folder of this.#folders) rmSync(besides(folder).fresh, { recursive: true, force: true });
+    for (const directory of this.#directories) rmSync(besides(directory).fresh, { recursive: true, force: true });
   }
 }
 
-const besides = (folder: string): { readonly fresh: string; readonly old: string } => {
-  const beside = join(dirname(folder), `.${basename(folder)}`);
+const besides = (directory: string): { readonly fresh: string; readonly old: string } => {
+  const beside = join(dirname(directory), `.${basename(directory)}`);
   return { fresh: `${beside}.kplay-new`, old: `${beside}.kplay-old` };
 };
-const notWritten = (folder: string, cause: unknown): KplayError =>
-  new KplayError('E_FILE', `${folder} cannot be written`, { cause, hint: 'choose another place with --path' });
+const notWritten = (directory: string, cause: unknown): KplayError =>
+  new KplayError('E_FILE', `${directory} cannot be written`, { cause, hint: 'choose another place with --path' });
 
 const write = (tree: Tree, root: string): void => {
   makeDirectory(root);

@@ -7,15 +7,15 @@ export type Entry =
   | { readonly kind: 'file'; readonly bytes: Uint8Array; readonly isExecutable: boolean }
   | { readonly kind: 'folder' }
   | { readonly kind: 'link'; readonly to: string };
-/** A folder's whole content by relative paths, parents before what is in them. */
+/** A directory's whole content by relative paths, parents before what is in them. */
 export type Tree = ReadonlyMap<string, Entry>;
 
-/** Reads a folder, without what `isLeftOut` says. Pipes, sockets and devices are never part of it. */
+/** Reads a directory, without what `isLeftOut` says. Pipes, sockets and devices are never part of it. */
 export const readTree = (root: string, isLeftOut: (path: string, isFolder: boolean) => boolean = () => false): Tree => {
   const tree = new Map<string, Entry>();
-  const read = (folder: string): void => {
-    for (const name of readdirSync(join(root, folder)).toSorted()) {
-      const path = join(folder, name);
+  const read = (directory: string): void => {
+    for (const name of readdirSync(join(root, directory)).toSorted()) {
+      const path = join(directory, name);
       const stat = lstatSync(join(root, path));
       const entry = entryOf(join(root, path), stat);
       if (!entry || isLeftOut(path, stat.isDirectory())) continue;
@@ -32,18 +32,18 @@ const entryOf = (file: string, stat: ReturnType<typeof lstatSync> & object): Ent
   return stat.isFile() ? { kind: 'file', bytes: readFileSync(file), isExecutable: (Number(stat.mode) & 0o100) !== 0 } : undefined;
 };
 
-/** What is in one folder of a tree, by paths relative to that. */
-export const subtree = (tree: Tree, folder: string): Tree =>
-  folder === ''
+/** What is in one directory of a tree, by paths relative to that. */
+export const subtree = (tree: Tree, directory: string): Tree =>
+  directory === ''
     ? tree
-    : new Map([...tree].flatMap(([path, entry]) => (path.startsWith(`${folder}/`) ? [[path.slice(folder.length + 1), entry]] : [])));
+    : new Map([...tree].flatMap(([path, entry]) => (path.startsWith(`${directory}/`) ? [[path.slice(directory.length + 1), entry]] : [])));
 
-export const withoutEmptyFolders = (tree: Tree): Tree => {
-  const full = new Set([...tree].flatMap(([path, { kind }]) => (kind === 'folder' ? [] : foldersOf(path))));
+export const withoutEmptyDirectories = (tree: Tree): Tree => {
+  const full = new Set([...tree].flatMap(([path, { kind }]) => (kind === 'folder' ? [] : directoriesOf(path))));
   return new Map([...tree].filter(([path, { kind }]) => kind !== 'folder' || full.has(path)));
 };
-/** All folders that a path lies in, the outermost first. */
-export const foldersOf = (path: string): readonly string[] => {
+/** All directories that a path lies in, the outermost first. */
+export const directoriesOf = (path: string): readonly string[] => {
   const parts = path.split('/');
   return parts.slice(1).map((_, at) => parts.slice(0, at + 1).join('/'));
 };
@@ -76,7 +76,7 @@ const staysInside = (tree: Tree, link: string): boolean => {
 
 /** What an installation writes itself, or Python: it differs between machines that have the same. */
 const OWN_FILES = /^(?:meta\/\.galaxy_install_info|MANIFEST\.json|FILES\.json)$|(?:^|\/)__pycache__(?:\/|$)|\.pyc$/;
-/** SHA-256 over every file's and link's path, kind and content. Folders count for what is in them. */
+/** SHA-256 over every file's and link's path, kind and content. Directories count for what is in them. */
 export const digestOf = (tree: Tree): string => {
   const hash = createHash('sha256');
   for (const [path, entry] of [...tree].toSorted(([a], [b]) => (a < b ? -1 : 1))) {

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 
 /**
- * Where the playbook of a collection may be, whose name is `community.general.site` or, in a folder, `community.general.sub.site`. `roots` hold
+ * Where the playbook of a collection may be, whose name is `community.general.site` or, in a directory, `community.general.sub.site`. `roots` hold
  * `ansible_collections`. None for any other name.
  */
 export const collectionPlaybooks = (name: string, roots: readonly string[]): readonly string[] => {
@@ -14,7 +14,7 @@ export const collectionPlaybooks = (name: string, roots: readonly string[]): rea
 };
 
 /** The collection that a playbook belongs to, in which its short names are looked for first. */
-export const collectionOfPlaybook = (folder: string): readonly string[] => {
-  const [, namespace, collection] = /\/ansible_collections\/([^/]+)\/([^/]+)\/playbooks(?:\/|$)/.exec(folder) ?? [];
+export const collectionOfPlaybook = (directory: string): readonly string[] => {
+  const [, namespace, collection] = /\/ansible_collections\/([^/]+)\/([^/]+)\/playbooks(?:\/|$)/.exec(directory) ?? [];
   return namespace === undefined ? [] : [`${namespace}.${collection}`];
 };

@@ -15,7 +15,7 @@ import type { Located, Node, RawVars, Role, InheritedKeywords, Task } from './ty
 
 /** The play whose tasks are being read. Imported roles are added to it. */
 export interface PlayDraft {
-  /** The folder of its playbook. */
+  /** The directory of its playbook. */
   readonly folder: string;
   /** Its own variables and those of its vars_files, as far as they can be read. */
   readonly vars: RawVars;
@@ -37,7 +37,7 @@ export class Compilation {
   readonly imports: Imports;
   readonly diagnostics = new DiagnosticCollector();
   readonly #parsed: Map<string, YamlNode>;
-  /** Folders of the user's own modules that were found so far. */
+  /** Directories of the user's own modules that were found so far. */
   readonly modulePath: string[] = [];
   readonly #userModules = new Set<string>();
   #imports = 0;
@@ -60,7 +60,7 @@ export class Compilation {
     for (const { value } of locatedList(fields.get('collections'))) this.options.catalog.foreign?.searchCollection(scalarText(value));
   }
 
-  /** Looks for the user's own modules, filters and so on in the folder of a playbook or role. */
+  /** Looks for the user's own modules, filters and so on in the directory of a playbook or role. */
   addPlugins(folder: string): void {
     this.options.inspector.addPlugins(folder);
     for (const sub of ['library', 'action_plugins']) this.#addModules(join(folder, sub));

@@ -33,12 +33,12 @@ export const importTasks = (fields: Fields, action: Action, context: TaskContext
   if (!context.compilation.mayImport(path, context.chain.length, file.at)) return [];
   return importedTasks(
     path,
-    { ...inner, includedFrom: [folderPart(name), ...context.includedFrom], chain: [...context.chain, path] },
+    { ...inner, includedFrom: [directoryPart(name), ...context.includedFrom], chain: [...context.chain, path] },
     file.at,
   );
 };
 /** Python's dirname: nothing for a bare name. */
-export const folderPart = (name: string): string => (name.includes('/') ? dirname(name) : '');
+export const directoryPart = (name: string): string => (name.includes('/') ? dirname(name) : '');
 const missing = (at: Source, name: string, tried: readonly string[], { compilation }: TaskContext): [] => {
   compilation.diagnostics.error(
     'E_FILE',
@@ -73,7 +73,7 @@ export const importRole = (fields: Fields, action: Action, context: TaskContext)
   const inner = nestedContext(context, fields, 'Task');
   const name = named && evaluateTextEarly(named.value, named.at, inner);
   if (!named || name === undefined) return [];
-  const from: { -readonly [Folder in keyof FromFiles]: FromFiles[Folder] } = {};
+  const from: { -readonly [Directory in keyof FromFiles]: FromFiles[Directory] } = {};
   for (const [key, folder] of Object.entries(FILE_ARGUMENTS)) {
     const value = action.args.get(key);
     const text = value && evaluateTextEarly(value.value, value.at, inner);

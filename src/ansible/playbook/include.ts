@@ -4,7 +4,7 @@ import { TaintedVars } from '../vars/precedence.ts';
 import { Compilation } from './compilation.ts';
 import type { PlayDraft, TaskContext } from './compilation.ts';
 import { Fields, asText, toBoolean, toNode } from './fields.ts';
-import { folderPart, importedTasks, importRole, importTasks } from './imports.ts';
+import { directoryPart, importedTasks, importRole, importTasks } from './imports.ts';
 import { FILE_ARGUMENTS } from './arguments/include-arguments.ts';
 import type { CompileOptions } from './options.ts';
 import { compileRole } from './roles.ts';
@@ -73,13 +73,13 @@ type Brought = Pick<IncludedTasks, 'nodes' | 'handlers' | 'role'>;
 const nameOf = (args: ReadonlyMap<string, Value>, key: string): string => asText(args.get('_raw_params')) ?? asText(args.get(key)) ?? '';
 
 const fromFile = (file: string, name: string, context: TaskContext, { at }: Task): Brought => {
-  const nodes = importedTasks(file, { ...context, includedFrom: [folderPart(name), ...context.includedFrom], chain: [file] }, at);
+  const nodes = importedTasks(file, { ...context, includedFrom: [directoryPart(name), ...context.includedFrom], chain: [file] }, at);
   // An included handler file holds handlers: blocks among them are taken apart.
   return { nodes: context.handlers ? handlersOf(nodes, context).flat() : nodes, handlers: [] };
 };
 
 const fromRole = ({ task, args }: Include, entryVars: RawVars, context: TaskContext): Brought => {
-  const from: { -readonly [Folder in keyof FromFiles]: FromFiles[Folder] } = {};
+  const from: { -readonly [Directory in keyof FromFiles]: FromFiles[Directory] } = {};
   for (const [key, folder] of Object.entries(FILE_ARGUMENTS)) {
     const name = asText(args.get(key));
     if (name !== undefined) from[folder] = name;

@@ -6,7 +6,7 @@ import type { DiagnosticCollector } from './diagnostics.ts';
 import { asText, located, locatedList, scalarText, toBoolean } from './fields.ts';
 import type { Fields } from './fields.ts';
 import { KEYWORDS, TEXT_KEYWORDS, isIdentifier, isKeyword } from './keywords.ts';
-import type { Holder } from './keywords.ts';
+import type { KeywordOwner } from './keywords.ts';
 import type { Located, RawVars, InheritedKeywords } from './types.ts';
 
 /** Keywords of which the innermost counts. */
@@ -101,7 +101,7 @@ const invalidVariable = (diagnostics: DiagnosticCollector, at: Source, holder: s
 /** What Ansible refuses when it loads a thing: keywords it does not know, and lists or mappings where text belongs. */
 export const checkKeywords = (
   fields: Fields,
-  holder: Holder,
+  holder: KeywordOwner,
   diagnostics: DiagnosticCollector,
   except: (name: string) => boolean = () => false,
 ): void => {
@@ -111,7 +111,7 @@ export const checkKeywords = (
     else if (TEXT_KEYWORDS.includes(name)) checkText(fields, name, diagnostics);
   }
 };
-export const unknownKeyword = (diagnostics: DiagnosticCollector, at: Source, holder: Holder, name: string): void =>
+export const unknownKeyword = (diagnostics: DiagnosticCollector, at: Source, holder: KeywordOwner, name: string): void =>
   diagnostics.error('E_SYNTAX', at, `'${name}' is not a valid attribute for a ${holder}`, didYouMean(name, KEYWORDS[holder]));
 
 const checkText = (fields: Fields, name: string, diagnostics: DiagnosticCollector): void => {

@@ -36,9 +36,11 @@ export const KEYWORDS = {
   Rolling: ['canary', 'batch', 'max_unavailable', 'unavailable', 'gate', 'soak', 'rollback'],
   LoopControl: ['loop_var', 'index_var', 'label', 'pause', 'extended', 'extended_allitems', 'break_when'],
 } as const;
-export type Holder = keyof typeof KEYWORDS;
-const sets = new Map<Holder, ReadonlySet<string>>(Object.entries(KEYWORDS).map(([holder, names]) => [holder as Holder, new Set(names)]));
-export const isKeyword = (holder: Holder, name: string): boolean => sets.get(holder)?.has(name) ?? false;
+export type KeywordOwner = keyof typeof KEYWORDS;
+const sets = new Map<KeywordOwner, ReadonlySet<string>>(
+  Object.entries(KEYWORDS).map(([holder, names]) => [holder as KeywordOwner, new Set(names)]),
+);
+export const isKeyword = (holder: KeywordOwner, name: string): boolean => sets.get(holder)?.has(name) ?? false;
 
 /** Keywords whose value Ansible refuses at load time when it is a list or a mapping. */
 export const TEXT_KEYWORDS: readonly string[] = [

@@ -10,7 +10,7 @@ import type { RawVars, Role } from './types.ts';
 export interface Files {
   exists(path: string): boolean;
   isFolder(path: string): boolean;
-  /** Names in a folder, sorted. */
+  /** Names in a directory, sorted. */
   list(path: string): readonly string[];
   read(path: string): string;
 }
@@ -44,8 +44,8 @@ export interface Inspection {
 export interface Inspector {
   /** `condition` is what `when` takes; `file` a template file's text, header and all. */
   inspect(text: string, kind: 'text' | 'condition' | 'file'): Inspection;
-  /** Makes the user's own filters, tests and lookups known that are in the folder of a playbook or role. */
-  addPlugins(folder: string): void;
+  /** Makes the user's own filters, tests and lookups known that are in the directory of a playbook or role. */
+  addPlugins(directory: string): void;
   /** Whether there is a lookup of this name, which `with_NAME` loops over. */
   hasLookup(name: string): boolean;
 }
@@ -53,14 +53,14 @@ export interface Inspector {
 export interface CompileOptions {
   readonly catalog: Catalog;
   readonly inspector: Inspector;
-  /** Folders of roles beside the playbook's own `roles`, absolute, in order. */
+  /** Directories of roles beside the playbook's own `roles`, absolute, in order. */
   readonly rolesPath: readonly string[];
   readonly files: Files;
   /** Decrypts the `!vault` values of what is compiled when they are used. */
   readonly vault?: Vault;
-  /** Folders that hold `ansible_collections`, beside the playbook's own `collections`. */
+  /** Directories that hold `ansible_collections`, beside the playbook's own `collections`. */
   readonly collectionsPath?: readonly string[];
-  /** Folders of the user's own modules that count before those of playbooks and roles. */
+  /** Directories of the user's own modules that count before those of playbooks and roles. */
   readonly modulePath?: readonly string[];
   /** The same, but they count after them. */
   readonly library?: readonly string[];

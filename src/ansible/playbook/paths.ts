@@ -39,11 +39,11 @@ const looksLikeRole = (files: Files, path: string): boolean => {
 
 interface Base {
   readonly files: Files;
-  /** The play's folder. */
+  /** The play's directory. */
   readonly folder: string;
 }
 
-/** Ansible's `path_dwim_relative`: beside a role or a play, with and without the usual sub-folder. */
+/** Ansible's `path_dwim_relative`: beside a role or a play, with and without the usual sub-directory. */
 const relative = ({ files, folder }: Base, path: string, sub: string, name: string, inRole = false): FileSearch => {
   if (isRooted(name)) return search(files, [expand(name)]);
   const isRole = inRole || looksLikeRole(files, path);
@@ -62,7 +62,7 @@ const relative = ({ files, folder }: Base, path: string, sub: string, name: stri
 interface TaskFile extends Base {
   readonly rolePath?: string;
   readonly handlers: boolean;
-  /** Folder parts of the task files around, innermost first. */
+  /** Directory parts of the task files around, innermost first. */
   readonly includedFrom: readonly string[];
 }
 
@@ -76,7 +76,7 @@ const firstOf = (searches: Iterable<FileSearch>): FileSearch => {
   return { tried: [...new Set(tried)] };
 };
 
-/** Folders of the includes around, joined up step by step: `b`, then `a/b`, then `/x/a/b`. */
+/** Directories of the includes around, joined up step by step: `b`, then `a/b`, then `/x/a/b`. */
 function* cumulative(includedFrom: readonly string[]): Generator<string> {
   let path: string | undefined;
   for (const folder of includedFrom) {
@@ -113,7 +113,7 @@ const findInclude = (name: string, where: TaskFile): FileSearch => {
   return firstOf(searches());
 };
 
-/** The same for a task that is about to include, `folder` being its play's. */
+/** The same for a task that is about to include, `directory` being its play's. */
 export const findIncludedTasks = (task: Task, name: string, handlers: boolean, folder: string, files: Files): FileSearch =>
   findInclude(name, {
     files,
@@ -124,11 +124,11 @@ export const findIncludedTasks = (task: Task, name: string, handlers: boolean, f
   });
 
 /** A file that a task's module names (copy's src, template's src …): Ansible's search path, `sub` being `files`, `templates` or `vars`. */
-export const findFile = (name: string, sub: string, folders: readonly string[], folder: string, files: Files): FileSearch => {
+export const findFile = (name: string, sub: string, directories: readonly string[], folder: string, files: Files): FileSearch => {
   if (isRooted(name)) return search(files, [expand(name)]);
   const prefixed = name.split('/')[0] !== sub;
   const both = (base: string): readonly string[] => [...(prefixed ? [resolve(base, sub, name)] : []), resolve(base, name)];
-  const candidates = folders.flatMap(path => {
+  const candidates = directories.flatMap(path => {
     const parent = dirname(path);
     const beside =
       parent.endsWith('/tasks') && looksLikeRole(files, path) ? [resolve(dirname(parent), sub, name), resolve(parent, name)] : [];

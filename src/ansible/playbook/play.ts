@@ -20,7 +20,7 @@ export interface PlaybookImport {
   readonly vars: RawVars;
 }
 
-/** One play of a playbook in `folder`. */
+/** One play of a playbook in `directory`. */
 export const compilePlay = (fields: Fields, folder: string, imported: PlaybookImport, compilation: Compilation): Play => {
   const { diagnostics } = compilation;
   checkKeywords(fields, 'Play', diagnostics);

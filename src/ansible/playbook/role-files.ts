@@ -9,16 +9,16 @@ import { expand } from './paths.ts';
 import type { FileSearch } from './paths.ts';
 import type { RawVars } from './types.ts';
 
-/** Which file of a sub-folder to take in place of `main`. */
+/** Which file of a sub-directory to take in place of `main`. */
 export type FromFiles = Readonly<Partial<Record<'tasks' | 'vars' | 'defaults' | 'handlers', string>>>;
 
 const EXTENSIONS = ['.yml', '.yaml', '.json'];
 
 /** Where roles are looked for, beside what the options say. */
 interface RolePlaces {
-  /** The playbook's folder. */
+  /** The playbook's directory. */
   readonly folder: string;
-  /** The folder of the role that depends on this one. */
+  /** The directory of the role that depends on this one. */
   readonly besides: string | undefined;
   /** Names of collections that a short name may be in. */
   readonly collections: readonly string[];
@@ -49,25 +49,25 @@ export const findRole = (name: string, { folder, besides, collections }: RolePla
   return files.exists(expand(name)) ? { name: basename(name), path: expand(name), tried } : { name, tried };
 };
 
-/** The files of `role/sub/main` or of what a `*_from` names instead; variables may be a folder of files. */
-const roleFiles = (rolePath: string, sub: string, main: string | undefined, folders: boolean, files: Files): readonly string[] => {
+/** The files of `role/sub/main` or of what a `*_from` names instead; variables may be a directory of files. */
+const roleFiles = (rolePath: string, sub: string, main: string | undefined, directories: boolean, files: Files): readonly string[] => {
   const extensions = main === undefined ? [...EXTENSIONS, ''] : ['', ...EXTENSIONS];
   for (const extension of extensions) {
     const path = resolve(rolePath, sub, `${main ?? 'main'}${extension}`);
     if (!files.exists(path)) continue;
     if (!files.isFolder(path)) return [path];
-    if (folders) return varsFolder(path, files);
+    if (directories) return varsDirectory(path, files);
   }
   return [];
 };
-const varsFolder = (path: string, files: Files): readonly string[] =>
+const varsDirectory = (path: string, files: Files): readonly string[] =>
   files
     .list(path)
     .filter(name => !name.startsWith('.') && !name.endsWith('~'))
     .flatMap(name => {
       const extension = extname(name);
       const inner = join(path, name);
-      if (files.isFolder(inner)) return extension === '' ? varsFolder(inner, files) : [];
+      if (files.isFolder(inner)) return extension === '' ? varsDirectory(inner, files) : [];
       return extension === '' || EXTENSIONS.includes(extension) ? [inner] : [];
     });
 

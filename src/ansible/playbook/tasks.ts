@@ -10,7 +10,7 @@ import type { Compilation, TaskContext } from './compilation.ts';
 import { Fields, asText, locatedList, scalarText } from './fields.ts';
 import { roleNameOf, taskFileOf } from './arguments/include-arguments.ts';
 import { isIdentifier, isKeyword } from './keywords.ts';
-import type { Holder } from './keywords.ts';
+import type { KeywordOwner } from './keywords.ts';
 import { loopOf } from './loop.ts';
 import { isStatement } from './modules.ts';
 import { NO_KEYWORDS, checkKeywords, inheritKeywords, varsOf } from './inherit.ts';
@@ -50,7 +50,7 @@ const taskOrBlock = (node: YamlNode, context: TaskContext): readonly Node[] => {
 };
 
 /** The context inside a block, task or role that has keywords of its own. */
-export const nestedContext = (context: TaskContext, fields: Fields, holder: Holder): TaskContext => {
+export const nestedContext = (context: TaskContext, fields: Fields, holder: KeywordOwner): TaskContext => {
   const { diagnostics } = context.compilation;
   context.compilation.searchCollections(fields);
   const vars = varsOf(fields, holder, diagnostics);
@@ -100,20 +100,20 @@ const task = (fields: Fields, context: TaskContext): readonly Node[] => {
   return [plainTask(fields, action, holder, context)];
 };
 /** A task without a module still has keywords that may be wrong. */
-const reportRest = (fields: Fields, holder: Holder, context: TaskContext): readonly Node[] => {
+const reportRest = (fields: Fields, holder: KeywordOwner, context: TaskContext): readonly Node[] => {
   nestedContext(context, fields, holder);
   loopOf(fields, context.compilation);
   registerOf(fields, context.compilation);
   return [];
 };
 
-const holderOf = (asWritten: string, handlers: boolean): Holder => {
+const holderOf = (asWritten: string, handlers: boolean): KeywordOwner => {
   if (isStatement(asWritten, 'include_tasks')) return handlers ? 'HandlerTaskInclude' : 'TaskInclude';
   if (isStatement(asWritten, 'include_role')) return 'IncludeRole';
   return handlers ? 'Handler' : 'Task';
 };
 
-const plainTask = (fields: Fields, action: Action, holder: Holder, context: TaskContext): Task => {
+const plainTask = (fields: Fields, action: Action, holder: KeywordOwner, context: TaskContext): Task => {
   const own = nestedContext(context, fields, holder);
   const loop = loopOf(fields, context.compilation);
   const register = registerOf(fields, context.compilation);

@@ -14,7 +14,7 @@ export type RawVars = ReadonlyMap<string, Value>;
 export interface Role {
   /** As messages and handlers call it: `web`, or `my.collection.web`. */
   readonly name: string;
-  /** Absolute path of the role's folder. */
+  /** Absolute path of the role's directory. */
   readonly path: string;
   readonly defaults: RawVars;
   readonly vars: RawVars;
@@ -127,11 +127,11 @@ export interface Task extends InheritedKeywords {
   readonly poll?: Located;
   readonly role?: Role;
   /**
-   * Where relative file names are looked for, in order, before the play's folder: its role's folder, those of the roles that pulled that
-   * one in, then the folder of the file it is written in.
+   * Where relative file names are looked for, in order, before the play's directory: its role's directory, those of the roles that pulled that
+   * one in, then the directory of the file it is written in.
    */
   readonly folders: readonly string[];
-  /** Folder parts, as written, of the task files it came through, innermost first (a role's absolute path for include_role). */
+  /** Directory parts, as written, of the task files it came through, innermost first (a role's absolute path for include_role). */
   readonly includedFrom: readonly string[];
   /** Keywords of what is around it. The tasks of a dynamic include inherit these and not the include's own. */
   readonly outerKeywords: InheritedKeywords;
@@ -188,9 +188,9 @@ export interface Play {
   readonly varsPrompt: readonly Prompt[];
   /** What the play's own keywords see, as no host is known to them: its vars, vars_files and prompts, and what its roles tell everybody. */
   readonly keywordVars: RawVars;
-  /** The playbook's folder: `playbook_dir`, and the last place where relative names are looked for. */
+  /** The playbook's directory: `playbook_dir`, and the last place where relative names are looked for. */
   readonly folder: string;
-  /** Folders in which Ansible would find the user's own modules. */
+  /** Directories in which Ansible would find the user's own modules. */
   readonly modulePath: readonly string[];
   /** Conditions of the import_playbook statements it came through; they also stand in front of its tasks' `when`, and skip gathering. */
   readonly importWhen: readonly Located[];

@@ -11,7 +11,7 @@ import { type Scope, ScopeDict } from '../value/scope.ts';
 import type { Value } from '../value/value.ts';
 import type { AnsibleCore, Worker } from './ansible-core.ts';
 import type { FoundAction } from './finder.ts';
-import { HeldMappings, type HeldQuestion } from './lazy-mappings.ts';
+import { LazyMappings, type MappingQuery } from './lazy-mappings.ts';
 import { foreignInfo } from './info.ts';
 import { changesIn } from './module-output.ts';
 import { pack, unpack, type Wire } from './wire.ts';
@@ -22,7 +22,7 @@ type FindModule = (name: string, file: string) => ForeignModule;
 /** What kplay_actions.py says while a plugin runs. */
 type Message =
   | Ending
-  | HeldQuestion
+  | MappingQuery
   | { readonly run: string; readonly become: boolean; readonly folder?: string | null; readonly input?: string }
   | { readonly put: string; readonly to: string }
   | { readonly fetch: string; readonly to: string }
@@ -86,7 +86,7 @@ class Conversation {
   readonly #worker: Worker;
   readonly #task: ForeignTask;
   readonly #findModule: FindModule;
-  readonly #held = new HeldMappings();
+  readonly #held = new LazyMappings();
   constructor(worker: Worker, task: ForeignTask, findModule: FindModule) {
     this.#worker = worker;
     this.#task = task;

@@ -7,7 +7,7 @@ import type { NamedArguments } from '../value/call.ts';
 import { messageOf } from '../value/errors.ts';
 import { markTainted, type Scope, ScopeDict } from '../value/scope.ts';
 import type { Value } from '../value/value.ts';
-import { HeldMappings, type HeldQuestion } from './lazy-mappings.ts';
+import { LazyMappings, type MappingQuery } from './lazy-mappings.ts';
 import type { InstalledAnsible } from './installation.ts';
 import { LineProcess } from './process.ts';
 import { pack, unpack, type Wire } from './wire.ts';
@@ -17,7 +17,7 @@ export type PluginKind = 'filter' | 'test' | 'lookup';
 export interface AnsibleCoreOptions {
   readonly env: Readonly<Record<string, string | undefined>>;
   readonly installed: Pick<InstalledAnsible, 'python'>;
-  /** Folders that hold `ansible_collections`, beside those where Ansible looks. */
+  /** Directories that hold `ansible_collections`, beside those where Ansible looks. */
   readonly collectionsPath?: readonly string[];
   /** Vault passwords by their labels. */
   readonly secrets?: readonly { readonly label: string; readonly password: Uint8Array }[];
@@ -41,7 +41,7 @@ export interface PluginCall {
   readonly tainted: boolean;
 }
 
-type Answer = { readonly value: Wire } | { readonly error: string; readonly undefined: boolean } | HeldQuestion;
+type Answer = { readonly value: Wire } | { readonly error: string; readonly undefined: boolean } | MappingQuery;
 
 const INSTALL = 'install it (pip install ansible), or name the Python that has it as ansible_python in kplay.config.yaml';
 
@@ -53,10 +53,10 @@ export class AnsibleCore {
   readonly #options: AnsibleCoreOptions;
   #process: LineProcess | undefined;
   readonly #folders = new Set<string>();
-  #foldersKnown = 0;
+  #directoriesKnown = 0;
   readonly #inventories = new Set<string>();
   readonly #found = new Map<string, string | null>();
-  readonly #held = new HeldMappings();
+  readonly #held = new LazyMappings();
   /** Those that are kept for the next items of loops, by what ends the loop. */
   readonly workers = new WeakMap<AbortSignal, Worker>();
   /** Where connections for action plugins are taken. */
@@ -65,7 +65,7 @@ export class AnsibleCore {
     this.#options = options;
   }
 
-  /** Adds a playbook's or role's folder, with its `filter_plugins` and the like, and its `collections`. */
+  /** Adds a playbook's or role's directory, with its `filter_plugins` and the like, and its `collections`. */
   addFolder(folder: string): void {
     this.#folders.add(folder);
     for (const kind of ['filter', 'test', 'lookup', 'vars', 'inventory']) reportRead('tree', join(folder, `${kind}_plugins`));
@@ -160,9 +160,9 @@ export class AnsibleCore {
         throw new KplayError('E_FILE', `${python} cannot load ansible-core: ${messageOf(error)}`, { hint: INSTALL, cause: error });
       }
     }
-    if (this.#foldersKnown === this.#folders.size) return;
+    if (this.#directoriesKnown === this.#folders.size) return;
     this.#exchange({ do: 'folders', folders: [...this.#folders] });
-    this.#foldersKnown = this.#folders.size;
+    this.#directoriesKnown = this.#folders.size;
     this.#found.clear();
   }
 

@@ -3,12 +3,12 @@ import { KplayError } from '../../model/errors.ts';
 import type { Output, Step } from '../../model/module.ts';
 import { cached } from '../../hosts/shell/script-cache.ts';
 import { raw, sh } from '../../hosts/shell/sh.ts';
-import { noteHostFolder, TEMP_PREFIX } from '../../hosts/shell/temp-files.ts';
+import { trackHostTempDirectory, TEMP_PREFIX } from '../../hosts/shell/temp-files.ts';
 import type { Archive } from './archive.ts';
 import { PYTHONS } from './host-python.ts';
-import type { Printed } from './module-output.ts';
+import type { ModuleOutput } from './module-output.ts';
 
-/** Finds or makes the user's folder of archives, where no other user can put any. The names are long because a module sees exported variables. */
+/** Finds or makes the user's directory of archives, where no other user can put any. The names are long because a module sees exported variables. */
 const LIBRARY = `kplay_is_ours() {
   [ -d "$kplay_from" ] || (umask 077; mkdir -p "$kplay_from") 2>/dev/null
   [ -O "$kplay_from" ] && [ ! -L "$kplay_from" ] && [ -w "$kplay_from" ]
@@ -25,7 +25,7 @@ const KEPT_DAYS = 90;
 /** Puts an archive, which is read on stdin, among those of the user. */
 export const uploadStep = (archive: Archive): Step => ({
   script: sh`${raw(LIBRARY)}
-${raw(noteHostFolder('$kplay_from'))}
+${raw(trackHostTempDirectory('$kplay_from'))}
 kplay_new=$kplay_from/${raw(TEMP_PREFIX.text)}$$
 cat >"$kplay_new" && mv -f "$kplay_new" "$kplay_from"/${archive.name}.zip || exit
 # Other runs may remove what is theirs meanwhile.
@@ -82,7 +82,7 @@ export interface Archives {
 }
 
 /** Asks which archives the host has not got. */
-export const lookStep = ({ common, module }: Archives): Step => ({
+export const missingArchivesStep = ({ common, module }: Archives): Step => ({
   script: `${sh`kplay_common=${common.name} kplay_module=${module.name}`}\n${LOOK}`,
 });
 
@@ -121,7 +121,7 @@ export const missingIn = ({ stdout }: Output): readonly string[] => {
 };
 
 /** What the module has printed. E_STATE where the host has no Python, E_ACT where the interpreter did not start. */
-export const printedIn = ({ stdout, stderr, rc }: Output, module: string): Printed => {
+export const printedIn = ({ stdout, stderr, rc }: Output, module: string): ModuleOutput => {
   const answer = stdout.toString();
   const [, tried] = /^no (.*)\n$/.exec(answer) ?? [];
   if (tried !== undefined)

@@ -7,9 +7,9 @@ export interface CallbackSettings {
   readonly diff: boolean;
   readonly verbosity: number;
   readonly columns: number;
-  /** Folders of playbooks, which may have plugins of their own. */
+  /** Directories of playbooks, which may have plugins of their own. */
   readonly folders: readonly string[];
-  /** Folders that hold `ansible_collections`. */
+  /** Directories that hold `ansible_collections`. */
   readonly collections: readonly string[];
   /** The plugins print the run's lines; otherwise somebody else does. */
   readonly lines: boolean;

@@ -27,17 +27,17 @@ export const textsIn = (node: YamlNode | undefined): readonly string[] =>
 const fragment = (name: string, finder: ModuleFinder): YamlNode | undefined => {
   const parts = name.split('.');
   const [file = '', variable = 'DOCUMENTATION'] = parts.length > 2 ? parts.slice(2) : parts;
-  const folder = parts.length > 2 ? finder.collection(parts.slice(0, 2).join('.')) : join(finder.ansible ?? '', 'ansible');
-  return documentation(join(folder ?? '', 'plugins/doc_fragments', `${file}.py`), variable.toUpperCase());
+  const directory = parts.length > 2 ? finder.collection(parts.slice(0, 2).join('.')) : join(finder.ansible ?? '', 'ansible');
+  return documentation(join(directory ?? '', 'plugins/doc_fragments', `${file}.py`), variable.toUpperCase());
 };
 
 /** What a module says of itself, and then what of that it shares with others. Empty where it says nothing. */
 export const documentationOf = (found: FoundModule | FoundAction, finder: ModuleFinder): readonly YamlNode[] => {
   const [namespace, collection, ...rest] = found.name.split('.');
-  const folder = found.name.startsWith('ansible.builtin.')
+  const directory = found.name.startsWith('ansible.builtin.')
     ? join(finder.ansible ?? '', 'ansible/modules')
     : join(finder.collection(`${namespace}.${collection}`) ?? '', 'plugins/modules');
-  const own = documentation('file' in found ? found.file : join(folder, `${join(...rest)}.py`), 'DOCUMENTATION');
+  const own = documentation('file' in found ? found.file : join(directory, `${join(...rest)}.py`), 'DOCUMENTATION');
   const shared = textsIn(own?.get('extends_documentation_fragment')).map(name => fragment(name, finder));
   return [own, ...shared].filter(root => root !== undefined);
 };

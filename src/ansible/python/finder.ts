@@ -5,7 +5,7 @@ import { Routing } from './routing.ts';
 
 /** A module that somebody else wrote, as it lies on the controller. */
 export interface FoundModule {
-  /** `community.general.ini_file`; of one in a `library` folder only its own name. */
+  /** `community.general.ini_file`; of one in a `library` directory only its own name. */
   readonly name: string;
   readonly file: string;
   /** What Python calls it: `ansible_collections.community.general.plugins.modules.ini_file`. */
@@ -31,12 +31,12 @@ const NETWORK_GROUPS: ReadonlySet<string> = new Set(
 );
 const MOST_REDIRECTS = 10;
 
-/** Finds modules where Ansible would: folders of the project, collections, the installed Ansible. */
+/** Finds modules where Ansible would: directories of the project, collections, the installed Ansible. */
 export class ModuleFinder {
-  /** Folders of the project's own modules, and what they hold by name. */
+  /** Directories of the project's own modules, and what they hold by name. */
   readonly #libraries: string[] = [];
   readonly #own = new Map<string, FoundModule>();
-  /** The same of folders that count after those of playbooks and roles. */
+  /** The same of directories that count after those of playbooks and roles. */
   readonly #configured = new Map<string, FoundModule>();
   readonly #ownActions = new Map<string, FoundAction>();
   readonly #configuredActions = new Map<string, FoundAction>();
@@ -53,34 +53,34 @@ export class ModuleFinder {
     this.#locateAnsible = locateAnsible;
   }
 
-  /** The folder of a playbook or role: its own modules count for all tasks that are read afterwards. */
-  addProject(folder: string): void {
-    this.addLibrary(join(folder, 'library'), 'first');
-    this.addActions(join(folder, 'action_plugins'), 'first');
-    add(this.#utilities, join(folder, 'module_utils'));
+  /** The directory of a playbook or role: its own modules count for all tasks that are read afterwards. */
+  addProject(directory: string): void {
+    this.addLibrary(join(directory, 'library'), 'first');
+    this.addActions(join(directory, 'action_plugins'), 'first');
+    add(this.#utilities, join(directory, 'module_utils'));
     // Which of these a module imports is known only when it runs.
-    reportRead('tree', join(folder, 'module_utils'));
-    const own = join(folder, 'collections', 'ansible_collections');
+    reportRead('tree', join(directory, 'module_utils'));
+    const own = join(directory, 'collections', 'ansible_collections');
     if (existsSync(own) && !this.#collectionRoots.includes(own)) this.#collectionRoots.unshift(own);
   }
-  addLibrary(folder: string, place: 'first' | 'last'): void {
-    if (!add(this.#libraries, folder)) return;
-    reportRead('tree', folder);
+  addLibrary(directory: string, place: 'first' | 'last'): void {
+    if (!add(this.#libraries, directory)) return;
+    reportRead('tree', directory);
     const modules = place === 'first' ? this.#own : this.#configured;
     // Of several files for one module the Python program counts.
-    for (const entry of readdirSync(folder, { withFileTypes: true }).toSorted((one, other) => rank(one.name) - rank(other.name))) {
+    for (const entry of readdirSync(directory, { withFileTypes: true }).toSorted((one, other) => rank(one.name) - rank(other.name))) {
       const ending = extname(entry.name);
       const name = entry.name.slice(0, entry.name.length - ending.length);
       if (entry.isDirectory() || NO_MODULE.includes(ending) || name.startsWith('.') || name === '__init__' || modules.has(name)) continue;
-      modules.set(name, { name, file: join(folder, entry.name), pythonName: `ansible.modules.${name}` });
+      modules.set(name, { name, file: join(directory, entry.name), pythonName: `ansible.modules.${name}` });
     }
   }
-  addActions(folder: string, place: 'first' | 'last'): void {
-    reportRead('tree', folder);
+  addActions(directory: string, place: 'first' | 'last'): void {
+    reportRead('tree', directory);
     const actions = place === 'first' ? this.#ownActions : this.#configuredActions;
-    for (const file of isFolder(folder) ? readdirSync(folder) : []) {
+    for (const file of isFolder(directory) ? readdirSync(directory) : []) {
       const name = file.replace(/\.py$/, '');
-      if (name !== file && name !== '__init__' && !actions.has(name)) actions.set(name, { name, action: join(folder, file) });
+      if (name !== file && name !== '__init__' && !actions.has(name)) actions.set(name, { name, action: join(directory, file) });
     }
   }
   searchCollection(name: string): void {
@@ -131,33 +131,33 @@ export class ModuleFinder {
     return this.#fileOf(name, `${namespace}.${collection}`, rest);
   }
   #fileOf(name: string, collection: string, rest: readonly string[]): FoundModule | FoundAction | undefined {
-    const folder = this.collection(collection);
-    if (folder === undefined || rest.length === 0) return undefined;
-    reportRead('tree', join(folder, 'plugins'));
-    const [action, file] = ['action', 'modules'].map(kind => join(folder, 'plugins', kind, `${join(...rest)}.py`)) as [string, string];
+    const directory = this.collection(collection);
+    if (directory === undefined || rest.length === 0) return undefined;
+    reportRead('tree', join(directory, 'plugins'));
+    const [action, file] = ['action', 'modules'].map(kind => join(directory, 'plugins', kind, `${join(...rest)}.py`)) as [string, string];
     const [group = ''] = rest.at(-1)!.split('_');
-    const ofGroup = NETWORK_GROUPS.has(group) && existsSync(join(folder, 'plugins/action', `${group}.py`));
+    const ofGroup = NETWORK_GROUPS.has(group) && existsSync(join(directory, 'plugins/action', `${group}.py`));
     if (existsSync(action) || ofGroup || this.#routing(collection).actionOf(rest.join('.')) !== undefined) return { name, action };
     return existsSync(file) ? { name, file, pythonName: pythonNameOf(name) } : undefined;
   }
 
-  /** The folder of a collection, `community.general`. */
+  /** The directory of a collection, `community.general`. */
   collection(name: string): string | undefined {
     const [namespace = '', collection = ''] = name.split('.');
     const installed = [...this.#collectionRoots, ...(this.ansible === undefined ? [] : [join(this.ansible, 'ansible_collections')])];
-    return installed.map(root => join(root, namespace, collection)).find(folder => existsSync(folder));
+    return installed.map(root => join(root, namespace, collection)).find(directory => existsSync(directory));
   }
   /** Whether a collection has it, be it that an action plugin makes it, or that another name has taken its place. */
   hasModule(name: string): boolean {
     const [namespace = '', collection = '', ...rest] = name.split('.');
     const of = `${namespace}.${collection}`;
-    const folder = this.collection(of);
-    if (folder === undefined) return false;
+    const directory = this.collection(of);
+    if (directory === undefined) return false;
     const kinds = ['modules', 'action'] as const;
     return kinds.some(
       kind =>
         this.#routing(of).redirect(kind, rest.join('.')) !== undefined ||
-        ['.py', '.ps1', ''].some(ending => existsSync(`${join(folder, 'plugins', kind, ...rest)}${ending}`)),
+        ['.py', '.ps1', ''].some(ending => existsSync(`${join(directory, 'plugins', kind, ...rest)}${ending}`)),
     );
   }
   /** The modules of a group that `module_defaults` names without its `group/`, by their full names. */
@@ -188,11 +188,11 @@ export class ModuleFinder {
   utilityRedirect(collection: string, name: string): string | undefined {
     return this.#routing(collection).redirect('module_utils', name);
   }
-  /** The project's own shared code: the folders `module_utils` beside playbooks and roles. */
+  /** The project's own shared code: the directories `module_utils` beside playbooks and roles. */
   get utilities(): readonly string[] {
     return this.#utilities;
   }
-  /** The folder that holds the installed package `ansible`. Looked for when it is first needed. */
+  /** The directory that holds the installed package `ansible`. Looked for when it is first needed. */
   get ansible(): string | undefined {
     return (this.#ansible ??= { path: this.#locateAnsible() }).path;
   }
@@ -210,7 +210,7 @@ export class ModuleFinder {
   }
 }
 
-/** What Python calls a module, by its full name or the one it has in a `library` folder. */
+/** What Python calls a module, by its full name or the one it has in a `library` directory. */
 export const pythonNameOf = (name: string): string => {
   const [namespace = '', collection = '', ...rest] = name.split('.');
   const isOfCore = rest.length === 0 || (namespace === 'ansible' && ['builtin', 'legacy'].includes(collection));
@@ -219,10 +219,10 @@ export const pythonNameOf = (name: string): string => {
     : `ansible_collections.${namespace}.${collection}.plugins.modules.${rest.join('.')}`;
 };
 
-/** False where the folder is known, or is none. */
-const add = (folders: string[], folder: string): boolean => {
-  if (folders.includes(folder) || !isFolder(folder)) return false;
-  folders.push(folder);
+/** False where the directory is known, or is none. */
+const add = (directories: string[], directory: string): boolean => {
+  if (directories.includes(directory) || !isFolder(directory)) return false;
+  directories.push(directory);
   return true;
 };
 const rank = (file: string): number => (file.endsWith('.py') ? 0 : 1);

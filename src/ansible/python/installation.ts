@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { pythonsOf } from './interpreter.ts';
 
 interface Installation {
-  /** The folder that holds the packages `ansible` and `ansible_collections`. */
+  /** The directory that holds the packages `ansible` and `ansible_collections`. */
   readonly packages: string;
   /** The Python that runs it, which may be one of a virtual environment. */
   readonly python: string;

@@ -2,7 +2,7 @@ import { existsSync, readdirSync, realpathSync } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
 import { isExecutable } from '../../model/program.ts';
 import { ansibleVersion } from './finder.ts';
-import { headOf, namedBy } from './interpreter.ts';
+import { headOf, shebangInterpreter } from './interpreter.ts';
 
 /** The ansible-core behind the program `ansible` on PATH, read from its files: no Python is started. Undefined where none is found so. */
 export const installedCore = (
@@ -10,12 +10,14 @@ export const installedCore = (
 ): { readonly version: string; readonly file: string } | undefined => {
   const program = (env['PATH'] ?? '')
     .split(delimiter)
-    .map(folder => join(folder, 'ansible'))
+    .map(directory => join(directory, 'ansible'))
     .find(isExecutable);
   if (program === undefined) return undefined;
-  const python = namedBy(headOf(program));
+  const python = shebangInterpreter(headOf(program));
   for (const prefix of [realpathSync(program), ...(python === undefined ? [] : [python])].map(file => dirname(dirname(file)))) {
-    const packages = packagesIn(join(prefix, 'lib')).find(folder => existsSync(join(folder, 'ansible/module_utils/ansible_release.py')));
+    const packages = packagesIn(join(prefix, 'lib')).find(directory =>
+      existsSync(join(directory, 'ansible/module_utils/ansible_release.py')),
+    );
     if (packages !== undefined) return { version: ansibleVersion(packages), file: program };
   }
   return undefined;

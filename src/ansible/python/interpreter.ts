@@ -13,14 +13,14 @@ const HEAD_BYTES = 1024;
  * of something else), then `python3`, then the one that Ansible is told to use on hosts.
  */
 export function* pythonsOf(env: Environment): Generator<string> {
-  const folders = (env['PATH'] ?? '').split(delimiter);
+  const directories = (env['PATH'] ?? '').split(delimiter);
   for (const name of ['ansible', 'ansible-playbook']) {
-    for (const script of folders.map(folder => join(folder, name)).filter(isExecutable)) {
-      const python = namedBy(headOf(script)) ?? toldBy(script, env);
+    for (const script of directories.map(directory => join(directory, name)).filter(isExecutable)) {
+      const python = shebangInterpreter(headOf(script)) ?? toldBy(script, env);
       if (python !== undefined) yield python;
     }
   }
-  yield* folders.map(folder => join(folder, 'python3')).filter(isExecutable);
+  yield* directories.map(directory => join(directory, 'python3')).filter(isExecutable);
   const forHosts = env['ANSIBLE_PYTHON_INTERPRETER'];
   if (forHosts?.startsWith('/')) yield forHosts;
 }
@@ -34,7 +34,7 @@ export const headOf = (path: string): string => {
   }
 };
 /** `#!/usr/bin/python3 -s`; where the path is too long for that, pip writes `#!/bin/sh` and `'''exec' "/long path/python" "$0" "$@"`. */
-export const namedBy = (head: string): string | undefined => {
+export const shebangInterpreter = (head: string): string | undefined => {
   const [, direct, quoted, bare] = /^#!\s*(\/\S*python[\d.]*)\s|^#!.*\n'''exec' (?:"([^"\n]+)"|(\S+)) /.exec(head) ?? [];
   return direct ?? quoted ?? bare;
 };

@@ -3,13 +3,13 @@ import { type Scope, withTaint } from '../value/scope.ts';
 import { pack, unpack, type Wire } from './wire.ts';
 
 /** About a mapping that is held here: an item, or all keys. */
-export interface HeldQuestion {
+export interface MappingQuery {
   readonly ask: number;
   readonly key?: Wire;
 }
 
 /** Mappings whose items a running plugin asks for when it needs them, by their numbers. */
-export class HeldMappings {
+export class LazyMappings {
   readonly #held: ObjectMapping[] = [];
   get count(): number {
     return this.#held.length;
@@ -19,7 +19,7 @@ export class HeldMappings {
     this.#held.length = count;
   }
   /** An empty object where there is no such item. */
-  answer({ ask, key }: HeldQuestion, scope: Scope): object {
+  answer({ ask, key }: MappingQuery, scope: Scope): object {
     const mapping = this.#held[ask]!;
     const { value, tainted } = withTaint(scope, () => (key === undefined ? [...mapping.keys()] : mapping.item(unpack(key))));
     return value === undefined ? {} : { value: pack(value, this.hold), tainted };

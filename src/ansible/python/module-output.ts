@@ -3,14 +3,14 @@ import type { Change, Changes, Fields, Plain } from '../../model/module.ts';
 import { withoutSummaries } from './error-summaries.ts';
 
 /** What a module has printed and how it ended. */
-export interface Printed {
+export interface ModuleOutput {
   readonly rc: number;
   readonly stdout: string;
   readonly stderr: string;
 }
 
 /** A module's return values: the JSON object between whatever else was printed, or a failure with all that was said. */
-export const fieldsIn = (printed: Printed, name = ''): Fields => {
+export const fieldsIn = (printed: ModuleOutput, name = ''): Fields => {
   const found = objectIn(printed.stdout);
   if (typeof found === 'string') return failure(printed, found);
   if (found.fields['_ansible_trusted_utf8'] !== true && !isUnicode(found.fields))
@@ -60,7 +60,7 @@ const objectIn = (stdout: string): { readonly fields: Fields; readonly junk: str
   }
 };
 
-const failure = ({ rc, stdout, stderr }: Printed, reason: string): Fields => ({
+const failure = ({ rc, stdout, stderr }: ModuleOutput, reason: string): Fields => ({
   failed: true,
   msg: `MODULE FAILURE: ${reason}\nSee stdout/stderr for the exact error`,
   module_stdout: stdout,

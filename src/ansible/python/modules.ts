@@ -7,12 +7,12 @@ import type { AnsibleCore } from './ansible-core.ts';
 import { foreignAction } from './action.ts';
 import type { Archive } from './archive.ts';
 import { splitLines } from '../value/text/methods.ts';
-import { type Archives, callStep, lookStep, missingIn, printedIn, uploadStep } from './call.ts';
+import { type Archives, callStep, missingArchivesStep, missingIn, printedIn, uploadStep } from './call.ts';
 import { ansibleVersion, type FoundAction, type FoundModule, type ModuleFinder, pythonNameOf } from './finder.ts';
 import { documentedOptions } from './documentation.ts';
 import { foreignInfo } from './info.ts';
 import { givenInterpreter } from './host-python.ts';
-import { changesIn, fieldsIn, type Printed } from './module-output.ts';
+import { changesIn, fieldsIn, type ModuleOutput } from './module-output.ts';
 import { commonArchive, moduleArchive } from './packing.ts';
 import { scriptKind, scriptStep } from './script.ts';
 
@@ -53,9 +53,9 @@ export class ForeignModules {
         const found = finder.foreign(name);
         return found && documentedOptions(found, finder);
       },
-      addProject: folder => (finder.addProject(folder), changed()),
-      addLibrary: (folder, place) => (finder.addLibrary(folder, place), changed()),
-      addActions: (folder, place) => (finder.addActions(folder, place), changed()),
+      addProject: directory => (finder.addProject(directory), changed()),
+      addLibrary: (directory, place) => (finder.addLibrary(directory, place), changed()),
+      addActions: (directory, place) => (finder.addActions(directory, place), changed()),
       searchCollection: name => (finder.searchCollection(name), changed()),
       actionGroup: name => finder.actionGroup(name),
       currentName: name => finder.currentName(name),
@@ -106,7 +106,7 @@ const foreignModule = (found: FoundModule, shared: Shared): ForeignModule => {
   let archive: Archive | undefined;
   const program = (args: string, context: ForeignContext): Program => {
     const concluding =
-      (printed: (output: Output) => Printed): Program['conclude'] =>
+      (printed: (output: Output) => ModuleOutput): Program['conclude'] =>
       output =>
         told(name, printed(output), context);
     if (kind !== 'python') {
@@ -140,7 +140,7 @@ const foreignModule = (found: FoundModule, shared: Shared): ForeignModule => {
     },
     async job(args, context) {
       const { step, needs, conclude } = program(args, context);
-      if (needs) await supply(needs, await context.send(lookStep(needs)), context);
+      if (needs) await supply(needs, await context.send(missingArchivesStep(needs)), context);
       return { step, conclude };
     },
   };
@@ -152,13 +152,13 @@ const supply = async (needs: Archives | undefined, said: Output, { send }: Forei
   for (const archive of Object.values(needs ?? {})) if (missing.includes(archive.name)) await send(uploadStep(archive));
   return missing.length > 0;
 };
-const told = (name: string, printed: Printed, { isAsync = false }: ForeignContext): Awaited<ReturnType<ForeignModule['run']>> => {
+const told = (name: string, printed: ModuleOutput, { isAsync = false }: ForeignContext): Awaited<ReturnType<ForeignModule['run']>> => {
   const { stderr } = printed;
   const result = { ...fieldsIn(printed, name), ...(isAsync && stderr !== '' && { stderr, stderr_lines: splitLines(stderr) }) };
   return { changes: changesIn(name, result), result };
 };
 
-const printedBy = ({ rc, stdout, stderr }: Output): Printed => ({ rc, stdout: stdout.toString(), stderr: stderr.toString() });
+const printedBy = ({ rc, stdout, stderr }: Output): ModuleOutput => ({ rc, stdout: stdout.toString(), stderr: stderr.toString() });
 
 /** What Ansible adds to all modules' arguments. Those that its version does not know are left out on the host. */
 const settings = (version: string, { check, diff }: ForeignContext): Fields => ({

@@ -87,11 +87,11 @@ const withParents = (name: string): readonly string[] => {
 /** Shared code of the project or of a collection, by its Python name. */
 const utility = (name: string, finder: ModuleFinder): { readonly source: string; readonly isPackage: boolean } | undefined => {
   const own = /^ansible\.module_utils\.(.+)/.exec(name)?.[1];
-  if (own !== undefined) return inFolders(finder.utilities, own);
+  if (own !== undefined) return inDirectories(finder.utilities, own);
   const [, collection, rest] = /^ansible_collections\.([^.]+\.[^.]+)\.plugins\.(module_utils\..+)/.exec(name) ?? [];
-  const folder = collection === undefined ? undefined : finder.collection(collection);
-  if (folder === undefined || rest === undefined) return undefined;
-  const found = inFolders([join(folder, 'plugins')], rest);
+  const directory = collection === undefined ? undefined : finder.collection(collection);
+  if (directory === undefined || rest === undefined) return undefined;
+  const found = inDirectories([join(directory, 'plugins')], rest);
   if (found) return found;
   const to = finder.utilityRedirect(collection!, rest.slice('module_utils.'.length));
   if (to === undefined) return undefined;
@@ -100,9 +100,12 @@ const utility = (name: string, finder: ModuleFinder): { readonly source: string;
     : to.replace(/^([^.]+\.[^.]+)\./, 'ansible_collections.$1.plugins.module_utils.');
   return { source: `import sys\nimport ${target} as target\nsys.modules[__name__] = target\n`, isPackage: false };
 };
-const inFolders = (folders: readonly string[], name: string): { readonly source: string; readonly isPackage: boolean } | undefined => {
-  for (const folder of folders) {
-    const path = join(folder, ...name.split('.'));
+const inDirectories = (
+  directories: readonly string[],
+  name: string,
+): { readonly source: string; readonly isPackage: boolean } | undefined => {
+  for (const directory of directories) {
+    const path = join(directory, ...name.split('.'));
     for (const [file, isPackage] of [
       [`${path}.py`, false],
       [join(path, '__init__.py'), true],

@@ -73,14 +73,14 @@ interface Pipe {
 
 /** Two pipes without names: those that they are made with are gone at once. */
 const makePipes = (): readonly [Pipe, Pipe] => {
-  const folder = mkdtempSync(join(tmpdir(), 'kplay-pipes-'));
+  const directory = mkdtempSync(join(tmpdir(), 'kplay-pipes-'));
   try {
-    const paths = [join(folder, 'in'), join(folder, 'out')] as const;
+    const paths = [join(directory, 'in'), join(directory, 'out')] as const;
     const { error, stderr } = spawnSync('mkfifo', ['-m', '600', ...paths], { encoding: 'utf8' });
-    if (error ?? stderr) throw new KplayError('E_FILE', `cannot make a pipe in ${folder}: ${error?.message ?? stderr}`);
+    if (error ?? stderr) throw new KplayError('E_FILE', `cannot make a pipe in ${directory}: ${error?.message ?? stderr}`);
     return [openBoth(paths[0]), openBoth(paths[1])];
   } finally {
-    rmSync(folder, { recursive: true });
+    rmSync(directory, { recursive: true });
   }
 };
 /** To open one end waits for the other, unless somebody has both. */

@@ -2,7 +2,7 @@ import { KplayError } from '../../model/errors.ts';
 import type { Step } from '../../model/module.ts';
 import type { ForeignContext } from '../../model/foreign.ts';
 import { sh } from '../../hosts/shell/sh.ts';
-import { makeTempFolder } from '../../hosts/shell/temp-files.ts';
+import { makeTempDirectory } from '../../hosts/shell/temp-files.ts';
 import { fromJson } from '../value/json.ts';
 import { isMapping, pairsOf } from '../value/kinds.ts';
 import { str } from '../value/repr.ts';
@@ -28,7 +28,7 @@ export const scriptKind = (source: Buffer): ScriptKind => {
 };
 
 /** Programs that are no text for an interpreter must be allowed to be executed where they are put. */
-const folderFor = (kind: ScriptKind): 'small' | 'large' => (kind === 'binary' ? 'large' : 'small');
+const directoryFor = (kind: ScriptKind): 'small' | 'large' => (kind === 'binary' ? 'large' : 'small');
 
 const RUN = `kplay_leave() { rm -rf "$kplay_home"; }
 trap kplay_leave EXIT
@@ -50,7 +50,7 @@ export const scriptStep = (
 ): Step => {
   const isSubstituted = kind === 'substituted';
   const lines = [
-    makeTempFolder('kplay_home', folderFor(kind)),
+    makeTempDirectory('kplay_home', directoryFor(kind)),
     RUN,
     // A builtin of the shell: no list of processes shows it.
     ...(isSubstituted ? [] : [sh`printf %s ${kind === 'words' ? wordsOf(args) : args} >"$kplay_home/args"`]),

@@ -38,7 +38,7 @@ const kind = (path: string, follow: boolean): FileKind | undefined => {
     throw error;
   }
 };
-/** Python's os.path.ismount: on another device than its parent, or the same folder as it. */
+/** Python's os.path.ismount: on another device than its parent, or the same directory as it. */
 const isMount = (path: string): boolean => {
   if (kind(path, false) !== 'directory') return false;
   const [own, parent] = [statSync(path), statSync(join(realPath(path), '..'))];

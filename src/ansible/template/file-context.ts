@@ -3,7 +3,7 @@ import { type Scope, withVariables, wrapScope } from '../value/scope.ts';
 import type { Value } from '../value/value.ts';
 import { EvaluationContext, type FileUse } from './evaluation.ts';
 import { FILE_SYNTAX, withOptions } from './language/syntax.ts';
-import { searchFolders } from './lookups/search.ts';
+import { searchDirectories } from './lookups/search.ts';
 import type { Semantics } from './semantics.ts';
 
 /** The variables as a template file reads them. */
@@ -34,7 +34,7 @@ export const contextForFile = (
   return new EvaluationContext(context.services, withFileVariables(scope, variables, render), {
     ...context,
     syntax: withOptions(FILE_SYNTAX, options),
-    searchPath: [dirname(path), ...searchFolders(context).flatMap(folder => [join(folder, 'templates'), folder])],
+    searchPath: [dirname(path), ...searchDirectories(context).flatMap(directory => [join(directory, 'templates'), directory])],
     joinPieces: keepsTypes ? semantics.joinText : semantics.joinFile,
   });
 };

@@ -32,7 +32,7 @@ import { FILE_SYNTAX, isTemplate, readHeader, type Syntax, withOptions } from '.
 import { findTest, testNames } from './tests.ts';
 
 export interface TemplarOptions {
-  /** Folders for `{% include %}` and relative lookups in playbook strings: in Ansible, the playbook's folder. */
+  /** Directories for `{% include %}` and relative lookups in playbook strings: in Ansible, the playbook's directory. */
   readonly searchPath?: readonly string[];
   /** The user's own filters. A built-in one of the same name wins. */
   readonly plugins?: FilterPlugins;
@@ -220,9 +220,9 @@ export class Templar {
     if (missing !== undefined) throw this.#services.missingLookup(missing);
     return inspection;
   }
-  /** Makes the plugins in Python known that are in the folder of a playbook or role. */
-  addPlugins(folder: string): void {
-    this.#python?.add(folder);
+  /** Makes the plugins in Python known that are in the directory of a playbook or role. */
+  addPlugins(directory: string): void {
+    this.#python?.add(directory);
   }
   /** Whether there is a lookup, and so a loop `with_NAME`. */
   hasLookup(name: string): boolean {
@@ -319,7 +319,7 @@ export class Templar {
     return decodeTemplate(this.#io.readFile(path), path);
   }
   #load(name: string, context: EvaluationContext): Template | undefined {
-    const candidates = isAbsolute(name) ? [name] : context.searchPath.map(folder => join(folder, name));
+    const candidates = isAbsolute(name) ? [name] : context.searchPath.map(directory => join(directory, name));
     const path = candidates.find(candidate => this.#io.kind(candidate, true) === 'file');
     if (path === undefined) return undefined;
     return this.#cache.template(this.#read(path), context.syntax.rawStrings ? FILE_SYNTAX : context.syntax, path);

@@ -41,8 +41,8 @@ const readBytes = (path: string): Buffer => {
 const EXTENSIONS: readonly string[] = ['', '.yml', '.yaml', '.json'];
 type Kind = 'file' | 'folder';
 
-/** group_vars and host_vars folders. Each folder is listed, and each file read, once. */
-export class VarsFolders {
+/** group_vars and host_vars directories. Each directory is listed, and each file read, once. */
+export class VarsDirectories {
   readonly #options: YamlOptions;
   readonly #listings = new Map<string, ReadonlyMap<string, Kind>>();
   readonly #files = new Map<string, Vars>();
@@ -50,35 +50,35 @@ export class VarsFolders {
     this.#options = options;
   }
 
-  /** What `folder` says about a group or host: the first of NAME (file or folder), NAME.yml, NAME.yaml and NAME.json that is there. */
-  of(folder: string, name: string): readonly Vars[] {
+  /** What `directory` says about a group or host: the first of NAME (file or directory), NAME.yml, NAME.yaml and NAME.json that is there. */
+  of(directory: string, name: string): readonly Vars[] {
     // A host named like a path (chroot) has no files.
     if (name.startsWith('/')) return [];
-    const listing = this.#list(folder);
+    const listing = this.#list(directory);
     const extension = EXTENSIONS.find(known => listing.has(name + known));
     if (extension === undefined) return [];
-    const path = join(folder, name + extension);
+    const path = join(directory, name + extension);
     const files = listing.get(name + extension) === 'folder' ? this.#filesIn(path) : [path];
     return files.map(file => this.#read(file));
   }
 
-  #filesIn(folder: string): readonly string[] {
-    const names = [...this.#list(folder)].filter(([name]) => !name.startsWith('.') && !name.endsWith('~'));
+  #filesIn(directory: string): readonly string[] {
+    const names = [...this.#list(directory)].filter(([name]) => !name.startsWith('.') && !name.endsWith('~'));
     return names.flatMap(([name, kind]) => {
-      const path = join(folder, name);
+      const path = join(directory, name);
       const extension = extname(name);
       if (kind === 'folder') return extension === '' ? this.#filesIn(path) : [];
       return EXTENSIONS.includes(extension) ? [path] : [];
     });
   }
 
-  #list(folder: string): ReadonlyMap<string, Kind> {
-    const known = this.#listings.get(folder);
+  #list(directory: string): ReadonlyMap<string, Kind> {
+    const known = this.#listings.get(directory);
     if (known) return known;
-    const there = isFolder(folder);
-    const names = there ? readdirSync(folder).toSorted() : [];
-    const listing = new Map(names.flatMap((name): [string, Kind][] => kindOf(folder, name)));
-    this.#listings.set(folder, listing);
+    const there = isFolder(directory);
+    const names = there ? readdirSync(directory).toSorted() : [];
+    const listing = new Map(names.flatMap((name): [string, Kind][] => kindOf(directory, name)));
+    this.#listings.set(directory, listing);
     return listing;
   }
   #read(path: string): Vars {
@@ -88,8 +88,8 @@ export class VarsFolders {
   }
 }
 
-const kindOf = (folder: string, name: string): [string, Kind][] => {
-  const stat = fileAt(join(folder, name));
+const kindOf = (directory: string, name: string): [string, Kind][] => {
+  const stat = fileAt(join(directory, name));
   if (!stat) return [];
   return [[name, stat.isDirectory() ? 'folder' : 'file']];
 };

@@ -3,16 +3,16 @@ import type { Group, Host } from '../../inventory/group.ts';
 import { type Inventory, shortName } from '../../inventory/inventory.ts';
 import type { Value } from '../value/value.ts';
 import type { YamlOptions } from '../yaml/parse.ts';
-import { VarsFolders } from './files.ts';
+import { VarsDirectories } from './files.ts';
 import type { Vars } from './layered.ts';
 import { mergedVars } from './merge.ts';
 
 /** Levels of a host's variables that only depend on its groups, lowest first. */
 type GroupLevels = readonly Vars[];
 
-/** What Ansible's vars plugins say of a group or host, beside what is in `folder`: what group_vars and host_vars beat, and what beats them. */
+/** What Ansible's vars plugins say of a group or host, beside what is in `directory`: what group_vars and host_vars beat, and what beats them. */
 export type VarsPlugins = (
-  folder: string,
+  directory: string,
   kind: 'group_vars' | 'host_vars',
   name: string,
 ) => { readonly before: Vars; readonly after: Vars };
@@ -23,9 +23,9 @@ export type VarsPlugins = (
  */
 export class HostVariables {
   readonly #inventory: Inventory;
-  readonly #folders: VarsFolders;
+  readonly #folders: VarsDirectories;
   readonly #plugins: VarsPlugins | undefined;
-  readonly #playFolders: readonly string[];
+  readonly #playDirectories: readonly string[];
   readonly #hosts = new Map<Host, readonly Vars[]>();
   /** Hosts of the same groups share their levels. */
   readonly #groups = new Map<string, GroupLevels>();
@@ -36,15 +36,15 @@ export class HostVariables {
   /** `merges`: dicts of several levels become one where they are shown as one mapping. */
   constructor(
     inventory: Inventory,
-    playFolders: string | readonly string[] = [],
+    playDirectories: string | readonly string[] = [],
     { plugins, ...reading }: YamlOptions & { readonly plugins?: VarsPlugins | undefined } = {},
     merges = false,
   ) {
     this.#plugins = plugins;
     this.#merges = merges;
     this.#inventory = inventory;
-    this.#playFolders = [playFolders].flat();
-    this.#folders = new VarsFolders(reading);
+    this.#playDirectories = [playDirectories].flat();
+    this.#folders = new VarsDirectories(reading);
     this.#revision = inventory.revision;
   }
 
@@ -107,15 +107,15 @@ export class HostVariables {
 
   /** A later source beats an earlier one, whatever the groups. */
   #besideInventory(kind: 'group_vars' | 'host_vars', owners: readonly { readonly name: string }[]): readonly Vars[] {
-    return this.#inventory.folders.flatMap(folder => owners.flatMap(({ name }) => this.#beside(folder, kind, name)));
+    return this.#inventory.folders.flatMap(directory => owners.flatMap(({ name }) => this.#beside(directory, kind, name)));
   }
   #besidePlaybook(kind: 'group_vars' | 'host_vars', owners: readonly { readonly name: string }[]): readonly Vars[] {
-    return this.#playFolders.flatMap(folder => owners.flatMap(({ name }) => this.#beside(folder, kind, name)));
+    return this.#playDirectories.flatMap(directory => owners.flatMap(({ name }) => this.#beside(directory, kind, name)));
   }
-  #beside(folder: string, kind: 'group_vars' | 'host_vars', name: string): readonly Vars[] {
-    const files = this.#folders.of(join(folder, kind), name);
+  #beside(directory: string, kind: 'group_vars' | 'host_vars', name: string): readonly Vars[] {
+    const files = this.#folders.of(join(directory, kind), name);
     if (!this.#plugins) return files;
-    const { before, after } = this.#plugins(folder, kind, name);
+    const { before, after } = this.#plugins(directory, kind, name);
     return [before, ...files, after];
   }
 

@@ -29,7 +29,7 @@ export interface MagicContext {
   readonly play?: PlayContext;
   /** The role the task belongs to, and those that included it, nearest first. */
   readonly role?: RoleContext & { readonly parents: readonly RoleContext[] };
-  /** Folders in which relative file names are looked for. */
+  /** Directories in which relative file names are looked for. */
   readonly searchPath?: readonly string[];
 }
 interface RoleContext {

@@ -1,6 +1,6 @@
 import { basename } from 'node:path';
 import { KplayError } from '../../model/errors.ts';
-import { type Ending, EndingBuilder, metricsText } from '../report/published/webhook-payload.ts';
+import { type WebhookPayload, WebhookPayloadBuilder, metricsText } from '../report/published/webhook-payload.ts';
 import type { Write } from '../report/report.ts';
 import { EXIT } from '../exit-codes.ts';
 import { exitCodeOf } from '../errors.ts';
@@ -16,7 +16,7 @@ import { postJson, readWebhookUrl } from './webhook.ts';
 /** node-exporter is another user. */
 const FOR_EVERYBODY = 0o644;
 /** The ends that `--webhook-on` keeps quiet about. */
-const UNTOLD: Readonly<Record<string, readonly Ending['status'][]>> = { change: ['converged'], failure: ['converged', 'repaired'] };
+const UNTOLD: Readonly<Record<string, readonly WebhookPayload['status'][]>> = { change: ['converged'], failure: ['converged', 'repaired'] };
 
 /** Does the job, and tells the textfile and the webhook how it ended, whatever ended it. Neither has a say in the exit code once the job has begun. */
 export const withNotifications = async (
@@ -26,7 +26,7 @@ export const withNotifications = async (
   job: (listener: Listener) => Promise<number>,
 ): Promise<number> => {
   const warn = (message: string): void => void system.stderr.write(`[WARNING]: ${message}\n`);
-  const [builder, started] = [new EndingBuilder(), new Date().toISOString()];
+  const [builder, started] = [new WebhookPayloadBuilder(), new Date().toISOString()];
   let writeMetrics: Write | undefined;
   let url: URL | undefined;
   let exitCode: number = EXIT.error;

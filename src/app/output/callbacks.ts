@@ -13,7 +13,7 @@ import type { PlainOptions } from '../report/plain.ts';
 import { terminalWriter } from '../report/paint.ts';
 import { redacted } from '../report/redact.ts';
 import type { Report } from '../report/report.ts';
-import { asHeadedYaml, asJson, asYaml, type ResultFormat, withStreamsBelow, type WriteYaml } from '../report/result-format.ts';
+import { asHeadedYaml, asJson, asYaml, type ResultFormat, withOutputStreams, type WriteYaml } from '../report/result-format.ts';
 import { toYaml } from '../../ansible/template/yaml/emitter.ts';
 import { str } from '../../ansible/value/repr.ts';
 import { fromPlain } from '../../ansible/value/value.ts';
@@ -29,7 +29,7 @@ const writeYaml: WriteYaml = (value, layout) =>
 
 const formatOf = ({ stdoutCallback, resultFormat, prettyResults }: Settings): ResultFormat => {
   if (stdoutCallback === 'yaml') return asHeadedYaml(writeYaml);
-  if (stdoutCallback === 'debug') return withStreamsBelow(value => str(fromPlain(value)));
+  if (stdoutCallback === 'debug') return withOutputStreams(value => str(fromPlain(value)));
   return resultFormat === 'yaml' ? asYaml(writeYaml, prettyResults) : asJson(prettyResults);
 };
 

@@ -124,7 +124,7 @@ const openMainReport = async (settings: Settings, style: OutputStyle, { env, std
   const redraws = stdout.isTTY === true && stdout.columns > 0 && stdout.rows > 0 && env['TERM'] !== 'dumb';
   const live =
     redraws && (env['CI'] ?? '') === '' && verbosity === 0 && stdoutCallback !== 'null' && settings.callbacksEnabled.length === 0;
-  if (live) return (await import('../report/terminal/host-table-report.ts')).liveReport(stdout, options);
+  if (live) return (await import('../report/terminal/host-table-report.ts')).hostTableReport(stdout, options);
   return (await import('../report/plain.ts')).plainReport(write, options);
 };
 

@@ -49,11 +49,11 @@ export const fittedRecapLines = (hosts: Readonly<Record<string, Counts>>, paint:
 };
 
 /** The worst comes last, where it is still on the screen. */
-const FATES = ['ok', 'changed', 'unreachable', 'failed'] as const;
+const RECAP_STATES = ['ok', 'changed', 'unreachable', 'failed'] as const;
 
 const summedLines = (hosts: readonly (readonly [string, Counts])[], paint: Paint, columns: number): string[] =>
-  FATES.flatMap((fate, rank) => {
-    const group = hosts.filter(([, counts]) => (FATES.findLast(key => counts[key] > 0) ?? 'ok') === fate);
+  RECAP_STATES.flatMap((fate, rank) => {
+    const group = hosts.filter(([, counts]) => (RECAP_STATES.findLast(key => counts[key] > 0) ?? 'ok') === fate);
     if (group.length === 0) return [];
     const spans = COLUMNS.flatMap(([key]) => {
       const values = group.map(([, counts]) => counts[key]).toSorted((a, b) => a - b);

@@ -1,7 +1,7 @@
 import type { Event, Outcome } from '../../model/event.ts';
 import type { Fields, Plain } from '../../model/module.ts';
 import { HIDDEN, type Secrets, withLeaves } from '../../model/secrets.ts';
-import { withoutEvidentSecrets } from './published/secrets.ts';
+import { withoutKeysAndPasswords } from './published/secrets.ts';
 import type { Report } from './report.ts';
 
 /** Fields of events, tasks and outcomes that a variable or a host's output can get into. */
@@ -26,7 +26,7 @@ export const mapTexts = (event: Event, change: (text: string) => string): Event 
 };
 
 /** Without the registry's secrets, and without private keys and passwords in URLs that it has not met. */
-export const redactText = (text: string, secrets: Secrets): string => withoutEvidentSecrets(secrets.redact(text));
+export const redactText = (text: string, secrets: Secrets): string => withoutKeysAndPasswords(secrets.redact(text));
 
 /** Every report that is stored or sent is opened through this. */
 export const redacted = (reports: readonly Report[], secrets: Secrets): Report => ({

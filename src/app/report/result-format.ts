@@ -43,7 +43,7 @@ export const asHeadedYaml =
 
 const STREAMS = ['stdout', 'stderr', 'msg', 'module_stdout', 'module_stderr'] as const;
 /** The callback ansible.posix.debug: what programs have said stands below, as it is. `textOf`: Python's str. */
-export const withStreamsBelow =
+export const withOutputStreams =
   (textOf: (value: Plain) => string): ResultFormat =>
   fields => {
     const rest = Object.entries(fields).filter(([name]) => !STREAMS.some(stream => name === stream) && !/^std(out|err)_lines$/.test(name));

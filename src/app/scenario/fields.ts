@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import { MOST_HOSTS } from '../../lab/test-labs.ts';
+import { MAX_HOSTS } from '../../lab/test-labs.ts';
 import { KplayError } from '../../model/errors.ts';
 import { fileAt } from '../../model/files/file-at.ts';
 import { decodeText } from '../../model/text/decode-text.ts';
@@ -89,8 +89,8 @@ export const hostNameOf = (node: YamlNode): string => {
 };
 
 export const requireHostCount = (node: YamlNode, count: number): void => {
-  if (!Number.isInteger(count) || count < 1 || count > MOST_HOSTS)
-    throw syntaxError(node, `a scenario has 1 to ${MOST_HOSTS} hosts, not ${count}`);
+  if (!Number.isInteger(count) || count < 1 || count > MAX_HOSTS)
+    throw syntaxError(node, `a scenario has 1 to ${MAX_HOSTS} hosts, not ${count}`);
 };
 
 /** A path, as seen from the file that it is written in. */

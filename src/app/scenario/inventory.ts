@@ -1,5 +1,5 @@
 import { keyOf, knownHostsOf, type Lab, registryOf } from '../../lab/lab.ts';
-import type { Wanted } from '../../lab/index.ts';
+import type { HostSpec } from '../../lab/index.ts';
 import { KplayError } from '../../model/errors.ts';
 import type { Address } from '../../model/session.ts';
 import { sh } from '../../hosts/shell/sh.ts';
@@ -21,7 +21,7 @@ const dict = (fields: Readonly<Record<string, Value>>): Dict => new Map(Object.e
 const namesOnly = (names: readonly string[]): Dict => new Map(names.map(name => [name, null]));
 
 /** The scenario's hosts, which are these of the lab in the same order, as a YAML inventory. */
-export const inventoryText = ({ hosts, groupVars, children }: Scenario, inLab: readonly Wanted[], lab: Lab): string => {
+export const inventoryText = ({ hosts, groupVars, children }: Scenario, inLab: readonly HostSpec[], lab: Lab): string => {
   // As each host's own, they beat what the project's group_vars say of its real hosts.
   const login = dict({
     ansible_connection: 'ssh',
@@ -63,7 +63,7 @@ const quoted = (text: string): string =>
  * add_host and delegate_to name real machines as well. Fails with E_ROUTE.
  */
 export const restrictToLab =
-  (hosts: readonly Wanted[], lab: Lab) =>
+  (hosts: readonly HostSpec[], lab: Lab) =>
   (address: Address): Address => {
     const { name, connection, plugin = connection, host, port = 22 } = address;
     const isOfScenario = hosts.some(one => one.name === name);

@@ -1,7 +1,7 @@
 import { mkdir, symlink, writeFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import type { ConnectionDefaults } from '../../engine/settings.ts';
-import type { Wanted } from '../../lab/index.ts';
+import type { HostSpec } from '../../lab/index.ts';
 import { hostOf, type Lab } from '../../lab/lab.ts';
 import type { RunSettings, Settings } from '../settings/settings.ts';
 import { restrictToLab, inventoryText, yamlText } from './inventory.ts';
@@ -10,7 +10,7 @@ import type { Scenario, ScenarioStep } from './scenario.ts';
 
 /** A scenario as it is laid out in the folder of its lab. */
 export interface Workspace {
-  readonly hosts: readonly Wanted[];
+  readonly hosts: readonly HostSpec[];
   readonly inventory: string;
   settingsOf(step: ScenarioStep): RunSettings & Pick<ConnectionDefaults, 'fence'>;
 }

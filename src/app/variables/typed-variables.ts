@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { variableSchema } from '../../cluster/variables/schema.ts';
 import type { RunOptions } from '../../engine/settings.ts';
-import { VarsFolders } from '../../ansible/vars/files.ts';
+import { VarsDirectories } from '../../ansible/vars/files.ts';
 import type { Vars } from '../../ansible/vars/layered.ts';
 import { mergedVars } from '../../ansible/vars/merge.ts';
 import type { Vault } from '../../ansible/vault/vault.ts';
@@ -20,7 +20,7 @@ export const withTypedVariables = (options: RunOptions, vault: Vault): RunOption
       for (const [name, value] of coercedIn(vars, schema)) vars.set(name, value);
   };
   coerceInventory();
-  const files = new VarsFolders({ vault });
+  const files = new VarsDirectories({ vault });
   return {
     ...options,
     extraVars: new Map([...extraVars, ...coercedIn(extraVars, withArguments)]),

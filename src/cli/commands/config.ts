@@ -1,4 +1,4 @@
-import { withoutLogins } from '../../ansible/galaxy/url-credentials.ts';
+import { withoutAnyUrlCredentials } from '../../ansible/galaxy/url-credentials.ts';
 import { configWithOrigins } from '../../app/settings/config.ts';
 import type { configDump } from '../../app/settings/definitions/commands.ts';
 import { OPTIONS, type Options } from '../../app/settings/definitions/index.ts';
@@ -48,4 +48,5 @@ const textOf = (value: unknown, { type, isSecret = false }: Option): string => {
   return withoutPasswords(text);
 };
 /** Addresses and arguments of ssh may hold some. */
-const withoutPasswords = (text: string): string => withoutLogins(text).replaceAll(/(sshpass\s+-p\s*)(?:'[^']*'|"[^"]*"|\S+)/g, '$1***');
+const withoutPasswords = (text: string): string =>
+  withoutAnyUrlCredentials(text).replaceAll(/(sshpass\s+-p\s*)(?:'[^']*'|"[^"]*"|\S+)/g, '$1***');

@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Surroundings } from '../../ansible/galaxy/download.ts';
+import type { FetchContext } from '../../ansible/galaxy/download.ts';
 import { install } from '../../ansible/galaxy/install.ts';
 import { collectionsIn, rolesIn } from '../../ansible/galaxy/list.ts';
 import { NO_LOCK, lockFileOf, readLock, writeLock } from '../../ansible/galaxy/lock.ts';
@@ -40,7 +40,7 @@ export const installFromGalaxy = async (
   useProxy(system);
   try {
     const stallSeconds = (flags.galaxyTimeout ?? config.galaxyTimeout) || DEFAULTS.galaxyTimeout;
-    const around: Surroundings = { cwd: system.cwd, signal, clock: realClock, stallSeconds };
+    const around: FetchContext = { cwd: system.cwd, signal, clock: realClock, stallSeconds };
     const settings = serverSettings(flags, config, system);
     const servers = settings.map(one => new GalaxyServer(one, around));
     const found = file === undefined ? await requirementsNamed(names, kind, servers, around) : readRequirements(file, system.cwd);

@@ -7,7 +7,7 @@ import {
   images,
   inventoryOf,
   inventoryText,
-  labHere,
+  labFromEnv,
   list,
   mirror,
   packages,
@@ -29,7 +29,7 @@ const progressTo =
 /** `kplay lab up`: prints the command to run next. */
 export const labUp = async (count: number, flags: ValuesOf<typeof labHosts.options>, system: System): Promise<number> => {
   await up({ count, ...flags }, progressTo(system));
-  system.stdout.write(`${sh`kplay exec all -m ping -i ${inventoryOf(labHere())}`}\n`);
+  system.stdout.write(`${sh`kplay exec all -m ping -i ${inventoryOf(labFromEnv())}`}\n`);
   return 0;
 };
 

@@ -1,5 +1,5 @@
 import { relative } from 'node:path';
-import { sweepLabs } from '../../lab/test-labs.ts';
+import { removeStaleLabs } from '../../lab/test-labs.ts';
 import { KplayError } from '../../model/errors.ts';
 import { type ScenarioResult, scenarioReport } from '../../app/scenario/report.ts';
 import { asKplayError, exitCodeOf } from '../../app/errors.ts';
@@ -36,7 +36,7 @@ export const testScenarios = async (names: readonly string[], typed: TestFlags, 
   // A run says itself that it stops.
   const { signal, dispose } = listenForInterruption(system.signals, () => undefined, system.stdout);
   try {
-    const stuck = await sweepLabs(system.env, { kept: false }, report.progress);
+    const stuck = await removeStaleLabs(system.env, { kept: false }, report.progress);
     for (const warning of [...config.warnings, ...found.flatMap(({ warnings }) => warnings), ...stuck])
       system.stderr.write(`[WARNING]: ${warning}\n`);
     const keeps = keep ? 'always' : keepFailed ? 'failed' : 'never';
@@ -88,7 +88,7 @@ const removeKept = async (names: readonly string[], { env, stderr }: System): Pr
     throw new KplayError('E_USAGE', '--down is for the hosts of all scenarios', {
       hint: 'KPLAY_LAB_DIR=… kplay lab down removes those of one',
     });
-  const stuck = await sweepLabs(env, { kept: true }, line => void stderr.write(`${line}\n`));
+  const stuck = await removeStaleLabs(env, { kept: true }, line => void stderr.write(`${line}\n`));
   if (stuck.length > 0) throw new KplayError('E_LAB', stuck.join('\n'));
   return 0;
 };

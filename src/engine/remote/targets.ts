@@ -1,5 +1,5 @@
 import type { Address, Become, Connection, Connector } from '../../model/session.ts';
-import { ownTarget } from '../../hosts/shell/remote-shell.ts';
+import { localTargetId } from '../../hosts/shell/remote-shell.ts';
 import { PrefetchWindow } from './prefetch-window.ts';
 import type { Measure } from '../profiling.ts';
 import type { UnsyncedWrite } from './disk-sync.ts';
@@ -21,7 +21,7 @@ export class Machine {
   }
   /** Whether kplay itself runs there. */
   get isController(): boolean {
-    return (this.#isController ??= this.id === ownTarget());
+    return (this.#isController ??= this.id === localTargetId());
   }
   /** Runs one piece of work at a time, in the order asked: acts on one machine never overlap. */
   exclusive<T>(work: () => Promise<T>): Promise<T> {

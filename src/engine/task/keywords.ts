@@ -1,7 +1,7 @@
 import { KplayError } from '../../model/errors.ts';
 import type { Source } from '../../model/source.ts';
 import type { Located, InheritedKeywords, Task } from '../../ansible/playbook/types.ts';
-import { wrongKeyword } from '../../ansible/playbook/check/keywords.ts';
+import { invalidKeywordMessage } from '../../ansible/playbook/check/keywords.ts';
 import { toPlain } from '../../ansible/value/plain.ts';
 import { isTemplate } from '../../ansible/template/language/syntax.ts';
 import type { Scope } from '../../ansible/value/scope.ts';
@@ -33,7 +33,7 @@ export class Keywords {
   check(): void {
     this.delegate();
     const omit = (value: Value): Value | undefined => (value === this.#scope().lookup('omit') ? undefined : value);
-    const message = wrongKeyword(this.#task, ({ value, at }) => omit(this.#templar.resolve(value, this.#scope(), at)));
+    const message = invalidKeywordMessage(this.#task, ({ value, at }) => omit(this.#templar.resolve(value, this.#scope(), at)));
     if (message !== undefined) throw new KplayError('E_ARGS', message, { at: this.#task.at });
   }
 

@@ -126,7 +126,7 @@ const packageOf = (name: string, known: Known): Package => {
 };
 
 /** When apt's lists were last updated, and the host's time, both in seconds since the epoch; and whether dpkg was interrupted. */
-export interface Lists {
+export interface AptListsState {
   readonly fetchedAt: number;
   readonly now: number;
   /** dpkg was killed or has failed, and some packages are not configured. */
@@ -136,11 +136,11 @@ export const LISTS_SCRIPT = `printf '%s ' "$(stat -Lc %Y /var/lib/apt/periodic/u
 date +%s`;
 const INTERRUPTED = `set -- /var/lib/dpkg/updates/[0-9]*
 if [ -e "$1" ] || grep -Eqs '^Status: .* (unpacked|half-[a-z]+|triggers-[a-z]+)$' /var/lib/dpkg/status; then echo interrupted; fi`;
-export const parseLists = (text: string): Lists => {
+export const parseLists = (text: string): AptListsState => {
   const [fetchedAt, now, interrupted] = text.trim().split(/\s+/);
   return { fetchedAt: Number(fetchedAt), now: Number(now), isInterrupted: interrupted !== undefined };
 };
-export const lists: ProbeKind<Lists> = {
+export const lists: ProbeKind<AptListsState> = {
   name: 'apt lists',
   looksAt: 'host',
   script: () => `${NEED_APT}\n${LISTS_SCRIPT}\n${INTERRUPTED}`,

@@ -4,8 +4,8 @@ import type { ProbeKind } from '../../model/probe.ts';
 import { shellPath } from '../shell/path.ts';
 import { type Node, NODE_FORMAT, parseNode } from './stat.ts';
 
-/** A configuration file of a folder such as /etc/modules-load.d. */
-export interface FolderFile {
+/** A configuration file of a directory such as /etc/modules-load.d. */
+export interface DirectoryFile {
   readonly path: string;
   /** Where a symlink leads to. */
   readonly realPath: string;
@@ -19,8 +19,8 @@ export interface FolderFile {
 
 const FIELDS = 4;
 
-/** The regular files right in a folder, in order of name, with their text; none where there is no such folder. */
-export const folderFiles: ProbeKind<readonly FolderFile[]> = {
+/** The regular files right in a directory, in order of name, with their text; none where there is no such directory. */
+export const directoryFiles: ProbeKind<readonly DirectoryFile[]> = {
   name: 'files of a folder',
   looksAt: 'host',
   script: subjects => `look() {
@@ -32,7 +32,7 @@ printf '\\0'
 ${subjects.map(subject => `look ${shellPath(subject).text}`).join('\n')}`,
   parse(stdout, subjects) {
     const fields = stdout.toString('latin1').split('\0');
-    return subjects.map((subject): readonly FolderFile[] | Error => {
+    return subjects.map((subject): readonly DirectoryFile[] | Error => {
       const end = fields.findIndex((field, i) => field === '' && i % FIELDS === 0);
       if (end < 0) return new KplayError('E_PROBE', `the files of ${subject} could not be looked at`);
       const own = fields.splice(0, end + 1);

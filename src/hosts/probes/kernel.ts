@@ -25,7 +25,7 @@ done`,
 };
 
 /** A shell function that prints 1 where a kernel module is loaded or built in, else 0. */
-export const LOADED = `loaded() {
+export const IS_LOADED_FUNCTION = `loaded() {
 n=$(printf %s "$1" | tr - _)
 if grep -q "^$n " /proc/modules 2>/dev/null || grep -q "/$1\\.ko$" "/lib/modules/$(uname -r)/modules.builtin" 2>/dev/null; then echo 1; else echo 0; fi
 }`;
@@ -34,7 +34,7 @@ if grep -q "^$n " /proc/modules 2>/dev/null || grep -q "/$1\\.ko$" "/lib/modules
 export const loaded: ProbeKind<boolean> = {
   name: 'kernel module',
   looksAt: 'host',
-  script: subjects => sh`${raw(LOADED)}
+  script: subjects => sh`${raw(IS_LOADED_FUNCTION)}
 for m in ${subjects}; do loaded "$m"; done`,
   parse(stdout, subjects) {
     const lines = stdout.toString().split('\n');

@@ -6,7 +6,7 @@ import { shellPath } from '../shell/path.ts';
 export interface Mounted {
   /** The device, or the source that a file system without a device gives. */
   readonly device: string;
-  /** The same, but for a bind mount the folder that is mounted. */
+  /** The same, but for a bind mount the directory that is mounted. */
   readonly source: string;
 }
 

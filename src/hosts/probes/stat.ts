@@ -106,7 +106,7 @@ export const parseNode = (line: string): Node | undefined => {
   };
 };
 
-/** Puts a letter into `$kplay_f` for each test that `$kplay_p` passes, and a capital one for each that its folder does. */
+/** Puts a letter into `$kplay_f` for each test that `$kplay_p` passes, and a capital one for each that its directory does. */
 const FLAGS = `kplay_f=; kplay_d=.
 case $kplay_p in */*) kplay_d=\${kplay_p%/*}; kplay_d=\${kplay_d:-/};; esac
 [ -e "$kplay_p" ] && kplay_f=e
@@ -170,7 +170,7 @@ kplay_said="$kplay_said$kplay_o
 const TYPE_BITS: Partial<Record<NodeType, number>> = { file: 0o100000, directory: 0o040000 };
 const flagsOf = ({ read, write, execute }: Access): string => `e${read ? 'r' : ''}${write ? 'w' : ''}${execute ? 'x' : ''}`;
 
-/** Of files, folders and what is absent; the last without starting a program. */
+/** Of files, directories and what is absent; the last without starting a program. */
 const confirm = (subject: string, guess: Stat): Confirmation<Stat> | undefined => {
   const { path, node, access, parent, umask } = guess;
   const flags = (node ? flagsOf(access) : '') + (parent ? flagsOf(parent).toUpperCase() : '');

@@ -44,17 +44,17 @@ const toShellWord = (text: string, quoteText: (part: string) => string, quotes: 
       ? quoteText(part)
       : `${quotes}$\{${part.name}-${quotes === '' ? quote(part.written) : part.written.replace(/[$}]/g, '\\$&')}}${quotes}`,
   );
-  return homeFolder(tilde, quotes) + rest.join('');
+  return homeDirectory(tilde, quotes) + rest.join('');
 };
 /** Another user's home is a command substitution, not the beginning of the word: busybox drops all that follows the name of a user who does not exist. */
-const homeFolder = (tilde: string, quotes: string): string => {
+const homeDirectory = (tilde: string, quotes: string): string => {
   const user = tilde.replace(/\/$/, '');
   return user.length > 1 ? `${quotes}$(echo ${user})${quotes}${tilde.slice(user.length)}` : tilde;
 };
 const quoteUnlessEmpty = (part: string): string => (part === '' ? '' : quote(part));
 
 /**
- * One shell word that is `text` with the environment variables and home folders of the host filled in, as Python's
+ * One shell word that is `text` with the environment variables and home directories of the host filled in, as Python's
  * os.path.expanduser(os.path.expandvars(text)) would do there: an unset variable stays as it is written, and nothing else is special.
  */
 export const expandedWord = (text: string): string => toShellWord(text, quoteUnlessEmpty, '"') || "''";

@@ -79,7 +79,7 @@ const REMOTE_SHELL = [
 export const remoteShellCommand = (marker: string): string => sh`exec /bin/sh -c ${REMOTE_SHELL} /bin/sh ${marker} ${HEAD} ${DD}`;
 
 /** What the remote shell announces before its first request. */
-export interface Ready {
+export interface ShellGreeting {
   /** The remote shell's own process. */
   readonly pid: number;
   /**
@@ -93,7 +93,7 @@ export interface Ready {
 }
 
 /** What a remote shell on this machine would announce as its `target`. */
-export const ownTarget = (): string => {
+export const localTargetId = (): string => {
   const { dev, ino } = statSync('/', { bigint: true });
   const ids = ['/etc/machine-id', '/proc/sys/kernel/random/boot_id'].map(file =>
     existsSync(file) ? readFileSync(file, 'utf8').trim() : '',
@@ -102,7 +102,7 @@ export const ownTarget = (): string => {
 };
 
 /** Finds the announcement in what was printed so far, whatever greetings come before it. Nothing follows it until a request is sent. */
-export const findReady = (printed: Buffer, marker: string): Ready | undefined => {
+export const findReady = (printed: Buffer, marker: string): ShellGreeting | undefined => {
   const start = `\n${marker} ready `;
   const from = printed.indexOf(start);
   const to = from < 0 ? -1 : printed.indexOf('\n', from + 1);

@@ -2,16 +2,16 @@ import { raw, sh } from './sh.ts';
 
 /**
  * Everything that one of kplay's shells puts on a host for its own use is named after that shell, `.kplay.PROCESS.START.…`. So the name tells whose it is, and
- * whether that shell still runs. Such files are in one of a few folders, or in a folder that a note in one of them names, with `|` for `/`. A note is an empty
+ * whether that shell still runs. Such files are in one of a few directories, or in a directory that a note in one of them names, with `|` for `/`. A note is an empty
  * file, because after a power failure a new file's name may still be there when its contents are not. Each shell removes its own files when it ends, and those
  * of shells that are gone when it starts. Looking for them starts no program. What another run may continue is named after the second at which it expires
  * instead, `.kplay.SECONDS.part.…`.
  */
 
-/** Notes go to the first folder that can be written. The others are empty after a boot, or may not exist. */
-const FOLDERS = ['/var/tmp', '/tmp', '/dev/shm', '/run'];
+/** Notes go to the first directory that can be written. The others are empty after a boot, or may not exist. */
+const DIRECTORIES = ['/var/tmp', '/tmp', '/dev/shm', '/run'];
 /** Before a shell has a name, the files of all; then its own. */
-const LEFT = FOLDERS.map(folder => `${folder}/\${_ko:-.kplay}.*`).join(' ');
+const LEFT = DIRECTORIES.map(directory => `${directory}/\${_ko:-.kplay}.*`).join(' ');
 
 /**
  * Part of the remote shell's program, so these are single lines without single quotes and `!`. `_ka` looks at a process, `_kj` registers this shell,
@@ -24,7 +24,7 @@ export const TEMP_FILE_CLEANUP: readonly string[] = [
   // link. When that process is gone and a request still runs, nobody waits for it any more.
   '_kj() { _ka $$; _ko=.kplay.$$.$_ks; _kg=$_kc; trap "_kw 2>/dev/null" EXIT;',
   'while _ka "$_kg"; do case $_kx in *"(su"* | *"(sh)"*) _kg=$_kc ;; *) break ;; esac; done; [ -d "/proc/$_kg" ] || _kg=$$;',
-  `for _kf in ${FOLDERS.join(' ')}; do [ -w "$_kf" ] && break; done; _kf=$_kf/$_ko.; echo "$_kg" >"\${_kf}act"; };`,
+  `for _kf in ${DIRECTORIES.join(' ')}; do [ -w "$_kf" ] && break; done; _kf=$_kf/$_ko.; echo "$_kg" >"\${_kf}act"; };`,
   `_kw() { set --; _ki=0; for _kk in ${LEFT}; do [ -w "$_kk" ] || continue;`,
   '_kb=${_kk##*/.kplay.}; _kp=${_kb%%.*}; _kb=${_kb#*.}; _kb=${_kb%%.*};',
   'case $_kb in part) [ "$(date +%s)" -lt "$_kp" ] && continue ;; esac;',
@@ -34,7 +34,7 @@ export const TEMP_FILE_CLEANUP: readonly string[] = [
   '[ $_ki = 100 ] && break; sleep 0.1 || sleep 1; _ki=$((_ki + 1)); done;',
   'case $_kk in *"|"*) _kx=${_kk#*"|"}; while :; do case $_kx in *"|"*) _kx=${_kx%%"|"*}/${_kx#*"|"} ;; *) break ;; esac; done;',
   'set -- "$@" "/$_kx/.kplay.$_kp.$_kb."* ;; esac; set -- "$@" "$_kk";',
-  // `set` copies all arguments each time, and a run may have written to thousands of folders.
+  // `set` copies all arguments each time, and a run may have written to thousands of directories.
   '[ $# -lt 200 ] || { rm -rf "$@"; set --; }; done; case $# in 0) ;; *) rm -rf "$@" ;; esac; };',
   'trap exit PIPE; _kw 2>/dev/null;',
 ];
@@ -48,29 +48,30 @@ export const JOB_TEMP_FILE_CLEANUP = [...TEMP_FILE_CLEANUP, '_kj 2>/dev/null; ec
 export const TEMP_PREFIX = raw('${_ko-.kplay-own}.');
 
 /**
- * Shell text that makes a private folder for a script's temporary files and puts its path into a variable. It is in memory if possible, or for `large` files
+ * Shell text that makes a private directory for a script's temporary files and puts its path into a variable. It is in memory if possible, or for `large` files
  * on a disk.
  */
-export const makeTempFolder = (variable: string, size: 'small' | 'large'): string => {
+export const makeTempDirectory = (variable: string, size: 'small' | 'large'): string => {
   const places = { small: '/dev/shm /run "${TMPDIR:-/tmp}" /var/tmp', large: '"${TMPDIR:-/tmp}" /var/tmp /dev/shm' }[size];
   // A shell that has changed nothing so far is not registered, and has no name yet.
   return `[ -n "$_ko" ] || { _ka $$ && _ko=.kplay.$$.$_ks; } 2>/dev/null
 for own_at in ${places}; do
-${noteHostFolder('$own_at')}
+${trackHostTempDirectory('$own_at')}
 ${variable}=$(mktemp -d "$own_at/${TEMP_PREFIX.text}XXXXXX" 2>/dev/null) && break
 done
 [ -n "$${variable}" ] || { echo "no folder for temporary files can be written" >&2; exit 1; }`;
 };
 
-/** Shell text that notes a folder, to be run before a temporary file is made there. */
-export const noteFolder = (folder: string): string => (FOLDERS.includes(folder) ? '' : noteFolderAs('$_kf', folder));
+/** Shell text that notes a directory, to be run before a temporary file is made there. */
+export const trackTempDirectory = (directory: string): string =>
+  DIRECTORIES.includes(directory) ? '' : trackTempDirectoryAs('$_kf', directory);
 
 /** The same with another beginning of the note's path, given as shell text. */
-export const noteFolderAs = (prefix: string, folder: string): string =>
-  sh`[ -z "$_kf" ] || { printf '' >"${raw(prefix)}"${noteName(folder)}; } 2>/dev/null || :`;
-/** A folder as the name of its note has it. */
-export const noteName = (folder: string): string => folder.replaceAll('/', '|');
+export const trackTempDirectoryAs = (prefix: string, directory: string): string =>
+  sh`[ -z "$_kf" ] || { printf '' >"${raw(prefix)}"${tempMarkerName(directory)}; } 2>/dev/null || :`;
+/** A directory as the name of its note has it. */
+export const tempMarkerName = (directory: string): string => directory.replaceAll('/', '|');
 
-/** The same for a folder that only the host knows, given as a word of shell text such as `$dir`. */
-export const noteHostFolder = (word: string): string =>
-  `case ${word} in ${FOLDERS.join(' | ')}) ;; *) (IFS=/; set -f; set -- ${word}; IFS='|'; [ -z "$_kf" ] || printf '' >"$_kf|$*") 2>/dev/null ;; esac || :`;
+/** The same for a directory that only the host knows, given as a word of shell text such as `$dir`. */
+export const trackHostTempDirectory = (word: string): string =>
+  `case ${word} in ${DIRECTORIES.join(' | ')}) ;; *) (IFS=/; set -f; set -- ${word}; IFS='|'; [ -z "$_kf" ] || printf '' >"$_kf|$*") 2>/dev/null ;; esac || :`;

@@ -19,7 +19,7 @@ import { createLoginContext, type LoginContext } from './ssh/login.ts';
 import { connectOpenssh } from './ssh/openssh.ts';
 import { type RouteOptions, routeTo } from './ssh/route.ts';
 import { connectSsh } from './ssh/ssh.ts';
-import { type Tell, told } from './session-log.ts';
+import { type SessionListener, withSessionLog } from './session-log.ts';
 
 export interface ConnectorOptions {
   readonly clock: Clock;
@@ -34,7 +34,7 @@ export interface ConnectorOptions {
   readonly keepaliveMs: number;
   readonly askPassphrase?: AskPassphrase;
   readonly daemon?: DaemonOptions;
-  readonly tell?: Tell;
+  readonly tell?: SessionListener;
   /** What `~` means. */
   readonly home?: string;
   /** The controller's environment. SendEnv of ssh_config(5) sends a part of it. */
@@ -92,7 +92,7 @@ export const connector = (options: ConnectorOptions): Connector => {
   return {
     async connect(address, signal) {
       if (signal?.aborted) throw interrupted(address.name);
-      const opening = open(address, signal).then(connection => (tell ? told(connection, address, tell) : connection));
+      const opening = open(address, signal).then(connection => (tell ? withSessionLog(connection, address, tell) : connection));
       return unlessAborted(opening, signal, () => interrupted(address.name)).catch((error: unknown) => {
         // Nobody waits for the connection any more. If it still opens, it is closed.
         if (signal?.aborted) opening.then(connection => connection.close()).catch(() => undefined);

@@ -1,9 +1,9 @@
 import type { Address, Become, Connection } from '../../model/session.ts';
 import { sh } from '../shell/sh.ts';
-import { becomeBy } from './shell/become.ts';
+import { becomePrefix } from './shell/become.ts';
 
 /** Hears by which command a shell on a host was begun: one for the login, and one for each user that a task has become. */
-export type Tell = (host: string, command: string) => void;
+export type SessionListener = (host: string, command: string) => void;
 
 const loginBy = ({ connection, user, host, port }: Address): string =>
   connection === 'local'
@@ -11,10 +11,10 @@ const loginBy = ({ connection, user, host, port }: Address): string =>
     : sh`ssh ${port === undefined ? [] : ['-p', String(port)]} ${user === undefined ? host : `${user}@${host}`}`;
 
 /** A connection that tells how it is used. */
-export const told = (connection: Connection, address: Address, tell: Tell): Connection => {
+export const withSessionLog = (connection: Connection, address: Address, tell: SessionListener): Connection => {
   const known = new Set<string>();
   const tellOf = (become: Become): void => {
-    const command = becomeBy(become);
+    const command = becomePrefix(become);
     if (!known.has(command)) tell(address.name, command);
     known.add(command);
   };

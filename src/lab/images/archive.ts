@@ -3,17 +3,17 @@ import { join } from 'node:path';
 import { makeDirectory } from '../../model/files/make-directory.ts';
 import { KplayError } from '../../model/errors.ts';
 import type { Lab } from '../lab.ts';
-import { lockInTurn } from '../lock.ts';
+import { waitForLock } from '../lock.ts';
 import { exists } from '../prerequisites.ts';
 import { run } from '../run.ts';
 
 /** A package of the archive, `name` or `name=version`; the version may be a glob. */
 export type Package = string;
 
-/** Unpacks packages of one suite into a folder, and nothing that they depend on. */
+/** Unpacks packages of one suite into a directory, and nothing that they depend on. */
 export const unpackPackages = async (lab: Lab, suite: string, packages: readonly Package[], into: string): Promise<void> => {
   const debs = `${into}.debs`;
-  for (const folder of [into, debs]) makeDirectory(folder);
+  for (const directory of [into, debs]) makeDirectory(directory);
   const apt = await freshApt(lab, suite);
   // A package that is installed here would count as a version to choose, and may be in no archive.
   await run('apt-get', [...apt, ...optionWords({ 'Dir::State::Status': '/dev/null' }), 'download', ...packages], debs);
@@ -23,7 +23,7 @@ export const unpackPackages = async (lab: Lab, suite: string, packages: readonly
 /** The same with all that they depend on. */
 export const unpackWithDependencies: typeof unpackPackages = async (lab, suite, packages, into) => {
   const [debs, empty] = [`${into}.debs`, `${into}.empty`];
-  for (const folder of [into, debs, join(empty, 'var/lib/dpkg')]) makeDirectory(folder);
+  for (const directory of [into, debs, join(empty, 'var/lib/dpkg')]) makeDirectory(directory);
   await writeFile(join(empty, 'var/lib/dpkg/status'), '');
   await downloadPackages(lab, suite, packages, empty, debs);
   await extractAll(debs, into);
@@ -33,7 +33,7 @@ const extractAll = async (debs: string, into: string): Promise<void> => {
   for (const deb of await readdir(debs)) await run('dpkg-deb', ['--extract', join(debs, deb), into]);
 };
 
-/** Puts into a folder the files of packages and of all that they depend on and the system in `root` lacks. */
+/** Puts into a directory the files of packages and of all that they depend on and the system in `root` lacks. */
 export const downloadPackages = async (
   lab: Lab,
   suite: string,
@@ -66,7 +66,7 @@ const freshApt = async (lab: Lab, suite: string): Promise<readonly string[]> => 
   const apt = join(lab.cacheDir, 'apt', suite);
   makeDirectory(join(apt, 'lists/partial'));
   // apt fails where it would have to wait for another update of the same lists.
-  using _lock = await lockInTurn(apt, () => undefined);
+  using _lock = await waitForLock(apt, () => undefined);
   const sources = join(apt, 'sources.list');
   const options = optionWords({
     'Dir::Etc::SourceList': sources,

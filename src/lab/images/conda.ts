@@ -6,7 +6,7 @@ import { pipeline } from 'node:stream/promises';
 import { createZstdDecompress } from 'node:zlib';
 import { KplayError } from '../../model/errors.ts';
 import type { Lab } from '../lab.ts';
-import { requireMachine } from '../prerequisites.ts';
+import { requirePrerequisites } from '../prerequisites.ts';
 import { run } from '../run.ts';
 import { cached } from './cache.ts';
 
@@ -18,11 +18,11 @@ export interface CondaPackage {
 
 const CHANNEL = 'https://conda.anaconda.org/conda-forge/linux-64';
 
-/** The folder with a package's programs, fetched if the cache has none. */
+/** The directory with a package's programs, fetched if the cache has none. */
 export const condaPrograms = (lab: Lab, { file, sha256 }: CondaPackage, progress: (line: string) => void): Promise<string> =>
-  cached(join(lab.cacheDir, 'conda', file), async (folder, scratch) => {
+  cached(join(lab.cacheDir, 'conda', file), async (directory, scratch) => {
     if (process.arch !== 'x64') throw new KplayError('E_LAB', `${file} is for x86-64, and this machine is not`);
-    await requireMachine(['wget', 'python3']);
+    await requirePrerequisites(['wget', 'python3']);
     progress(`fetching ${file} (once)`);
     const [archive, inner, tar] = [`${file}.conda`, `pkg-${file}.tar.zst`, 'pkg.tar'].map(name => join(scratch, name)) as [
       string,
@@ -37,5 +37,5 @@ export const condaPrograms = (lab: Lab, { file, sha256 }: CondaPackage, progress
       throw new KplayError('E_LAB', `${file}.conda is not what it was`, { detail: `expected ${sha256}\nfound    ${found}` });
     await run('python3', ['-m', 'zipfile', '--extract', archive, scratch]);
     await pipeline(createReadStream(inner), createZstdDecompress(), createWriteStream(tar));
-    await run('tar', ['--extract', `--file=${tar}`, `--directory=${folder}`, '--strip-components=1', '--no-same-owner', 'bin']);
+    await run('tar', ['--extract', `--file=${tar}`, `--directory=${directory}`, '--strip-components=1', '--no-same-owner', 'bin']);
   });

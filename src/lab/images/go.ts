@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { KplayError } from '../../model/errors.ts';
 import { cached, keyOf } from './cache.ts';
 import type { Lab } from '../lab.ts';
-import { requireMachine } from '../prerequisites.ts';
+import { requirePrerequisites } from '../prerequisites.ts';
 import type { Variables } from '../run.ts';
 import { run } from '../run.ts';
 import { goCompiler } from './toolchain.ts';
@@ -42,12 +42,12 @@ export interface GoMod {
   readonly Replace?: readonly { readonly Old: { readonly Path: string }; readonly New: { readonly Path: string } }[] | null;
 }
 
-/** The folder with the programs, all of them static; compiles them if the cache has none. */
+/** The directory with the programs, all of them static; compiles them if the cache has none. */
 export const goPrograms = (lab: Lab, programs: GoPrograms, progress: (line: string) => void): Promise<string> => {
   const cache = join(lab.cacheDir, 'go');
-  return cached(join(cache, `programs-${keyOf(programs)}`), async (folder, scratch) => {
+  return cached(join(cache, `programs-${keyOf(programs)}`), async (directory, scratch) => {
     const { module, version, packages, texts = {}, cSources, main, cgo } = programs;
-    if (cgo || cSources) await requireMachine(['gcc']);
+    if (cgo || cSources) await requirePrerequisites(['gcc']);
     for (const library of programs.libraries ?? []) await requireLibrary(library);
     const compiler = await goCompiler(lab);
     progress(`compiling ${Object.keys(packages).join(', ')} from ${module} ${version} (once, some minutes)`);
@@ -57,18 +57,18 @@ export const goPrograms = (lab: Lab, programs: GoPrograms, progress: (line: stri
     const published = JSON.parse(await go('mod', 'edit', '-json', source.GoMod)) as GoMod;
     await writeFile(join(scratch, 'go.mod'), goModOf(programs, published));
     if (main !== undefined) await writeFile(join(scratch, 'main.go'), main);
-    for (const [name, path] of Object.entries(packages)) await go('build', ...flagsOf(programs), '-o', join(folder, name), path);
+    for (const [name, path] of Object.entries(packages)) await go('build', ...flagsOf(programs), '-o', join(directory, name), path);
     for (const [name, path] of Object.entries(cSources ?? {}))
-      await run('gcc', ['-Os', '-static', '-s', '-o', join(folder, name), join(source.Dir, path)]);
+      await run('gcc', ['-Os', '-static', '-s', '-o', join(directory, name), join(source.Dir, path)]);
     for (const [name, paths] of Object.entries(texts)) {
       const parts = await Promise.all(paths.map(path => readFile(join(source.Dir, path), 'utf8')));
-      await writeFile(join(folder, name), parts.join('---\n'));
+      await writeFile(join(directory, name), parts.join('---\n'));
     }
   });
 };
 
 const requireLibrary = async (name: string): Promise<void> => {
-  await requireMachine(['pkg-config']);
+  await requirePrerequisites(['pkg-config']);
   await run('pkg-config', ['--exists', name]).catch((cause: unknown) => {
     throw new KplayError('E_LAB', `this machine lacks ${name}-dev`, { hint: `apt-get install ${name}-dev`, cause });
   });

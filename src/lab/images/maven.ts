@@ -1,7 +1,7 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Lab } from '../lab.ts';
-import { requireMachine } from '../prerequisites.ts';
+import { requirePrerequisites } from '../prerequisites.ts';
 import { run } from '../run.ts';
 import { cached, keyOf } from './cache.ts';
 
@@ -10,13 +10,13 @@ export type Artifact = string;
 
 const COPY = 'org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies';
 
-/** The folder with the jars of these artifacts and of all that they need to run, fetched if the cache has none. */
+/** The directory with the jars of these artifacts and of all that they need to run, fetched if the cache has none. */
 export const mavenJars = (lab: Lab, artifacts: readonly Artifact[], progress: (line: string) => void): Promise<string> =>
-  cached(join(lab.cacheDir, 'maven', keyOf(artifacts)), async (folder, scratch) => {
-    await requireMachine(['mvn']);
+  cached(join(lab.cacheDir, 'maven', keyOf(artifacts)), async (directory, scratch) => {
+    await requirePrerequisites(['mvn']);
     progress(`fetching ${artifacts[0]} (once)`);
     await writeFile(join(scratch, 'pom.xml'), projectOf(artifacts));
-    const places = [`-Dmaven.repo.local=${join(lab.cacheDir, 'maven/repository')}`, `-DoutputDirectory=${folder}`];
+    const places = [`-Dmaven.repo.local=${join(lab.cacheDir, 'maven/repository')}`, `-DoutputDirectory=${directory}`];
     await run('mvn', [COPY, '--batch-mode', '--quiet', '--strict-checksums', '-DincludeScope=runtime', ...places], scratch);
   });
 

@@ -4,12 +4,12 @@ import { basename, join } from 'node:path';
 import { KplayError } from '../../model/errors.ts';
 import { downloadPackages } from './archive.ts';
 import { SUITE, baseSystem } from '../base.ts';
-import { isUp, requireBehind } from '../bridge.ts';
+import { isUp, requireMirrorReachable } from '../bridge.ts';
 import { cached, keyOf } from './cache.ts';
 import type { Lab } from '../lab.ts';
 import { PACKAGES_PORT } from '../lab.ts';
 import { withLock } from '../lock.ts';
-import { requireMachine } from '../prerequisites.ts';
+import { requirePrerequisites } from '../prerequisites.ts';
 import { run } from '../run.ts';
 import type { Service } from '../service.ts';
 import { serve, stopServing } from '../service.ts';
@@ -29,15 +29,15 @@ export const packagesService = (lab: Lab): Service => ({
 
 /** Serves what the cache has, or gets now, and gives the URL. */
 export const servePackages = async (lab: Lab, progress: (line: string) => void): Promise<string> => {
-  await requireMachine(['busybox', 'dpkg-deb', 'debootstrap']);
+  await requirePrerequisites(['busybox', 'dpkg-deb', 'debootstrap']);
   if (!(await isUp(lab))) throw new KplayError('E_LAB', 'no lab is up', { hint: 'kplay lab up 1 --bare' });
-  await requireBehind(lab);
+  await requireMirrorReachable(lab);
   const base = await baseSystem(lab, 'bare', progress);
-  return withLock(join(lab.cacheDir, 'packages'), async () => serveFolder(lab, await repositoryOf(lab, PACKAGES, base, progress)));
+  return withLock(join(lab.cacheDir, 'packages'), async () => serveDirectory(lab, await repositoryOf(lab, PACKAGES, base, progress)));
 };
 
-/** Serves a folder in place of the one before, and gives its URL. */
-export const serveFolder = async (lab: Lab, folder: string): Promise<string> => {
+/** Serves a directory in place of the one before, and gives its URL. */
+export const serveDirectory = async (lab: Lab, folder: string): Promise<string> => {
   await stopServing(packagesService(lab));
   await rm(linkOf(lab), { force: true });
   await symlink(folder, linkOf(lab));
@@ -45,7 +45,7 @@ export const serveFolder = async (lab: Lab, folder: string): Promise<string> => 
   return `http://${addressOf(lab)}/`;
 };
 
-/** The folder with a repository of packages and of all that they depend on and the base system lacks. */
+/** The directory with a repository of packages and of all that they depend on and the base system lacks. */
 export const repositoryOf = (lab: Lab, packages: readonly string[], base: string, progress: (line: string) => void): Promise<string> =>
   cached(join(lab.cacheDir, 'packages', keyOf([SUITE, packages, basename(base)])), async folder => {
     progress(`getting ${packages.join(', ')} and what they depend on (once)`);

@@ -39,7 +39,7 @@ export interface Recipe {
   readonly wheels?: Readonly<Record<string, WheelProgram>>;
   /** Programs of this machine, into /usr/local/bin. The tag has to say which version they are. */
   readonly copied?: readonly string[];
-  /** Artifacts of Maven Central, by the folder that gets their jars and those that they need. */
+  /** Artifacts of Maven Central, by the directory that gets their jars and those that they need. */
   readonly jars?: Readonly<Record<string, readonly Artifact[]>>;
   /** Empty ones. */
   readonly folders?: readonly string[];
@@ -77,7 +77,7 @@ export const imageDir = (lab: Lab, recipe: Recipe): string => join(lab.cacheDir,
 
 /** The image of a recipe, out of the cache if it was made before. */
 export const imageOf = async (lab: Lab, recipe: Recipe, progress: (line: string) => void): Promise<Image> => {
-  const path = await cached(imageDir(lab, recipe), async (folder, scratch) => {
+  const path = await cached(imageDir(lab, recipe), async (directory, scratch) => {
     const programs = await programsOf(lab, recipe, progress);
     progress(`building ${recipe.repository}:${recipe.tag} (once)`);
     const root = join(scratch, 'root');
@@ -86,7 +86,7 @@ export const imageOf = async (lab: Lab, recipe: Recipe, progress: (line: string)
     for (const path of [...programs, ...(recipe.copied ?? [])]) await copyFile(path, join(root, 'usr/local/bin', basename(path)));
     for (const [path, artifacts] of Object.entries(recipe.jars ?? {}))
       await cp(await mavenJars(lab, artifacts, progress), join(root, path), { recursive: true });
-    await writeImage(await packImage(root, recipe.command, scratch, recipe.entrypoint), folder);
+    await writeImage(await packImage(root, recipe.command, scratch, recipe.entrypoint), directory);
   });
   return readImage(path);
 };
@@ -112,7 +112,7 @@ const layOut = async (root: string, { programs, folders = [], links = {}, script
   const taken = new Set(await readdir(join(root, 'bin')));
   const applets = (await run(join(root, 'bin/busybox'), ['--list'])).split('\n').filter(name => name !== '' && !taken.has(name));
   for (const name of applets) await symlink('busybox', join(root, 'bin', name));
-  for (const folder of ['etc', 'run', 'tmp', 'usr/local/bin', ...folders]) makeDirectory(join(root, folder));
+  for (const directory of ['etc', 'run', 'tmp', 'usr/local/bin', ...folders]) makeDirectory(join(root, directory));
   await chmod(join(root, 'tmp'), 0o1777);
   await writeFile(join(root, 'etc/passwd'), 'root:x:0:0:root:/:/bin/sh\n');
   await writeFile(join(root, 'etc/group'), 'root:x:0:\n');

@@ -2,13 +2,24 @@ import { basename } from 'node:path';
 import type { Files } from '../files.ts';
 import { downloadPackages } from '../images/archive.ts';
 import { writeIndex } from '../images/packages.ts';
-import type { Build, Kind, Place } from './kind.ts';
+import type { Build, Kind, HostAddress } from './kind.ts';
 import { builtOnce, configured, server } from './system.ts';
 
 export const DEBIAN_13 = 'trixie';
 
 /** What runbooks install from a distribution. tar and gzip are essential packages, so every system has them. */
-export const OFFERED = ['keepalived', 'curl', 'iptables', 'nftables', 'conntrack', 'ethtool', 'socat', 'docker.io', 'containerd', 'runc'];
+export const MIRRORED_PACKAGES = [
+  'keepalived',
+  'curl',
+  'iptables',
+  'nftables',
+  'conntrack',
+  'ethtool',
+  'socat',
+  'docker.io',
+  'containerd',
+  'runc',
+];
 
 /** A repository of packages and of all that they depend on and the system lacks. */
 export const aptRepository = (build: Build, suite: string, packages: readonly string[], system: string): Promise<string> =>
@@ -18,11 +29,11 @@ export const aptRepository = (build: Build, suite: string, packages: readonly st
   });
 
 /** sources.list(5), a flat repository. */
-export const aptSource = (name: string, { repository }: Place): Files => ({
+export const aptSource = (name: string, { repository }: HostAddress): Files => ({
   [`/etc/apt/sources.list.d/${name}.sources`]: `Types: deb\nURIs: ${repository}\nSuites: ./\nTrusted: yes\n`,
 });
 
-export const resolvConf = ({ lab }: Place): Files => ({ '/etc/resolv.conf': `nameserver ${lab.gateway}\n` });
+export const resolvConf = ({ lab }: HostAddress): Files => ({ '/etc/resolv.conf': `nameserver ${lab.gateway}\n` });
 
 const debian = (suite: string, packages: readonly string[]): Kind => ({
   system: async build => configured(build, suite, await server(build, suite)),
@@ -30,6 +41,6 @@ const debian = (suite: string, packages: readonly string[]): Kind => ({
   files: place => ({ ...resolvConf(place), ...aptSource('debian', place) }),
 });
 
-export const debian12 = debian('bookworm', OFFERED);
+export const debian12 = debian('bookworm', MIRRORED_PACKAGES);
 // Since Debian 13 the client is a package of its own, which docker.io only recommends.
-export const debian13 = debian(DEBIAN_13, [...OFFERED, 'docker-cli']);
+export const debian13 = debian(DEBIAN_13, [...MIRRORED_PACKAGES, 'docker-cli']);

@@ -2,7 +2,7 @@ import type { Files } from '../files.ts';
 import type { Host, Lab } from '../lab.ts';
 
 /** Where a new host is. */
-export interface Place {
+export interface HostAddress {
   readonly lab: Lab;
   readonly host: Host;
   /** URL of the kind's package repository. */
@@ -23,7 +23,7 @@ export interface Kind {
   /** Gives the directory with the packages that these hosts can install, built once. */
   readonly repository: (build: Build, system: string) => Promise<string>;
   /** What a new host gets on top of the system: its resolver and its package source. */
-  readonly files: (place: Place) => Files;
+  readonly files: (place: HostAddress) => Files;
   /** Accounts besides the lab's usual ones that accept the lab's key. */
   readonly users?: readonly { readonly name: string; readonly uid: number }[];
   /** The host's own network manager sets its address, not the lab's boot script. */

@@ -1,11 +1,11 @@
 import { basename } from 'node:path';
 import { sh } from '../../hosts/shell/sh.ts';
 import { DEBIAN_13, resolvConf } from './debian.ts';
-import type { Build, Kind, Place } from './kind.ts';
+import type { Build, Kind, HostAddress } from './kind.ts';
 import { type Repack, buildRpms, specOf } from './rpm.ts';
 import { builtOnce, configured, server, withPackages } from './system.ts';
 
-const OFFERED: readonly Repack[] = [
+const MIRRORED_PACKAGES: readonly Repack[] = [
   { name: 'keepalived', debs: ['keepalived'] },
   { name: 'curl', debs: ['curl'] },
   { name: 'tar', debs: ['tar'] },
@@ -88,7 +88,7 @@ const tools = async (build: Build): Promise<string> =>
   ]);
 
 /** nm-settings-keyfile(5) */
-const profile = ({ lab, host }: Place): string => `[connection]
+const profile = ({ lab, host }: HostAddress): string => `[connection]
 id=host0
 type=ethernet
 interface-name=host0
@@ -104,8 +104,8 @@ method=disabled
 export const redhat: Kind = {
   system: async build => configured(build, 'redhat', await tools(build), FILES, SETUP),
   repository: (build, system) =>
-    builtOnce(build, 'a repository of RPMs', ['rpm', OFFERED, basename(system)], async (directory, scratch) =>
-      buildRpms(build.lab, DEBIAN_13, await tools(build), OFFERED, directory, scratch),
+    builtOnce(build, 'a repository of RPMs', ['rpm', MIRRORED_PACKAGES, basename(system)], async (directory, scratch) =>
+      buildRpms(build.lab, DEBIAN_13, await tools(build), MIRRORED_PACKAGES, directory, scratch),
     ),
   files: place => ({
     ...resolvConf(place),

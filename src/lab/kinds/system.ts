@@ -1,7 +1,7 @@
 import { mkdir, rm } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { raw, sh } from '../../hosts/shell/sh.ts';
-import { BARE, FILES, SETUP_EVERY } from '../base.ts';
+import { BASE_PACKAGES, FILES, COMMON_SETUP } from '../base.ts';
 import { type Files, writeFiles } from '../files.ts';
 import { downloadPackages, mirror } from '../images/archive.ts';
 import { cached, keyOf } from '../images/cache.ts';
@@ -69,12 +69,12 @@ export const withPackages = (
 
 /** What every installer puts on a server, without Python, curl or iptables. */
 export const server = async (build: Build, suite: string): Promise<string> =>
-  withPackages(build, suite, await minimal(build, suite), [...BARE.split(' '), 'ca-certificates', 'kmod', 'procps', 'netbase']);
+  withPackages(build, suite, await minimal(build, suite), [...BASE_PACKAGES.split(' '), 'ca-certificates', 'kmod', 'procps', 'netbase']);
 
 /** The last step: the lab's users and boot unit, then the kind's own files and script. */
 export const configured = (build: Build, name: string, parent: string, files: Files = {}, setup = ''): Promise<string> =>
-  builtOnce(build, `the ${name} system`, [basename(parent), FILES, SETUP_EVERY, files, setup], async root => {
+  builtOnce(build, `the ${name} system`, [basename(parent), FILES, COMMON_SETUP, files, setup], async root => {
     await copySystem(parent, root);
     await writeFiles(root, { ...FILES, ...files });
-    await runIn(root, `${SETUP_EVERY}\n${setup}`);
+    await runIn(root, `${COMMON_SETUP}\n${setup}`);
   });

@@ -4,7 +4,7 @@ import { sh } from '../../hosts/shell/sh.ts';
 import { downloadPackages } from '../images/archive.ts';
 import { writeIndex } from '../images/packages.ts';
 import { run } from '../run.ts';
-import { DEBIAN_13, OFFERED, aptSource } from './debian.ts';
+import { DEBIAN_13, MIRRORED_PACKAGES, aptSource } from './debian.ts';
 import type { Kind } from './kind.ts';
 import { builtOnce, configured, server, withPackages } from './system.ts';
 
@@ -51,8 +51,8 @@ export const ubuntu: Kind = {
     return configured(build, 'ubuntu', await withPackages(build, DEBIAN_13, await server(build, DEBIAN_13), packages), FILES, SETUP);
   },
   repository: (build, system) =>
-    builtOnce(build, 'a repository of ubuntu packages', ['ubuntu', OFFERED, basename(system)], async (directory, scratch) => {
-      await downloadPackages(build.lab, DEBIAN_13, [...OFFERED, 'docker-cli'], system, directory);
+    builtOnce(build, 'a repository of ubuntu packages', ['ubuntu', MIRRORED_PACKAGES, basename(system)], async (directory, scratch) => {
+      await downloadPackages(build.lab, DEBIAN_13, [...MIRRORED_PACKAGES, 'docker-cli'], system, directory);
       await mergeDockerClient(directory, scratch);
       await writeIndex(directory);
     }),

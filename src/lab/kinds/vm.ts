@@ -1,6 +1,6 @@
 import { sh } from '../../hosts/shell/sh.ts';
 import { DEBIAN_13, debian13 } from './debian.ts';
-import type { Kind, Place } from './kind.ts';
+import type { Kind, HostAddress } from './kind.ts';
 import { configured, server, withPackages } from './system.ts';
 
 // apt takes minutes under emulation, so what a worker needs from the distribution is installed beforehand.
@@ -24,7 +24,7 @@ grep -ls 'flags=(unconfined' /etc/apparmor.d/* | grep -v '/runc$' | xargs rm
 /usr/lib/systemd/systemd-update-done`;
 
 /** systemd.network(5) */
-const network = ({ lab, host }: Place): string => `[Match]
+const network = ({ lab, host }: HostAddress): string => `[Match]
 Driver=virtio_net
 [Network]
 Address=${host.address}/${lab.prefix}

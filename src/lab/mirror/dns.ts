@@ -8,7 +8,7 @@ import { serve } from '../service.ts';
 /** Stands for a name on the internet. */
 const EXTERNAL_NAME = 'external.example.test';
 /** Hosts that boot later have a name too, up to as many as a /24 holds. */
-const MOST_HOSTS = 244;
+const MAX_HOSTS = 244;
 
 const configOf = (lab: Lab): string => join(lab.dir, 'dnsmasq.conf');
 
@@ -18,7 +18,7 @@ export const dnsService = (lab: Lab): Service => {
 };
 
 export const startDns = async (lab: Lab): Promise<void> => {
-  const count = Math.min(MOST_HOSTS, capacityOf(lab));
+  const count = Math.min(MAX_HOSTS, capacityOf(lab));
   const hosts = Array.from({ length: count }, (_, i) => hostOf(lab, i + 1));
   const lines = [
     `listen-address=${lab.gateway}`,

@@ -1,10 +1,10 @@
 import { join } from 'node:path';
 import { KplayError } from '../../model/errors.ts';
-import { isUp, requireBehind } from '../bridge.ts';
+import { isUp, requireMirrorReachable } from '../bridge.ts';
 import { registryService, startRegistry } from '../images/registry.ts';
 import type { Lab } from '../lab.ts';
 import { withLock } from '../lock.ts';
-import { requireMachine } from '../prerequisites.ts';
+import { requirePrerequisites } from '../prerequisites.ts';
 import type { Service } from '../service.ts';
 import { stopServing } from '../service.ts';
 import { contentsFor } from './contents.ts';
@@ -22,7 +22,7 @@ export const mirrorServices = (lab: Lab): readonly Service[] => [...artifactServ
 /** Builds what the cache lacks and adds it to what the mirror serves already. Returns the mirror's URL. */
 export const serveMirror = async (lab: Lab, kubernetesVersions: readonly string[], progress: (line: string) => void): Promise<string> => {
   const contents = contentsFor(kubernetesVersions);
-  await requireMachine(['nginx', 'docker-registry', 'dnsmasq', 'openssl', 'setcap', 'dpkg-deb']);
+  await requirePrerequisites(['nginx', 'docker-registry', 'dnsmasq', 'openssl', 'setcap', 'dpkg-deb']);
   await requireLab(lab);
   const images = new Map<string, IndexedImage>();
   for (const { reference, name, versions } of contents.images)
@@ -43,7 +43,7 @@ export const serveMirror = async (lab: Lab, kubernetesVersions: readonly string[
 
 const requireLab = async (lab: Lab): Promise<void> => {
   if (!(await isUp(lab))) throw new KplayError('E_LAB', 'no lab is up', { hint: 'kplay lab up 3 --bare' });
-  await requireBehind(lab);
+  await requireMirrorReachable(lab);
 };
 
 export const stopServingMirror = async (lab: Lab): Promise<void> => {

@@ -6,7 +6,7 @@ import type { ProbeKind } from '../../model/probe.ts';
 import { shellPath } from '../../hosts/shell/path.ts';
 import { type Stat, stat } from '../../hosts/probes/stat.ts';
 import { expandedGlob } from '../../hosts/shell/expand.ts';
-import { noteFolder, TEMP_PREFIX } from '../../hosts/shell/temp-files.ts';
+import { trackTempDirectory, TEMP_PREFIX } from '../../hosts/shell/temp-files.ts';
 import { raw, sh } from '../../hosts/shell/sh.ts';
 import { fnmatch } from '../../ansible/value/text/fnmatch.ts';
 import { argsOf, bool, choice, list, listOf, optional, path } from '../arguments/args.ts';
@@ -107,11 +107,11 @@ interface Plan {
   readonly changes: Changes;
 }
 
-/** The deepest folder that holds them all, with a slash at its end. */
+/** The deepest directory that holds them all, with a slash at its end. */
 const rootOf = (paths: readonly string[]): string => {
-  const folders = paths.map(one => one.slice(0, one.lastIndexOf('/') + 1).split('/'));
-  const [first = []] = folders;
-  const differs = first.findIndex((name, i) => folders.some(other => other[i] !== name));
+  const directories = paths.map(one => one.slice(0, one.lastIndexOf('/') + 1).split('/'));
+  const [first = []] = directories;
+  const differs = first.findIndex((name, i) => directories.some(other => other[i] !== name));
   return `${first.slice(0, differs < 0 ? first.length - 1 : differs).join('/')}/`;
 };
 
@@ -134,7 +134,7 @@ const script = (params: Args, { dest, root, names, targets, attributes }: Plan):
     names === undefined ? sh`cat -- ${targets[0]?.path ?? ''}` : sh`cd ${root} && set -- ${names} && ${raw(format === 'zip' ? ZIP : TAR)}`;
   return sh`command -v ${program} >/dev/null || { echo ${`there is no ${program} on the host`} >&2; exit 1; }
 dest=${dest} changed=
-${raw(noteFolder(posix.dirname(dest)))}
+${raw(trackTempDirectory(posix.dirname(dest)))}
 made=$(mktemp -d -- ${posix.dirname(dest)}/${TEMP_PREFIX}XXXXXX) || exit
 plain=$made/plain new=$made/new
 trap 'rm -rf -- "$made"' EXIT; trap 'exit 143' HUP INT TERM PIPE

@@ -4,7 +4,7 @@ import type { Controller, Fields } from '../../model/module.ts';
 import { differenceSubject, difference } from '../../hosts/probes/tree-difference.ts';
 import { literalPath } from '../../hosts/shell/path.ts';
 import { type Stat, stat } from '../../hosts/probes/stat.ts';
-import { noteFolder, TEMP_PREFIX, makeTempFolder } from '../../hosts/shell/temp-files.ts';
+import { trackTempDirectory, TEMP_PREFIX, makeTempDirectory } from '../../hosts/shell/temp-files.ts';
 import { raw, type Sh, sh } from '../../hosts/shell/sh.ts';
 import { argsOf, bool, int, list, optional, path, str } from '../arguments/args.ts';
 import {
@@ -127,7 +127,7 @@ fi
 }`;
 };
 
-/** Owner, group and mode of everything that was in the archive, and of its top folders. */
+/** Owner, group and mode of everything that was in the archive, and of its top directories. */
 const attributing = ({ owner, group, mode }: Args): string => {
   if (owner === undefined && group === undefined && mode === undefined) return '';
   const id = `${owner ?? ''}${group === undefined ? '' : `:${group}`}`;
@@ -155,13 +155,13 @@ LC_ALL=C; export LC_ALL
 fail() { echo "$1" >&2; exit 1; }
 reason() { read -r line <"$d/said"; case $line in tar:*) line=$(command -v tar)${raw('${line#tar}')} ;; esac; printf %s "$line"; }
 lacks() { fail "Failed to find handler for \"$archive\". Make sure the required command to extract the file is installed. Unable to find required $1 binary in the path."; }
-${raw(makeTempFolder('d', 'large'))}
+${raw(makeTempDirectory('d', 'large'))}
 trap 'rm -rf "$d"' EXIT; trap 'exit 143' HUP INT TERM PIPE
 dest=${dest} archive=${archive ?? ''} changed= full=
 [ -n "$archive" ] || { archive=$d/source; cat >"$archive" || fail "Source failed to transfer"; }
 ${raw(DETECT)}
 ${raw(PROGRAMS(params, dest))}
-${raw(noteFolder(dest))}
+${raw(trackTempDirectory(dest))}
 ${raw(ROOM)}
 cd "$dest" || exit
 dest=$PWD
@@ -233,8 +233,8 @@ export const unarchive = definePrepared<Seen, Ready>()({
     const stdout = printed && (source === undefined && src === undefined ? parseResponse(printed).saved : printed);
     if (stdout === undefined)
       return { changed: false, skipped: true, msg: 'remote module (unarchive) does not support check mode when using gtar' };
-    const [changed = '', handler = '', folder = '', names = ''] = stdout.toString().split('\0');
-    const resolved = `Relative destination path '${dest.path}' was resolved to absolute path '${folder}'.`;
+    const [changed = '', handler = '', directory = '', names = ''] = stdout.toString().split('\0');
+    const resolved = `Relative destination path '${dest.path}' was resolved to absolute path '${directory}'.`;
     return {
       changed: changed === '1',
       dest: dest.path,

@@ -13,11 +13,11 @@ import { classOf, converted, Mismatch, toDict } from './argument-types.ts';
  * What an argument spec has against the options that are given: the messages of Ansible's ArgumentSpecValidator
  * (module_utils/common/arg_spec.py), all of them and in its order. Values of options that are `no_log` are masked in them.
  */
-export const complaints = (spec: Dict, params: Dict): readonly string[] => new Check().all(spec, params);
+export const validationErrors = (spec: Dict, params: Dict): readonly string[] => new Check().all(spec, params);
 
 const HIDDEN = 'VALUE_SPECIFIED_IN_NO_LOG_PARAMETER';
 /** A spec as it may be told: the defaults of options that are `no_log` are secrets, too. */
-export const tellable = (spec: Dict, hidden = false): Dict =>
+export const redactedSpec = (spec: Dict, hidden = false): Dict =>
   new Map(
     [...spec].map(([name, option]): readonly [Value, Value] => {
       if (!isDict(option)) return [name, option];
@@ -25,7 +25,7 @@ export const tellable = (spec: Dict, hidden = false): Dict =>
       const told: Dict = new Map(option);
       if (isHidden && isTruthy(attribute(option, 'default'))) told.set('default', HIDDEN);
       const inner = attribute(option, 'options');
-      if (isDict(inner)) told.set('options', tellable(inner, isHidden));
+      if (isDict(inner)) told.set('options', redactedSpec(inner, isHidden));
       return [name, told];
     }),
   );

@@ -22,7 +22,7 @@ const standardName = (encoding: string): string =>
 
 const isLatin1 = (name: string): boolean => ['latin-1', 'latin1', 'iso-8859-1'].includes(name);
 
-export const knowsEncoding = (encoding: string): boolean => {
+export const isKnownEncoding = (encoding: string): boolean => {
   const name = standardName(encoding);
   try {
     return isLatin1(name) || new TextDecoder(name).encoding !== '';

@@ -10,7 +10,7 @@ import { KplayError } from '../../model/errors.ts';
 import type { Output, Step } from '../../model/module.ts';
 import { type Stat, stat } from '../../hosts/probes/stat.ts';
 import { raw, sh } from '../../hosts/shell/sh.ts';
-import { noteFolder, TEMP_PREFIX } from '../../hosts/shell/temp-files.ts';
+import { trackTempDirectory, TEMP_PREFIX } from '../../hosts/shell/temp-files.ts';
 import { argsOf, choice, str } from '../arguments/args.ts';
 import { definePrepared } from '../arguments/define.ts';
 import { curlQuote } from '../network/http.ts';
@@ -74,7 +74,7 @@ const installScript = ({ file, path }: Ready, release: ReleaseFile, digest: stri
   return sh`set -e
 umask 022
 mkdir -p -- ${parent}
-${raw(noteFolder(parent))}
+${raw(trackTempDirectory(parent))}
 work=$(mktemp -d ${parent}/"${TEMP_PREFIX}XXXXXX")
 trap 'rm -rf -- "$work"' EXIT
 trap 'exit 143' HUP INT TERM PIPE

@@ -36,14 +36,14 @@ interface Prepared {
   readonly displayText: string;
   readonly warnings: readonly string[];
 }
-/** Whether paths match `creates` and `removes`, and the folder to run in. */
+/** Whether paths match `creates` and `removes`, and the directory to run in. */
 interface Seen {
   readonly creates: boolean | undefined;
   readonly removes: boolean | undefined;
   readonly chdir: boolean | undefined;
 }
 
-/** Relative globs start in the folder that the command runs in. */
+/** Relative globs start in the directory that the command runs in. */
 const globProbe = (pattern: string | undefined, chdir: string | undefined) => {
   if (pattern === undefined) return undefined;
   const relative = chdir !== undefined && !/^[/~$]/.test(pattern);
@@ -76,7 +76,7 @@ const settings = {
   observe: ({ args: { creates, removes, chdir }, check }) => ({
     creates: globProbe(creates, chdir),
     removes: globProbe(removes, chdir),
-    // Otherwise the program itself tells. Without a folder it is the way to the host that is tried, become and all.
+    // Otherwise the program itself tells. Without a directory it is the way to the host that is tried, become and all.
     chdir:
       check || (chdir !== undefined && (creates ?? removes) !== undefined)
         ? { kind: glob, subject: `${escapeGlob(chdir ?? '')}/.` }

@@ -4,7 +4,7 @@ import { readFile } from '../../model/files/reads.ts';
 import { KplayError } from '../../model/errors.ts';
 import { glob } from '../../hosts/probes/glob.ts';
 import { escapeGlob } from '../../hosts/shell/expand.ts';
-import { noteHostFolder, TEMP_PREFIX } from '../../hosts/shell/temp-files.ts';
+import { trackHostTempDirectory, TEMP_PREFIX } from '../../hosts/shell/temp-files.ts';
 import { quote, sh } from '../../hosts/shell/sh.ts';
 import { argsOf, bool, optional, path, str } from '../arguments/args.ts';
 import { definePrepared } from '../arguments/define.ts';
@@ -38,10 +38,10 @@ const skipReason = ({ args: { creates, removes } }: Prepared, seen: Seen): strin
   return seen.removes === false ? `${removes} does not exist, matching removes option` : undefined;
 };
 
-/** Puts the script under its own name into a private folder that allows execution, in memory if possible, and removes it when it ends. */
+/** Puts the script under its own name into a private directory that allows execution, in memory if possible, and removes it when it ends. */
 const upload = (file: string): string => `kplay_place() {
   for kplay_at in /dev/shm /run "\${TMPDIR:-/tmp}" /var/tmp "$HOME"; do
-    ${noteHostFolder('$kplay_at')}
+    ${trackHostTempDirectory('$kplay_at')}
     kplay_home=$(mktemp -d "$kplay_at/${TEMP_PREFIX.text}XXXXXX") || continue
     kplay_file=$kplay_home/${quote(file)}
     # Run while it is empty: not every shell sees by itself that a file system lets nothing be executed.
@@ -86,8 +86,8 @@ export const script = definePrepared<Seen, Prepared>()({
   analyze: (ready, seen) => (skipReason(ready, seen) === undefined ? [{ key: 'script', before: null, after: ready.args.cmd! }] : []),
 
   act({ args: { chdir, executable }, file, content, argumentText }) {
-    const folder = chdir === undefined ? '' : sh`cd ${chdir} && `;
-    const line = `${folder}${executable === undefined ? '' : `${executable} `}"$0"${argumentText}`;
+    const directory = chdir === undefined ? '' : sh`cd ${chdir} && `;
+    const line = `${directory}${executable === undefined ? '' : `${executable} `}"$0"${argumentText}`;
     return [programStep(`${upload(file)}\nset -- /bin/sh -c ${quote(line)} "$kplay_file"`, content)];
   },
 

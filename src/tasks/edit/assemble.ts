@@ -53,11 +53,11 @@ interface Seen extends EditSeen {
 }
 interface Found {
   readonly files: readonly Fragment[];
-  /** What the folder is instead. */
+  /** What the directory is instead. */
   readonly wrong?: string;
 }
 
-/** The files right in a folder of the host. */
+/** The files right in a directory of the host. */
 const fragmentsOf: ProbeKind<Found> = {
   name: 'fragments',
   looksAt: 'host',
@@ -94,12 +94,12 @@ ${subjects.map(subject => `look ${shellPath(subject).text}`).join('\n')}`,
 };
 
 const localFragments = async ({ src, decrypt }: Args, controller: Controller): Promise<readonly Fragment[]> => {
-  const folder = controller.find(src, 'files');
-  if (!isFolder(folder)) throw new KplayError('E_FILE', `Source (${folder}) is not a directory`);
-  const names = readdirSync(folder).filter(name => fileAt(join(folder, name))?.isFile() === true);
+  const directory = controller.find(src, 'files');
+  if (!isFolder(directory)) throw new KplayError('E_FILE', `Source (${directory}) is not a directory`);
+  const names = readdirSync(directory).filter(name => fileAt(join(directory, name))?.isFile() === true);
   const fragments: Fragment[] = [];
   for (const name of names) {
-    const { input } = await readSource(join(folder, name), controller, decrypt);
+    const { input } = await readSource(join(directory, name), controller, decrypt);
     fragments.push({
       name,
       bytes: input instanceof Uint8Array ? input : Buffer.concat(await Array.fromAsync(input.open(), chunk => Buffer.from(chunk))),

@@ -4,7 +4,7 @@ import { posix } from 'node:path';
 import { KplayError } from '../../model/errors.ts';
 import type { Fields, Input, Output, Step } from '../../model/module.ts';
 import type { Node } from '../../hosts/probes/stat.ts';
-import { noteFolder, TEMP_PREFIX } from '../../hosts/shell/temp-files.ts';
+import { trackTempDirectory, TEMP_PREFIX } from '../../hosts/shell/temp-files.ts';
 import { EXEC_IN_SESSION } from '../../hosts/shell/session.ts';
 import { quote, raw, type Sh, sh } from '../../hosts/shell/sh.ts';
 import { statCommand, printNode, type ResolvedAttributes, applyAttributes } from './attributes.ts';
@@ -42,7 +42,7 @@ export interface AtomicWrite {
 
 /**
  * Replaces a file in one rename. If the content does not arrive completely (full disk, broken connection), the old file stays. At no time can anybody read
- * the new file who may not read it in the end. It is written through the descriptor that created it, so that the folder's owner cannot swap it before.
+ * the new file who may not read it in the end. It is written through the descriptor that created it, so that the directory's owner cannot swap it before.
  * Prints the backup's path.
  */
 export const atomicWrite = (file: AtomicWrite): Step => {
@@ -62,7 +62,7 @@ dest=${path}
 ${raw(file.unsafeWrites === true ? sh`at=${posix.dirname(path)}; [ -w "$at" ] || at=/tmp` : '')}
 trap '[ ! -e "$made" ] || rm -rf -- "$made"' EXIT
 trap 'exit 143' HUP INT TERM PIPE
-${raw(noteFolder(posix.dirname(path)))}
+${raw(trackTempDirectory(posix.dirname(path)))}
 ${raw(file.partial ? file.partial.openScript(stagePrivate(folder, path)) : STAGING[staging](folder, path, made))}
 ${raw(short === undefined ? copyContent(file) : sh`printf '%s' ${short} >&3 || ${raw(WRITE_FAILED)}`)}
 exec 3>&-
@@ -116,7 +116,7 @@ const stagingOf = (file: AtomicWrite, bits: number): keyof typeof STAGING => {
   return oldFile && !keepsAllAttributes(file, bits) ? 'folder' : 'private';
 };
 
-/** The permissions to create the file with, if these can be the final ones. A default ACL of the folder may still change them. */
+/** The permissions to create the file with, if these can be the final ones. A default ACL of the directory may still change them. */
 const creationMode = ({ oldFile, attributes }: AtomicWrite, bits: number, staging: keyof typeof STAGING): number | undefined => {
   // A new file cannot be executable, and what has arrived is read again.
   if (oldFile !== undefined || staging === 'folder' || (bits & ~0o266) !== 0o400) return undefined;
@@ -125,26 +125,26 @@ const creationMode = ({ oldFile, attributes }: AtomicWrite, bits: number, stagin
 };
 const PRIVATE = 0o600;
 
-/** In the file's folder, or with `unsafeWrites` elsewhere where nothing can be made there; under a random name, for which no program must run. */
+/** In the file's directory, or with `unsafeWrites` elsewhere where nothing can be made there; under a random name, for which no program must run. */
 const stageReadable = (folder: string | Sh): string => sh`new=${folder}/${TEMP_PREFIX}${randomBytes(12).toString('hex')}
 made=$new
 set -C; exec 3>"$new"; set +C`;
-/** In a new folder that only its owner can enter. */
-const stageInFolder = (folder: string | Sh, path: string): string => sh`made=$(mktemp -d -- ${folder}/${TEMP_PREFIX}XXXXXX)
+/** In a new directory that only its owner can enter. */
+const stageInDirectory = (folder: string | Sh, path: string): string => sh`made=$(mktemp -d -- ${folder}/${TEMP_PREFIX}XXXXXX)
 dir=$made new=$made/new${posix.extname(path)}
 set -C; exec 3>"$new"; set +C`;
-/** With these permissions from the start. If a default ACL or a file system without permissions gives it others, a private folder is used instead. */
+/** With these permissions from the start. If a default ACL or a file system without permissions gives it others, a private directory is used instead. */
 const stagePrivate = (folder: string | Sh, path: string, bits = PRIVATE): string => sh`${raw(stageReadable(folder))}
 if [ "$(stat -Lc %a /proc/self/fd/3 2>/dev/null)" != ${bits.toString(8)} ]; then
 exec 3>&-
 rm -f -- "$new"
 umask 077
-${raw(stageInFolder(folder, path))}
+${raw(stageInDirectory(folder, path))}
 ${raw(applyAttributes(raw('"$new"'), { bits }))}
 fi`;
-const STAGING = { readable: stageReadable, private: stagePrivate, folder: stageInFolder };
+const STAGING = { readable: stageReadable, private: stagePrivate, folder: stageInDirectory };
 
-/** Sets the permissions if a default ACL of the folder has changed them (until then that ACL applies). Names and times make stat(1) a third slower. */
+/** Sets the permissions if a default ACL of the directory has changed them (until then that ACL applies). Names and times make stat(1) a third slower. */
 const settleNewFile = (path: string, bits: number, printsNode: boolean): string => {
   const look = raw(printsNode ? statCommand(path) : sh`stat -c '%f ' -- ${path}`);
   return sh`about=$(${look})

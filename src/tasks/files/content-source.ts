@@ -108,21 +108,21 @@ const digestsOf = async (path: string): Promise<Pick<ContentSource, 'sha256' | '
   return { sha256, sha1, md5 };
 };
 
-/** The content of a folder on the controller, as relative paths. Symlinks are replaced by what they point to, unless `follow` is false. */
+/** The content of a directory on the controller, as relative paths. Symlinks are replaced by what they point to, unless `follow` is false. */
 interface ControllerTree {
   readonly files: readonly { readonly from: string; readonly to: string }[];
   readonly directories: readonly string[];
   readonly links: readonly { readonly target: string; readonly to: string }[];
 }
 
-/** Everything below `root`, sorted by name, what is right in a folder before what is below it. A symlink to one of its own parent folders stays a symlink. */
+/** Everything below `root`, sorted by name, what is right in a directory before what is below it. A symlink to one of its own parent directories stays a symlink. */
 export const walkTree = async (root: string, follow = true): Promise<ControllerTree> => {
   const tree = { files: [] as { from: string; to: string }[], directories: [] as string[], links: [] as { target: string; to: string }[] };
-  const into = async (folder: string, prefix: string, parents: readonly string[]): Promise<void> => {
-    const entries = await readdir(folder, { withFileTypes: true });
+  const into = async (directory: string, prefix: string, parents: readonly string[]): Promise<void> => {
+    const entries = await readdir(directory, { withFileTypes: true });
     entries.sort((a, b) => Number(a.isDirectory()) - Number(b.isDirectory()) || (a.name < b.name ? -1 : 1));
     for (const entry of entries) {
-      const [from, to] = [join(folder, entry.name), prefix + entry.name];
+      const [from, to] = [join(directory, entry.name), prefix + entry.name];
       const link = entry.isSymbolicLink();
       const real = link ? await realpath(from).catch(() => undefined) : from;
       const what = link ? real !== undefined && (await stat(real)) : entry;

@@ -99,9 +99,9 @@ export const fetch = defineAction({
     });
     const source = at.path;
     const GONE = 'the remote file does not exist, not transferring, ignored';
-    const FOLDER = 'remote file is a directory, fetch cannot work on directories';
+    const DIRECTORY = 'remote file is a directory, fetch cannot work on directories';
     if (at.target === undefined) return missing(params, source, GONE, GONE);
-    if (at.target.type === 'directory') return missing(params, source, FOLDER, `${FOLDER}, not transferring, ignored`);
+    if (at.target.type === 'directory') return missing(params, source, DIRECTORY, `${DIRECTORY}, not transferring, ignored`);
     if (digest === undefined) return missing(params, source, `file is not readable: ${source}`, `file is not readable: ${source}`);
 
     checkLimit('E_LIMIT', 'transfer', `the size of ${source}`, at.target.sizeBytes);

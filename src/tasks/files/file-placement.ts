@@ -124,12 +124,12 @@ const checkParent = (
   { unsafe_writes }: PlacementOptions,
   fields: Fields,
 ): void => {
-  const folder = posix.dirname(path);
+  const directory = posix.dirname(path);
   if (parent === undefined && directories === undefined)
-    throw new KplayError('E_STATE', `Destination directory ${folder} does not exist`, { fields });
-  // A followed link's own folder was looked at, not its target's.
+    throw new KplayError('E_STATE', `Destination directory ${directory} does not exist`, { fields });
+  // A followed link's own directory was looked at, not its target's.
   if (parent && !parent.write && !unsafe_writes && node?.type !== 'link')
-    throw new KplayError('E_STATE', `Destination ${folder} not writable`, { fields });
+    throw new KplayError('E_STATE', `Destination ${directory} not writable`, { fields });
 };
 
 const contentChange = (source: FilePlacement['source'], digest: string | undefined, text: string | undefined): Change =>
@@ -151,11 +151,14 @@ export const placementSteps = (
   const { path, node, oldFile, bits, rewrite, attributes, umask } = planned;
   if (!rewrite)
     return [{ script: ['set -e', updateAttributes(path, attributes), options.reports ? printNode(path) : ''].join('\n'), writes: [path] }];
-  const folder = posix.dirname(path);
+  const directory = posix.dirname(path);
   const parents =
     directories === undefined
       ? ''
-      : makeDirectories(folder, resolveAttributes(directories, ids, newNode('directory', umask), umask, pathFields(folder, undefined)));
+      : makeDirectories(
+          directory,
+          resolveAttributes(directories, ids, newNode('directory', umask), umask, pathFields(directory, undefined)),
+        );
   const [first, ...rest] = resumableWrite({
     path,
     from: source.input,

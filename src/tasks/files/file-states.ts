@@ -105,7 +105,7 @@ const errorFieldsOf = ({ path, node, target }: Stat): Fields => pathFields(path,
 
 const stateChange = (before: PathState, after: string): Change => ({ key: 'state', before, after });
 
-/** What goes with a folder, where a diff is asked for. */
+/** What goes with a directory, where a diff is asked for. */
 const contentOf = (below: Tree): Change => {
   const [directories, files] = [true, false].map(isFolder =>
     below.entries.filter(({ node }) => (node.type === 'directory') === isFolder).map(({ path }) => path),

@@ -11,7 +11,7 @@ import { accountProbes, attributeArgs, nodeFields, printedNode } from './attribu
 import { defineModule } from '../arguments/define.ts';
 import { writesPathIn } from '../arguments/writes.ts';
 import { type FileSeen, planState, type StatePlan } from './file-states.ts';
-import { type FutureOwners, futureOwnerProbes, ownerWarnings, warning } from './missing-owners.ts';
+import { type MissingOwners, missingOwnerProbes, ownerWarnings, warning } from './missing-owners.ts';
 import { foreseeState } from './foresight.ts';
 import { stateStep } from './state-step.ts';
 import { parseTimestamp, timestampProbe } from './timestamps.ts';
@@ -48,12 +48,12 @@ const timesOf = ({ state, ...times }: Args) => {
 /** What a link's `src` names: relative to the link's directory for symlinks, to the working directory for hard links. */
 const sourceSubject = ({ path: at, src, state }: Args): string | undefined => {
   if (src === undefined || state !== 'link' || /^[/~$]/.test(src)) return src;
-  const folder = posix.dirname(at);
-  return folder === '/' ? `/${src}` : joinLiteral(folder, `/${src}`);
+  const directory = posix.dirname(at);
+  return directory === '/' ? `/${src}` : joinLiteral(directory, `/${src}`);
 };
 
 interface Seen extends FileSeen {
-  readonly owners?: FutureOwners | undefined;
+  readonly owners?: MissingOwners | undefined;
   readonly bytes?: Buffer | undefined;
 }
 /** Ansible looks for a NUL in the first bytes. */
@@ -91,7 +91,7 @@ export const file = defineModule<Seen, StatePlan>()({
       empty: params.state === 'link' && params.force ? { kind: empty, subject: params.path } : undefined,
       mtime: timestampProbe(mtime),
       atime: timestampProbe(atime),
-      owners: params.state === 'absent' ? undefined : futureOwnerProbes(params, mode),
+      owners: params.state === 'absent' ? undefined : missingOwnerProbes(params, mode),
       bytes: params._diff_peek === undefined ? undefined : { kind: content, subject: params.path },
       below: params.recurse || tellsTree ? { kind: tree, subject: treeSubject(params.path, params.follow ? 'F' : 'P') } : undefined,
     };

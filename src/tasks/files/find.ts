@@ -12,7 +12,7 @@ import { treeSubject, type Entry, type Tree, tree } from '../../hosts/probes/tre
 import { fnmatch } from '../../ansible/value/text/fnmatch.ts';
 import { linesWithEnds } from '../../ansible/value/text/lines.ts';
 import { pythonRegex } from '../../ansible/value/text/python-regex.ts';
-import { decodeText, knowsEncoding } from '../arguments/encoding.ts';
+import { decodeText, isKnownEncoding } from '../arguments/encoding.ts';
 import { argsOf, bool, choice, int, list, listOf, mode, optional, path, str } from '../arguments/args.ts';
 import { defineAction } from '../arguments/define.ts';
 import { permissions } from '../arguments/mode.ts';
@@ -75,18 +75,18 @@ const modeTest = ({ mode: wanted = '', exact_mode }: Args): ((node: Node) => boo
 
 /** Entries in the order of Python's os.walk: of each directory what is no directory, then directories, then what is in those. */
 const inWalkOrder = (entries: readonly Entry[]): readonly (readonly Entry[])[] => {
-  const folders = Map.groupBy(entries, entry => dirname(entry.path));
+  const directories = Map.groupBy(entries, entry => dirname(entry.path));
   const inOrder: (readonly Entry[])[] = [];
   const visit = (folder: readonly Entry[]): void => {
-    const isFolder = ({ path: at, node }: Entry): boolean => node.type === 'directory' || folders.has(at);
+    const isFolder = ({ path: at, node }: Entry): boolean => node.type === 'directory' || directories.has(at);
     const inner = folder.filter(isFolder);
     inOrder.push([...folder.filter(entry => !isFolder(entry)), ...inner]);
     for (const { path: at } of inner) {
-      const next = folders.get(at);
+      const next = directories.get(at);
       if (next) visit(next);
     }
   };
-  const [top] = folders.values();
+  const [top] = directories.values();
   if (top) visit(top);
   return inOrder;
 };
@@ -118,7 +118,7 @@ const metadataTest = (params: Args, now: number): ((entry: Entry) => boolean) =>
 
 /** Why it cannot be told, where the file is in another encoding. */
 const contentMatches = ({ contains = '', read_whole_file, encoding }: Args, at: string, bytes: Buffer): boolean | string => {
-  if (!knowsEncoding(encoding ?? 'utf-8')) return `unknown encoding: ${encoding}`;
+  if (!isKnownEncoding(encoding ?? 'utf-8')) return `unknown encoding: ${encoding}`;
   const text = decodeText(bytes, encoding ?? 'utf-8');
   const name = encoding ?? 'None (default determined by the Python built-in function "open")';
   if (text === undefined) return `Failed to read the file ${at} due to an encoding error. current encoding: ${name}`;
@@ -127,8 +127,8 @@ const contentMatches = ({ contains = '', read_whole_file, encoding }: Args, at: 
   return linesWithEnds(text).some(line => pattern.exec(line)?.index === 0);
 };
 
-/** Folders that the user of the task may not list, with what Python says of each. */
-const closedFolders = async (
+/** Directories that the user of the task may not list, with what Python says of each. */
+const closedDirectories = async (
   { recurse }: Args,
   deepest: number,
   entries: readonly Entry[],
@@ -145,7 +145,7 @@ const closedFolders = async (
 const looks = <Seen>(entries: readonly Entry[], kind: Probe<Seen>['kind']): readonly Probe<Seen>[] =>
   entries.map(({ path: at }) => ({ kind, subject: literalPath(at) }));
 
-/** Folder by folder until the limit. A folder just below the depth is still counted, as in Ansible. */
+/** Directory by directory until the limit. A directory just below the depth is still counted, as in Ansible. */
 const searchOne = async (
   params: Args,
   root: string,
@@ -160,7 +160,7 @@ const searchOne = async (
   const inside = params.contains !== undefined && params.file_type === 'file';
   const contents = inside ? await context.observe<readonly (Buffer | undefined)[]>(looks(wanted, content)) : [];
   const texts = new Map(wanted.map((entry, i) => [entry, contents[i] ?? Buffer.alloc(0)]));
-  const closed = await closedFolders(params, deepest, entries, context);
+  const closed = await closedDirectories(params, deepest, entries, context);
   const found: Entry[] = [];
   let examined = 0;
   for (const folder of inWalkOrder(entries)) {

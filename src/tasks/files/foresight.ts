@@ -35,17 +35,17 @@ const nodeAfter = (type: 'file' | 'directory', { node, attributes, umask }: Made
 const accessTo = ({ type, bits }: Node): Access => ({ read: true, write: true, execute: type === 'directory' || (bits & 0o111) !== 0 });
 const NO_ACCESS: Access = { read: false, write: false, execute: false };
 
-/** A subject of probes, or a folder that is written with a slash at its end, as a path to compare. */
+/** A subject of probes, or a directory that is written with a slash at its end, as a path to compare. */
 const plain = (path: string): string => path.replace('\0', '').replace(/(?<=.)\/+$/, '');
-const isBelow = (path: string, folder: string): boolean => path.startsWith(`${folder}/`);
+const isBelow = (path: string, directory: string): boolean => path.startsWith(`${directory}/`);
 
-/** The node is there, and so are the folders above it. */
+/** The node is there, and so are the directories above it. */
 const placed = (path: string, node: Node, at: Stat): Stat => {
   const seen = plain(at.path);
-  const folder = dirname(seen);
+  const directory = dirname(seen);
   const above = { ...node, type: 'directory' } as const;
   const here = seen === path ? node : at.node === undefined && isBelow(path, seen) ? above : undefined;
-  const around = folder === path ? node : at.parent === undefined && isBelow(path, folder) ? above : undefined;
+  const around = directory === path ? node : at.parent === undefined && isBelow(path, directory) ? above : undefined;
   if (here === undefined && around === undefined) return at;
   return { ...at, ...(here && { node: here, target: here, access: accessTo(here) }), ...(around && { parent: accessTo(around) }) };
 };

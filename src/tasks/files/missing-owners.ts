@@ -5,16 +5,16 @@ import { groupId, userId } from '../../hosts/probes/account.ts';
 import type { Attributes } from './attributes.ts';
 
 /** In check mode an owner who is not there may be one whom an earlier task would make: the file module warns of it. */
-export interface FutureOwners {
+export interface MissingOwners {
   readonly user: number | undefined;
   readonly group: number | undefined;
 }
 const idOf = (kind: typeof userId, name: string | undefined): Probe<number | undefined> | undefined =>
   name === undefined ? undefined : { kind, subject: name };
-export const futureOwnerProbes = ({ owner, group }: Attributes, { check }: Mode) =>
+export const missingOwnerProbes = ({ owner, group }: Attributes, { check }: Mode) =>
   check ? { user: idOf(userId, owner), group: idOf(groupId, group) } : undefined;
 
-export const ownerWarnings = ({ owner, group }: Attributes, seen: FutureOwners | undefined): readonly string[] => {
+export const ownerWarnings = ({ owner, group }: Attributes, seen: MissingOwners | undefined): readonly string[] => {
   if (seen === undefined) return [];
   const said = (what: string, number: string, name: string): string =>
     `failed to look up ${what} ${/^\d+$/.test(name) ? `with ${number} ` : ''}${name}. Create ${what} up to this point in real play`;

@@ -1,7 +1,7 @@
 import { createHash, randomBytes } from 'node:crypto';
 import { posix } from 'node:path';
 import type { Input, Output } from '../../model/module.ts';
-import { noteFolderAs, noteName, TEMP_PREFIX } from '../../hosts/shell/temp-files.ts';
+import { trackTempDirectoryAs, tempMarkerName, TEMP_PREFIX } from '../../hosts/shell/temp-files.ts';
 import { raw, sh } from '../../hosts/shell/sh.ts';
 
 /** How long a partial upload is kept for a run that sends the rest. */
@@ -12,7 +12,7 @@ const KEPT_SECONDS = 86_400;
  * while nobody writes to it: a run that resumes it renames it first.
  */
 export class PartialUpload {
-  readonly #folder: string;
+  readonly #directory: string;
   readonly #sizeBytes: number;
   /** Identify the file by its name and the digest of its content. */
   readonly #name: string;
@@ -21,7 +21,7 @@ export class PartialUpload {
   readonly #uploadId = randomBytes(12).toString('hex');
 
   constructor(path: string, sha256: string, sizeBytes: number) {
-    this.#folder = posix.dirname(path);
+    this.#directory = posix.dirname(path);
     this.#name = createHash('sha256').update(posix.basename(path)).digest('hex').slice(0, 12);
     this.#sha = sha256.slice(0, 16);
     this.#sizeBytes = sizeBytes;
@@ -40,7 +40,7 @@ case $old in
 *) rm -f -- "$old" ;;
 esac
 till=${raw('${old%.part.*}')}
-[ -z "$_kf" ] || rm -f -- "${raw('${_kf%/*}/.kplay.${till##*.}')}.part."${noteName(this.#folder)}
+[ -z "$_kf" ] || rm -f -- "${raw('${_kf%/*}/.kplay.${till##*.}')}.part."${tempMarkerName(this.#directory)}
 done
 [ -e "$new" ] || exit 0
 if [ "$(stat -c '%f %u %h' -- "$new")" = "8180 $(id -u) 1" ] && [ "$(stat -c %s -- "$new")" -le ${this.#sizeBytes} ]; then
@@ -52,7 +52,7 @@ fi`;
 
   /** A script that opens the partial upload as `$new`, on descriptor 3, to append to it. If there is none, `otherwise` creates a new file. */
   openScript(otherwise: string): string {
-    return sh`new=${this.#folder}/${TEMP_PREFIX}${this.#uploadId}
+    return sh`new=${this.#directory}/${TEMP_PREFIX}${this.#uploadId}
 if [ -e "$new" ]; then
 made=$new
 exec 3>>"$new"
@@ -66,7 +66,7 @@ fi`;
     return sh`${raw(this.#definePrivate())}
 if [ "$arrived" -lt ${this.#sizeBytes} ] && is_private; then
 till=$(($(date +%s) + ${KEPT_SECONDS}))
-${raw(noteFolderAs('${_kf%/*}/.kplay.$till.part.', this.#folder))}
+${raw(trackTempDirectoryAs('${_kf%/*}/.kplay.$till.part.', this.#directory))}
 mv -f -- "$new" "$dir/.kplay.$till.part."${this.#name}.${this.#sha}
 fi`;
   }
@@ -78,11 +78,11 @@ fi`;
   }
 
   /**
-   * The shell function `is_private`: only root and the present user can put something else in the folder, or move a folder on the way there. Anywhere
+   * The shell function `is_private`: only root and the present user can put something else in the directory, or move a directory on the way there. Anywhere
    * else nothing is kept.
    */
   #definePrivate(): string {
-    return sh`dir=${this.#folder}
+    return sh`dir=${this.#directory}
 is_private() {
 at=$(cd -P -- "$dir" 2>/dev/null && pwd -P) || return 1
 last=$at mine=$(id -u)

@@ -2,7 +2,7 @@ import { hash } from 'node:crypto';
 import { posix } from 'node:path';
 import { CONFLICT_MESSAGE, CONFLICT_STATUS } from '../../hosts/shell/conflict.ts';
 import type { Step } from '../../model/module.ts';
-import type { FolderFile } from '../../hosts/probes/directory-files.ts';
+import type { DirectoryFile } from '../../hosts/probes/directory-files.ts';
 import type { Node, Stat } from '../../hosts/probes/stat.ts';
 import { raw, sh } from '../../hosts/shell/sh.ts';
 
@@ -58,7 +58,7 @@ export const unchangedNode = (at: Stat, contentTest: string): Precondition => {
 export const unchangedFile = (at: Stat, bytes: Uint8Array | undefined): Precondition => unchangedNode(at, stillHolds(at.path, bytes).test);
 
 /** The same for a file of the probe `folderFiles`, which drops NUL bytes. */
-export const unchangedFolderFile = ({ path, realPath, node, sha256 }: FolderFile): Precondition => {
+export const unchangedDirectoryFile = ({ path, realPath, node, sha256 }: DirectoryFile): Precondition => {
   const resolves = path === realPath ? sh`! [ -L ${path} ]` : sh`[ ${path} -ef ${realPath} ]`;
   return allOf(path, resolves, hasAttributes(path, node), printsDigest(sh`tr -d '\000' <${path}`, sha256));
 };

@@ -4,7 +4,7 @@ import type { Probes } from '../../model/probe.ts';
 import { differenceSubject, type Difference, difference } from '../../hosts/probes/tree-difference.ts';
 import { joinLiteral } from '../../hosts/shell/path.ts';
 import { type Node, type Stat, stat } from '../../hosts/probes/stat.ts';
-import { noteFolder, TEMP_PREFIX } from '../../hosts/shell/temp-files.ts';
+import { trackTempDirectory, TEMP_PREFIX } from '../../hosts/shell/temp-files.ts';
 import { sh } from '../../hosts/shell/sh.ts';
 import {
   attributeChanges,
@@ -102,7 +102,7 @@ export const planTreeCopy = (copy: TreeCopy, { from, tree, ...ids }: TreeCopySee
 const owned = ({ owner, group }: TreeCopy, type: Difference['type']): string => (type === 'owner' ? `${owner ?? ''}:${group ?? ''}` : type);
 
 /**
- * `place BITS PATH` and `link PATH` copy from $s to a folder beside $d, which `enter N PATH` empties into it once everything is there: a disk that is too full
+ * `place BITS PATH` and `link PATH` copy from $s to a directory beside $d, which `enter N PATH` empties into it once everything is there: a disk that is too full
  * changes nothing. Nothing is more readable than it will be.
  */
 const PROGRAM = `umask 077
@@ -113,25 +113,25 @@ enter() { mv -fT -- "$new/$1" "$d$2" 2>/dev/null || { rm -f -- "$d$2"; mv -f -- 
 const octal = (bits: number): string => bits.toString(8).padStart(5, '0');
 
 export const treeCopySteps = ({ src, dest, into, bits, differences, attributes }: TreePlan): readonly Step[] => {
-  const folders = differences.filter(({ type }) => type === 'directory');
+  const directories = differences.filter(({ type }) => type === 'directory');
   const files = differences.filter(({ type }) => type === 'file' || type === 'link');
   const lines = [
     'set -e',
     sh`s=${src} d=${into}`,
     's=${s%/}/ d=${d%/}/ new= whole=',
-    // The temporary folder is empty unless something failed.
-    sh`undo() { cd "$d" || return; rm -rf -- "$new"; for made in ${folders.map(({ path }) => path).toReversed()} ${bits === undefined ? [] : [into]}; do rmdir -- "$made"; done; }`,
+    // The temporary directory is empty unless something failed.
+    sh`undo() { cd "$d" || return; rm -rf -- "$new"; for made in ${directories.map(({ path }) => path).toReversed()} ${bits === undefined ? [] : [into]}; do rmdir -- "$made"; done; }`,
     'trap \'[ "$whole" ] || undo 2>/dev/null\' EXIT',
     "trap 'exit 143' HUP INT TERM PIPE",
     'mkdir -p -- "$d"',
-    noteFolder(into),
+    trackTempDirectory(into),
     PROGRAM,
-    ...folders.map(({ path }) => sh`mkdir -p -- "$d"${path}`),
+    ...directories.map(({ path }) => sh`mkdir -p -- "$d"${path}`),
     ...files.map(({ type, path, bits: own }) => (type === 'link' ? sh`link ${path}` : sh`place ${octal(own)} ${path}`)),
     ...files.map(({ path }, i) => sh`enter ${i + 1} ${path}`),
     'rmdir -- "$new"; whole=1',
     // Deepest first: a new mode may close a directory to us.
-    ...folders.toReversed().map(folder => sh`chmod -- ${octal(folder.bits)} "$d"${folder.path}`),
+    ...directories.toReversed().map(directory => sh`chmod -- ${octal(directory.bits)} "$d"${directory.path}`),
     bits === undefined ? '' : sh`chmod -- ${octal(bits)} "$d"`,
     attributes.uid === undefined ? '' : sh`chown -R -h -- ${attributes.uid} "$d"`,
     attributes.gid === undefined ? '' : sh`chgrp -R -h -- ${attributes.gid} "$d"`,

@@ -2,7 +2,7 @@ import { posix } from 'node:path';
 import { KplayError } from '../../model/errors.ts';
 import type { Output, Step } from '../../model/module.ts';
 import { raw, sh } from '../../hosts/shell/sh.ts';
-import { noteFolder, TEMP_PREFIX } from '../../hosts/shell/temp-files.ts';
+import { trackTempDirectory, TEMP_PREFIX } from '../../hosts/shell/temp-files.ts';
 import { applyAttributes, makeDirectories, printNode, updateAttributes } from './attributes.ts';
 import type { StatePlan } from './file-states.ts';
 import { applyToAll } from './recurse.ts';
@@ -47,7 +47,7 @@ const make = ({ make: what, path, source, from = source ?? '', node, attributes 
   if (node === undefined) return sh`${raw(ln)} -- ${from} ${path}`;
   // The new link is made beside the old one and renamed over it. Without -T, mv would move it into a directory that the old link points to.
   return sh`${raw(node.type === 'directory' ? sh`rmdir -- ${path}` : '')}
-${raw(noteFolder(posix.dirname(path)))}
+${raw(trackTempDirectory(posix.dirname(path)))}
 tmp=$(mktemp -d -- ${posix.dirname(path)}/${TEMP_PREFIX}XXXXXX)
 trap 'rm -rf -- "$tmp"' EXIT; trap 'exit 143' HUP INT TERM PIPE
 ${raw(ln)} -- ${from} "$tmp/new"

@@ -26,10 +26,10 @@ export const tempfile = defineModule<undefined>()({
   analyze: ({ state: after }) => [{ key: 'state', before: 'absent', after }],
 
   // busybox' mktemp knows no suffix, so it only makes up the letters; mkdir and a shell that does not clobber refuse a name that is taken.
-  act: ({ state, path: folder, prefix, suffix }) => [
+  act: ({ state, path: directory, prefix, suffix }) => [
     {
       script: sh`umask 077; set -C
-in=${folder === undefined ? raw('"${TMPDIR:-/tmp}"') : shellPath(folder)}
+in=${directory === undefined ? raw('"${TMPDIR:-/tmp}"') : shellPath(directory)}
 case $in in /*) ;; *) in=$PWD/$in ;; esac
 until name=${raw('${in%/}')}/${prefix}$(mktemp -u XXXXXXXX)${suffix}; ${raw(state === 'file' ? '(: >"$name") 2>/dev/null' : 'mkdir -- "$name" 2>/dev/null')}; do
 [ -e "$name" ] || [ -L "$name" ] || { printf %s "$name"; exec mkdir -- "$name" </dev/null; }

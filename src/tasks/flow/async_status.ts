@@ -15,8 +15,8 @@ export const asyncStatus = defineAction({
   summary: 'See how a job is that `async` with `poll: 0` left to go on by itself.',
   args,
   async run({ jid, mode }, context) {
-    const folder = context.variable('ansible_async_dir') ?? '~/.ansible_async';
-    const about = { ansible_job_id: jid, started: 1, results_file: `${String(folder)}/${jid}` };
+    const directory = context.variable('ansible_async_dir') ?? '~/.ansible_async';
+    const about = { ansible_job_id: jid, started: 1, results_file: `${String(directory)}/${jid}` };
     const told = (result: Fields): Fields => ({ stdout: '', stderr: '', stdout_lines: [], stderr_lines: [], ...result });
     try {
       const state = await context.job(jid, mode);

@@ -54,7 +54,7 @@ export const includeVars = defineAction({
 });
 
 const filesOf = (params: Args, context: ActionContext): readonly string[] => {
-  if (params.dir !== undefined) return filesIn(folderOf(params.dir, context), params);
+  if (params.dir !== undefined) return filesIn(directoryOf(params.dir, context), params);
   // Free-form text may be folded, with a line break at its end.
   const name = (params.file ?? '').replace(/\n+$/, '');
   if (name === '') throw new Refused('Could not find file on the Ansible Controller.');
@@ -72,8 +72,8 @@ const read = (file: string, done: string[], context: ActionContext): Fields => {
   return vars;
 };
 
-/** A role's folders are below its `vars`. */
-const folderOf = (dir: string, context: ActionContext): string => {
+/** A role's directories are below its `vars`. */
+const directoryOf = (dir: string, context: ActionContext): string => {
   const role = context.variable('role_path');
   const path = typeof role === 'string' ? resolve(role, dir.split('/')[0] === 'vars' ? '' : 'vars', dir) : whereFound(dir, context);
   const node = fileAt(path);
@@ -93,23 +93,23 @@ const whereFound = (dir: string, context: ActionContext): string => {
 const filesIn = (dir: string, params: Args): readonly string[] => {
   const matching = params.files_matching === undefined ? undefined : pattern(params.files_matching);
   const ignored = params.ignore_files.map(name => pattern(`${name}$`));
-  const names = (folder: string): readonly string[] => readdirSync(folder).toSorted();
-  const folders = (folder: string): readonly string[] => [
-    folder,
-    ...names(folder)
-      .map(name => join(folder, name))
+  const names = (directory: string): readonly string[] => readdirSync(directory).toSorted();
+  const directories = (directory: string): readonly string[] => [
+    directory,
+    ...names(directory)
+      .map(name => join(directory, name))
       .filter(isFolder)
-      .flatMap(folders),
+      .flatMap(directories),
   ];
-  const isNear = (folder: string): boolean =>
-    params.depth === 0 || relative(dir, folder).split('/').filter(Boolean).length + 1 <= params.depth;
-  return folders(dir)
+  const isNear = (directory: string): boolean =>
+    params.depth === 0 || relative(dir, directory).split('/').filter(Boolean).length + 1 <= params.depth;
+  return directories(dir)
     .toSorted()
     .filter(isNear)
-    .flatMap(folder =>
-      names(folder)
+    .flatMap(directory =>
+      names(directory)
         .filter(name => (matching?.test(name) ?? true) && !ignored.some(each => each.test(name)))
-        .map(name => join(folder, name))
+        .map(name => join(directory, name))
         .filter(path => !isFolder(path) && isVarsFile(path, params)),
     );
 };

@@ -5,7 +5,7 @@ import { toPlain } from '../../ansible/value/plain.ts';
 import { str } from '../../ansible/value/repr.ts';
 import type { Dict, Value } from '../../ansible/value/value.ts';
 import { any, argsOf } from '../arguments/args.ts';
-import { complaints, tellable } from '../arguments/argument-spec.ts';
+import { validationErrors, redactedSpec } from '../arguments/argument-spec.ts';
 import { classOf } from '../arguments/argument-types.ts';
 import { defineAction } from '../arguments/define.ts';
 
@@ -33,13 +33,13 @@ export const validateArgumentSpec = defineAction({
       if (variable !== undefined) all.set(name, variable);
     }
     for (const [name, item] of provided) all.set(name, item);
-    const errors = complaints(spec, all);
+    const errors = validationErrors(spec, all);
     if (errors.length === 0) return { changed: false, msg: 'The arg spec validation passed', validate_args_context };
     return {
       failed: true,
       msg: `Validation of arguments failed:\n${errors.join('\n')}`,
       argument_errors: errors,
-      argument_spec_data: toPlain(tellable(spec)),
+      argument_spec_data: toPlain(redactedSpec(spec)),
       validate_args_context,
     };
   },

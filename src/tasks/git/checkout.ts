@@ -7,7 +7,7 @@ import { gitError } from './git-error.ts';
 import { reachRemote, type Remote } from './remote.ts';
 
 /** What is asked about a checkout; as JSON it is the subject of the probe. */
-export interface CheckoutQuestion extends Remote {
+export interface CheckoutQuery extends Remote {
   readonly dest?: string | undefined;
   readonly remote: string;
   readonly version: string;
@@ -25,13 +25,13 @@ export interface CheckoutQuestion extends Remote {
 export type Refs = ReadonlyMap<string, string>;
 
 export interface Checkout {
-  /** Absolute; empty where no folder is named. */
+  /** Absolute; empty where no directory is named. */
   readonly path: string;
   /** Of the repository, as git takes it. */
   readonly url: string;
-  /** Where the repository is to be kept, if not in the folder. */
-  readonly separateFolder?: string;
-  /** Unset: there is no repository in the folder. */
+  /** Where the repository is to be kept, if not in the directory. */
+  readonly separateDirectory?: string;
+  /** Unset: there is no repository in the directory. */
   readonly local?: LocalRepository;
   /** Unset: the remote was not asked. */
   readonly remote?: Refs;
@@ -39,7 +39,7 @@ export interface Checkout {
   readonly archive?: { readonly path: string; readonly isSame: boolean };
 }
 export interface LocalRepository {
-  readonly gitFolder: string;
+  readonly gitDirectory: string;
   readonly head: string;
   /** Unset: HEAD is detached. */
   readonly branch: string | undefined;
@@ -56,8 +56,8 @@ export interface LocalRepository {
   readonly hasDepth: boolean;
 }
 
-/** Where git keeps a folder's repository: the folder itself, .git in it, or what a file .git names. */
-export const GIT_FOLDER = `gitFolder() {
+/** Where git keeps a directory's repository: the directory itself, .git in it, or what a file .git names. */
+export const GIT_DIRECTORY = `gitFolder() {
   if [ -n "$bare" ]; then echo "$dest"
   elif [ -f "$dest/.git" ]; then
     kept=$(sed -n 's/^gitdir: //p' "$dest/.git")
@@ -100,7 +100,7 @@ export const writeArchive = (archive: string, prefix: string | undefined): strin
   sh`git archive --format ${archiveFormat(archive) ?? 'tar'} ${prefix === undefined ? [] : ['--prefix', prefix]} "$version"`;
 
 const question = (subject: string): string => {
-  const asked = JSON.parse(subject) as CheckoutQuestion;
+  const asked = JSON.parse(subject) as CheckoutQuery;
   const { dest, remote, version, bare, update, refspec, depth, separate_git_dir, archive, archive_prefix } = asked;
   return `(
 ${reachRemote(asked)}
@@ -108,7 +108,7 @@ dest=${dest === undefined ? '' : shellPath(dest).text}
 case $dest in '' | /*) ;; *) dest=$PWD/$dest ;; esac
 ${sh`remote=${remote} version=${version} bare=${bare ? '1' : ''} update=${update ? '1' : ''} depth=${depth ?? ''}`}
 ${LOOK}
-${GIT_FOLDER}
+${GIT_DIRECTORY}
 command -v "$program" >/dev/null || { say missing; exit 0; }
 folder=$(gitFolder 2>&1) || { say broken; say "$folder"; exit 0; }
 say looked
@@ -136,11 +136,11 @@ const refsOf = (text: string): Refs =>
     }),
   );
 
-const localOf = (gitFolder: string, fields: readonly string[]): LocalRepository => {
+const localOf = (gitDirectory: string, fields: readonly string[]): LocalRepository => {
   const [head = '', branch = '', remoteHead = '', wanted = '', modified = '', submodules = '', remoteUrl = '', ...rest] = fields;
   const [refspecs = '', refs = '', depth = ''] = rest;
   return {
-    gitFolder,
+    gitDirectory,
     head,
     branch: branch.replace(/^refs\/heads\//, '') || undefined,
     remoteBranch: remoteHead.replace(/^refs\/remotes\/[^/]+\//, '') || undefined,
@@ -156,11 +156,11 @@ const localOf = (gitFolder: string, fields: readonly string[]): LocalRepository 
 const LOCAL_FIELDS = 10;
 
 const answer = (fields: readonly string[]): Checkout | KplayError => {
-  const [state, path = '', url = '', separateFolder = '', gitFolder = '', ...rest] = fields;
+  const [state, path = '', url = '', separateDirectory = '', gitDirectory = '', ...rest] = fields;
   if (state === 'missing') return new KplayError('E_PROBE', 'there is no git on the host', { hint: 'install the package git there first' });
   if (state === 'broken') return new KplayError('E_STATE', path);
   if (state !== 'looked') return new KplayError('E_PROBE', 'the checkout could not be looked at');
-  const local = gitFolder === '' ? undefined : localOf(gitFolder, rest.splice(0, LOCAL_FIELDS));
+  const local = gitDirectory === '' ? undefined : localOf(gitDirectory, rest.splice(0, LOCAL_FIELDS));
   const [rc = ''] = rest.splice(0, 1);
   const said = rc === '' ? '' : (rest.shift() ?? '');
   if (rc !== '' && rc !== '0') return gitError(`cannot read ${url}`, said, Number(rc));
@@ -168,7 +168,7 @@ const answer = (fields: readonly string[]): Checkout | KplayError => {
   return {
     path: path === '' ? '' : posix.resolve(path),
     url,
-    ...(separateFolder !== '' && { separateFolder }),
+    ...(separateDirectory !== '' && { separateDirectory }),
     ...(local && { local }),
     ...(rc !== '' && { remote: refsOf(said) }),
     ...(archive !== undefined && archive !== '' && { archive: { path: archive, isSame: same === 'same' } }),
@@ -188,4 +188,4 @@ export const checkout: ProbeKind<Checkout> = {
   },
 };
 /** The same where the remote is asked only if there is no checkout yet. */
-export const keptCheckout: ProbeKind<Checkout> = { ...checkout, name: 'kept checkout', looksAt: 'host' };
+export const existingCheckout: ProbeKind<Checkout> = { ...checkout, name: 'kept checkout', looksAt: 'host' };

@@ -2,19 +2,19 @@ import { posix } from 'node:path';
 import { KplayError } from '../../model/errors.ts';
 import type { Change, Changes } from '../../model/module.ts';
 import type { Checkout, LocalRepository } from './checkout.ts';
-import { fetchOf, type GitOrder, type GitPlan } from './git-script.ts';
+import { fetchOf, type GitRequest, type GitPlan } from './git-script.ts';
 import { withoutPasswords } from './remote.ts';
-import { headBranch, isBehind, kindOf, wantedCommit } from './versions.ts';
+import { headBranch, needsFetch, kindOf, wantedCommit } from './versions.ts';
 
 export interface CheckoutPlan extends GitPlan {
   readonly wanted: string | undefined;
   readonly changes: Changes;
 }
-interface PlanArgs extends GitOrder {
+interface PlanArgs extends GitRequest {
   readonly clone: boolean;
 }
 /** What counts as no change: commits of other branches that come along, another name for the same commit. */
-export const UNCOUNTED = 'fetch';
+export const UNREPORTED_CHANGE = 'fetch';
 
 /** Ansible compares URLs as if they were paths. */
 const isSameUrl = (one: string, other: string): boolean =>
@@ -40,7 +40,7 @@ const updateChanges = (
   const { options, refspecs } = fetchOf(params, local, kindOf(version, remote));
   const expected = refspecs.length > 0 ? refspecs : local.refspecs;
   const isOld =
-    isBehind(options.includes('--tags') ? [...expected, 'refs/tags/*:refs/tags/*'] : expected, name, local, remote) ||
+    needsFetch(options.includes('--tags') ? [...expected, 'refs/tags/*:refs/tags/*'] : expected, name, local, remote) ||
     (options.includes('--depth') && !local.hasDepth);
   const isDone = !isOld && isCheckedOut(params, seen, wanted) && !verify_commit && !(track_submodules && recursive);
   const counted: readonly (Change | false)[] = [
@@ -50,22 +50,22 @@ const updateChanges = (
     recursive && !bare && local.hasOtherSubmodules && { key: 'submodules', before: 'other commits', after: 'those of the checkout' },
   ];
   const changes = counted.filter(change => change !== false);
-  return changes.length > 0 || isDone ? changes : [{ key: UNCOUNTED, before: null, after: withoutPasswords(seen.url) }];
+  return changes.length > 0 || isDone ? changes : [{ key: UNREPORTED_CHANGE, before: null, after: withoutPasswords(seen.url) }];
 };
 
 /** E_STATE where local modifications are in the way, or a version cannot be told. */
 export const planCheckout = (params: PlanArgs, seen: Checkout, check: boolean): CheckoutPlan => {
   const { version, clone, update, force } = params;
-  const { local, separateFolder, archive, path: dest } = seen;
+  const { local, separateDirectory, archive, path: dest } = seen;
   const wanted = wantedCommit(version, seen);
   const nothing = { relocates: false, updates: false, isUrlNew: false, wanted };
   if (local === undefined) {
     if ((check || !clone) && wanted === undefined) throw new KplayError('E_STATE', `Could not determine remote revision for ${version}`);
     return { ...nothing, changes: clone ? [{ key: 'commit', before: null, after: wanted ?? version }] : [] };
   }
-  const relocates = separateFolder !== undefined && separateFolder !== local.gitFolder;
+  const relocates = separateDirectory !== undefined && separateDirectory !== local.gitDirectory;
   const around: readonly (Change | false)[] = [
-    relocates && { key: 'git_dir', before: local.gitFolder, after: separateFolder },
+    relocates && { key: 'git_dir', before: local.gitDirectory, after: separateDirectory },
     archive?.isSame === false && { key: 'archive', before: null, after: archive.path },
   ];
   const others = around.filter(change => change !== false);

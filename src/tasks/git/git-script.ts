@@ -1,11 +1,11 @@
 import { posix } from 'node:path';
 import type { Plain } from '../../model/module.ts';
 import { raw, sh } from '../../hosts/shell/sh.ts';
-import { type Checkout, type CheckoutQuestion, type LocalRepository, writeArchive } from './checkout.ts';
+import { type Checkout, type CheckoutQuery, type LocalRepository, writeArchive } from './checkout.ts';
 import { reachRemote } from './remote.ts';
 import { headBranch, kindOf, type VersionKind } from './versions.ts';
 
-export interface GitOrder extends CheckoutQuestion {
+export interface GitRequest extends CheckoutQuery {
   readonly force: boolean;
   readonly reference?: string | undefined;
   readonly single_branch: boolean;
@@ -19,7 +19,7 @@ export interface GitOrder extends CheckoutQuestion {
 const depthOption = (depth: number | undefined): readonly string[] => (depth === undefined ? [] : ['--depth', String(depth)]);
 
 /** What is fetched into a checkout: all branches and tags, or with a depth what leads to the version, if that has a name. */
-export const fetchOf = (order: GitOrder, local: LocalRepository, kind: VersionKind): { options: string[]; refspecs: string[] } => {
+export const fetchOf = (order: GitRequest, local: LocalRepository, kind: VersionKind): { options: string[]; refspecs: string[] } => {
   const { depth, refspec, version, remote, bare } = order;
   const own = refspec === undefined ? [] : [refspec];
   if (depth !== undefined) {
@@ -45,7 +45,7 @@ export const fetchOf = (order: GitOrder, local: LocalRepository, kind: VersionKi
 const RUN = `run() { what=$1; shift; said=$("$@" 2>&1) || { rc=$?; printf '%s\\n%s\\n' "$what" "$said" >&2; exit $rc; }; }
 has() { git show-ref --verify --quiet "$1"; }`;
 
-const clone = (order: GitOrder, { path, separateFolder }: Checkout, kind: VersionKind): string => {
+const clone = (order: GitRequest, { path, separateDirectory }: Checkout, kind: VersionKind): string => {
   const { bare, remote, version, depth, refspec, reference, single_branch } = order;
   const named = kind === 'branch' || kind === 'tag';
   const isShallow = depth !== undefined && (named || kind === 'head' || refspec !== undefined);
@@ -56,7 +56,7 @@ const clone = (order: GitOrder, { path, separateFolder }: Checkout, kind: Versio
     ...(reference === undefined ? [] : ['--reference', reference]),
     ...(single_branch ? ['--single-branch'] : []),
     ...branch,
-    ...(separateFolder === undefined ? [] : [`--separate-git-dir=${separateFolder}`]),
+    ...(separateDirectory === undefined ? [] : [`--separate-git-dir=${separateDirectory}`]),
   ];
   return [
     sh`mkdir -p -- ${posix.dirname(path)}
@@ -67,7 +67,7 @@ cd "$dest" || exit`,
   ].join('\n');
 };
 
-const update = (order: GitOrder, local: LocalRepository, kind: VersionKind, isUrlNew: boolean): string => {
+const update = (order: GitRequest, local: LocalRepository, kind: VersionKind, isUrlNew: boolean): string => {
   const { options, refspecs } = fetchOf(order, local, kind);
   const all = [...options, ...(order.force ? ['--force'] : [])];
   return [
@@ -83,10 +83,10 @@ branch=\${branch#refs/heads/} branch=\${branch#refs/remotes/"$remote"/}`;
 const CHECK_OUT_BRANCH = `run "Failed to checkout branch $branch" git checkout --force "$branch" --
 run "Failed to checkout branch $branch" git reset --hard "$remote/$branch" --`;
 
-const switchVersion = ({ depth, version, remote }: GitOrder, kind: VersionKind): string => {
+const switchVersion = ({ depth, version, remote }: GitRequest, kind: VersionKind): string => {
   if (kind === 'head') return `${HEAD_BRANCH}\n${CHECK_OUT_BRANCH}`;
   if (kind !== 'branch') return 'run "Failed to checkout $version" git checkout --force "$version" --';
-  const refspecs = ['heads', `remotes/${remote}`].map(folder => `+refs/heads/${version}:refs/${folder}/${version}`);
+  const refspecs = ['heads', `remotes/${remote}`].map(directory => `+refs/heads/${version}:refs/${directory}/${version}`);
   const shallow = sh`has "refs/heads/$branch" || run "Failed to fetch branch from remote: $branch" git fetch ${depthOption(depth)} "$remote" ${refspecs}`;
   return `branch=$version
 ${depth === undefined ? '' : shallow}
@@ -96,7 +96,7 @@ else run "Failed to checkout $branch" git checkout --track -b "$branch" "$remote
 };
 
 /** The key that signed, or its primary key, must be one of the list (gnupg's doc/DETAILS, VALIDSIG). */
-const verify = ({ gpg_allowlist }: GitOrder): string => sh`kind=commit
+const verify = ({ gpg_allowlist }: GitRequest): string => sh`kind=commit
 [ "$(git cat-file -t "refs/tags/$version" 2>/dev/null)" != tag ] || kind=tag
 run "Failed to verify GPG signature of commit/tag \"$version\"" git verify-$kind --raw "$version"
 signers=$(printf '%s\n' "$said" | awk '$2 == "VALIDSIG" { print $3; print $NF }')
@@ -105,7 +105,7 @@ for key in ${gpg_allowlist}; do case "$signers" in *"$key"*) allowed=1 ;; esac; 
 [ -n "$allowed" ] || run "The gpg_allowlist does not include the public key \"$(printf '%s\n' "$signers" | head -n 1)\" for this commit" false`;
 
 /** Like Ansible, it looks whether submodules are there and as the commit has them; only then they count as changed. */
-const submodules = ({ track_submodules, force }: GitOrder): string => {
+const submodules = ({ track_submodules, force }: GitRequest): string => {
   const options = [...(track_submodules ? ['--remote'] : []), ...(force ? ['--force'] : [])];
   return sh`if [ -f .gitmodules ]; then
 before=$(git submodule status)
@@ -117,7 +117,7 @@ ${raw(track_submodules ? '' : 'fi')}
 fi`;
 };
 
-const archiving = ({ archive_prefix }: GitOrder, archive: string): string => sh`archive=${archive}
+const archiving = ({ archive_prefix }: GitRequest, archive: string): string => sh`archive=${archive}
 new=$(mktemp -- "$archive.XXXXXX") || exit
 trap 'rm -f -- "$new"' EXIT
 make() { ${raw(writeArchive(archive, archive_prefix))} >"$new"; }
@@ -125,9 +125,9 @@ run "Failed to perform archive operation" make
 cmp -s -- "$new" "$archive" || { chmod =rw "$new" && mv -f -- "$new" "$archive" && archived=1 || exit; }`;
 
 /** Moves a repository out of its checkout. */
-const relocate = ({ gitFolder }: LocalRepository, to: string): string => sh`kept=${to}
+const relocate = ({ gitDirectory }: LocalRepository, to: string): string => sh`kept=${to}
 [ ! -e "$kept" ] || run "Separate-git-dir path $kept already exists." false
-run "Unable to move git dir." mv -- ${gitFolder} "$kept"
+run "Unable to move git dir." mv -- ${gitDirectory} "$kept"
 printf 'gitdir: %s' "$kept" >"$dest/.git"`;
 
 /** What is to be done before the wanted version is checked out. */
@@ -139,7 +139,7 @@ export interface GitPlan {
 }
 
 /** Prints the commit that it leaves, and whether submodules and the archive have changed. */
-export const gitScript = (order: GitOrder, seen: Checkout, { relocates, updates, isUrlNew }: GitPlan): string => {
+export const gitScript = (order: GitRequest, seen: Checkout, { relocates, updates, isUrlNew }: GitPlan): string => {
   const { local, remote = new Map(), archive } = seen;
   const kind = kindOf(order.version, remote);
   const get = local === undefined ? clone(order, seen, kind) : updates ? update(order, local, kind, isUrlNew) : 'cd "$dest" || exit';
@@ -149,7 +149,7 @@ export const gitScript = (order: GitOrder, seen: Checkout, { relocates, updates,
     reachRemote(order),
     sh`dest=${seen.path} remote=${order.remote} version=${order.version} submodules= archived=`,
     RUN,
-    relocates && local !== undefined && seen.separateFolder !== undefined ? relocate(local, seen.separateFolder) : '',
+    relocates && local !== undefined && seen.separateDirectory !== undefined ? relocate(local, seen.separateDirectory) : '',
     get,
     checksOut ? switchVersion(order, kind) : '',
     order.verify_commit && (checksOut || local === undefined) ? verify(order) : '',

@@ -1,9 +1,9 @@
 import type { Fields } from '../../model/module.ts';
 import { any, argsOf, bool, int, list, optional, path, str } from '../arguments/args.ts';
 import { defineModule } from '../arguments/define.ts';
-import { archiveFormat, type Checkout, checkout, type CheckoutQuestion, keptCheckout } from './checkout.ts';
+import { archiveFormat, type Checkout, checkout, type CheckoutQuery, existingCheckout } from './checkout.ts';
 import { gitError } from './git-error.ts';
-import { type CheckoutPlan, planCheckout, UNCOUNTED } from './git-plan.ts';
+import { type CheckoutPlan, planCheckout, UNREPORTED_CHANGE } from './git-plan.ts';
 import { gitScript } from './git-script.ts';
 
 const args = argsOf(() => ({
@@ -56,10 +56,10 @@ export const git = defineModule<Checkout, CheckoutPlan>()({
   args,
   aliases: { name: 'repo', gpg_whitelist: 'gpg_allowlist' },
   reach: 'host',
-  nonDisruptive: [UNCOUNTED],
+  nonDisruptive: [UNREPORTED_CHANGE],
   observe: params => ({
-    kind: params.update ? checkout : keptCheckout,
-    subject: JSON.stringify(params satisfies CheckoutQuestion),
+    kind: params.update ? checkout : existingCheckout,
+    subject: JSON.stringify(params satisfies CheckoutQuery),
   }),
   analyze: (params, seen, { check }) => planCheckout(params, seen, check),
   act: (params, seen, plan) => [
@@ -72,12 +72,12 @@ export const git = defineModule<Checkout, CheckoutPlan>()({
     },
   ],
 
-  result({ version }, { local, path: dest, separateFolder }, { wanted, changes, updates, relocates, isUrlNew }, outputs): Fields {
+  result({ version }, { local, path: dest, separateDirectory }, { wanted, changes, updates, relocates, isUrlNew }, outputs): Fields {
     const before = local?.head ?? null;
     const [after = '', submodules, archived] = outputs?.[0]?.stdout.toString().split('\n') ?? [wanted ?? version];
     const has = (key: string): boolean => changes.some(change => change.key === key);
     if (local === undefined) return { changed: true, before, after, ...(submodules === '1' && { submodules_changed: true }) };
-    const moved = outputs !== undefined && relocates && { git_dir_before: local.gitFolder, git_dir_now: separateFolder ?? '' };
+    const moved = outputs !== undefined && relocates && { git_dir_before: local.gitDirectory, git_dir_now: separateDirectory ?? '' };
     if (!updates) return { changed: changes.length > 0, before, after: before, ...moved };
     const now = outputs === undefined && !has('commit') ? local.head : after;
     return {

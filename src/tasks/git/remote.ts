@@ -24,7 +24,7 @@ const sshOptions = ({ ssh_opts = '', accept_hostkey, accept_newhostkey, key_file
 };
 
 /**
- * Shell text that sets `repo`, a URL also for a folder of the host, and defines `git`, which asks nobody for a password and speaks English. Git runs the ssh
+ * Shell text that sets `repo`, a URL also for a directory of the host, and defines `git`, which asks nobody for a password and speaks English. Git runs the ssh
  * command in a shell, so that the key's path is quoted for that one.
  */
 export const reachRemote = (remote: Remote): string => {

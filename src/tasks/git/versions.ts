@@ -41,5 +41,5 @@ const fetched = (refspec: string, remoteName: string, remote: Refs): readonly (r
 };
 
 /** Whether a fetch with these refspecs would bring something. */
-export const isBehind = (refspecs: readonly string[], remoteName: string, local: LocalRepository, remote: Refs): boolean =>
+export const needsFetch = (refspecs: readonly string[], remoteName: string, local: LocalRepository, remote: Refs): boolean =>
   refspecs.some(refspec => fetched(refspec, remoteName, remote).some(([name, commit]) => local.refs.get(name) !== commit));

@@ -1,6 +1,6 @@
 import { LIMITS, limitText } from '../../model/limits/limits.ts';
 import { KplayError } from '../../model/errors.ts';
-import { noteHostFolder, TEMP_PREFIX, makeTempFolder } from '../../hosts/shell/temp-files.ts';
+import { trackHostTempDirectory, TEMP_PREFIX, makeTempDirectory } from '../../hosts/shell/temp-files.ts';
 import { raw, sh } from '../../hosts/shell/sh.ts';
 import { COPY_DEST_ATTRIBUTES } from '../files/atomic-write.ts';
 
@@ -109,13 +109,13 @@ const busyboxArguments = (request: HttpRequest): readonly string[] | undefined =
   ];
 };
 
-/** Files in a private folder: headers in `h`, body in `b`; the outcome is on stdout, first tool and status, then where it ended. */
-const PREPARE = `umask 077; ${makeTempFolder('d', 'small')}
+/** Files in a private directory: headers in `h`, body in `b`; the outcome is on stdout, first tool and status, then where it ended. */
+const PREPARE = `umask 077; ${makeTempDirectory('d', 'small')}
 trap 'rm -rf "$d"' EXIT; trap 'exit 143' HUP INT TERM PIPE
 : >"$d/h"; : >"$d/b"; : >"$d/e"; start=$(date +%s)`;
 
 /** A body that is too large for memory goes to a disk. */
-const BODY_ON_DISK = `${makeTempFolder('much', 'large')}
+const BODY_ON_DISK = `${makeTempDirectory('much', 'large')}
 trap 'rm -rf "$d" "$much"' EXIT
 : >"$much/b"; ln -sf "$much/b" "$d/b"`;
 
@@ -197,7 +197,7 @@ export const replaceWithBody = (bits: number, attributesScript: string): string 
 case $dest in */*) new=${raw('${dest%/*}')}/ ;; *) new=./ ;; esac
 [ -d "$new" ] || { echo "Destination $new does not exist" >&2; exit 1; }
 new=$(cd -- "$new" && pwd)
-${raw(noteHostFolder('$new'))}
+${raw(trackHostTempDirectory('$new'))}
 new=$(mktemp -- "$new/${TEMP_PREFIX}XXXXXX")
 trap 'rm -rf -- "$d" "$new"' EXIT
 exec 3>"$new"

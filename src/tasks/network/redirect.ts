@@ -1,9 +1,9 @@
 import { raw, sh } from '../../hosts/shell/sh.ts';
-import { makeTempFolder } from '../../hosts/shell/temp-files.ts';
+import { makeTempDirectory } from '../../hosts/shell/temp-files.ts';
 import { type HttpRequest, type HttpResponse, httpScript, parseResponse } from './http.ts';
 
 /** A URL without user and password. curl adds those of a login to the URL that it ends at. */
-export const withoutLogin = (url: string): string => url.replace(/^(\w+:\/\/)[^/?#]*@/, '$1');
+export const withoutUrlCredentials = (url: string): string => url.replace(/^(\w+:\/\/)[^/?#]*@/, '$1');
 
 /** A request of `uri` or `get_url`. */
 export interface RedirectedRequest extends HttpRequest {
@@ -25,7 +25,7 @@ export const requestScript = (request: RedirectedRequest, saveScript: string, si
   const names = (request.unredirected ?? []).map(name => name.toLowerCase());
   if (!request.follow || names.length === 0 || request.url.startsWith('file:')) return httpScript(request, `printf S; ${saveScript}`, size);
   const dropsLogin = request.isLoginHeader === true && names.includes('authorization');
-  const origin = /^\w+:\/\/[^/?#]*/.exec(dropsLogin ? withoutLogin(request.url) : request.url)?.[0] ?? '';
+  const origin = /^\w+:\/\/[^/?#]*/.exec(dropsLogin ? withoutUrlCredentials(request.url) : request.url)?.[0] ?? '';
   const path = /^\w+:\/\/[^/?#]*([^?#]*)/.exec(request.url)?.[1] || '/';
   const input = raw(body === 'stdin' ? '<"$held/body"' : '');
   const followed = (from: HttpRequest, dropped: readonly string[]): string => {
@@ -35,7 +35,7 @@ export const requestScript = (request: RedirectedRequest, saveScript: string, si
       return httpScript({ ...(keepsLogin ? from : anonymous), headers, urlVariable: 'next' }, saveScript, size);
     };
     return sh`case $next in
-${origin} | ${origin}/* | ${withoutLogin(origin)}/*) (${raw(ask([...names, ...dropped], !dropsLogin))}
+${origin} | ${origin}/* | ${withoutUrlCredentials(origin)}/*) (${raw(ask([...names, ...dropped], !dropsLogin))}
 ) ${input} ;;
 *) (${raw(ask([...names, ...dropped, ...CREDENTIALS], false))}
 ) ${input} ;;
@@ -62,7 +62,7 @@ ${raw(repeated)}
 esac`;
   const first = httpScript({ ...request, follow: false, mustNotFollow: true }, afterFirst, size);
   if (body !== 'stdin') return first;
-  return sh`umask 077; ${raw(makeTempFolder('held', 'small'))}
+  return sh`umask 077; ${raw(makeTempDirectory('held', 'small'))}
 trap 'rm -rf "$held"' EXIT; trap 'exit 143' HUP INT TERM PIPE
 cat >"$held/body"
 (${raw(first)}

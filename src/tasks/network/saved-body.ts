@@ -7,7 +7,7 @@ import type { UriArgs } from './uri-args.ts';
 
 /** Where the host has saved a response's body. */
 export interface SavedBody {
-  /** The path that was written. If `dest` is a folder, the file gets its name from the server or the URL. Unset without `dest`. */
+  /** The path that was written. If `dest` is a directory, the file gets its name from the server or the URL. Unset without `dest`. */
   readonly path?: string;
   /** Whether the body was written to `path`. */
   readonly isWritten: boolean;

@@ -10,7 +10,7 @@ import { escapeGlob } from '../../hosts/shell/expand.ts';
 import { nodeFields } from '../files/attributes.ts';
 import { definePrepared } from '../arguments/define.ts';
 import type { HttpResponse } from './http.ts';
-import { parseAnswer, requestScript, withoutLogin } from './redirect.ts';
+import { parseAnswer, requestScript, withoutUrlCredentials } from './redirect.ts';
 import { type SavedBody, saveBodyScript, parseSavedBody } from './saved-body.ts';
 import { type UriArgs, uriArgs } from './uri-args.ts';
 
@@ -96,7 +96,7 @@ const JSON_TYPE = /^[^/;]+\/(?:[^;+]*\+)?(?:json|javascript)\s*(?:;|$)/i;
 
 const resultFields = (params: UriArgs, answer: HttpResponse, kept: SavedBody): Fields => {
   const { status, headers, elapsedSeconds } = answer;
-  const [url, asked] = [withoutLogin(answer.url), withoutLogin(params.url)];
+  const [url, asked] = [withoutUrlCredentials(answer.url), withoutUrlCredentials(params.url)];
   const fields = headerFields(headers);
   const type = String(fields['content_type'] ?? '');
   const content = kept.body.toString(/charset="?(iso-8859-1|latin-?1)/i.test(type) ? 'latin1' : 'utf8');
@@ -112,7 +112,7 @@ const resultFields = (params: UriArgs, answer: HttpResponse, kept: SavedBody): F
         : `HTTP Error ${status}: ${answer.reason}`;
   return {
     ...fields,
-    ...(typeof fields['location'] === 'string' ? { location: withoutLogin(new URL(fields['location'], asked).href) } : {}),
+    ...(typeof fields['location'] === 'string' ? { location: withoutUrlCredentials(new URL(fields['location'], asked).href) } : {}),
     changed: isOk && kept.isWritten,
     ...(isGood ? cookieFields(headers) : {}),
     elapsed: elapsedSeconds,
@@ -160,7 +160,7 @@ export const uri = definePrepared<Seen, Prepared>()({
 
   analyze: (ready, seen) =>
     skipReason(ready, seen) === undefined
-      ? [{ key: 'request', before: null, after: `${ready.args.method.toUpperCase()} ${withoutLogin(ready.args.url)}` }]
+      ? [{ key: 'request', before: null, after: `${ready.args.method.toUpperCase()} ${withoutUrlCredentials(ready.args.url)}` }]
       : [],
 
   act(ready) {

@@ -1,11 +1,11 @@
 import { KplayError } from '../../model/errors.ts';
 import type { Change, Mode } from '../../model/module.ts';
-import type { Deb, SimulatedChange, Lists, Package } from '../../hosts/probes/apt.ts';
+import type { Deb, SimulatedChange, AptListsState, Package } from '../../hosts/probes/apt.ts';
 import type { AptArgs } from './apt-args.ts';
 import { type PackageChange, packageChanges, readSpec, type PackageSpec } from './package-changes.ts';
 
 export interface AptSeen {
-  readonly lists: Lists;
+  readonly lists: AptListsState;
   readonly intents: readonly SimulatedChange[] | undefined;
   readonly packages: readonly Package[];
   readonly debs: readonly (Deb | undefined)[];
@@ -26,7 +26,7 @@ export const upgradeCommand = (params: AptArgs): readonly string[] => {
 export const releaseOptions = ({ default_release }: AptArgs): readonly string[] =>
   default_release === undefined ? [] : ['-t', default_release];
 
-const isStale = ({ update_cache, cache_valid_time }: AptArgs, { fetchedAt, now }: Lists): boolean =>
+const isStale = ({ update_cache, cache_valid_time }: AptArgs, { fetchedAt, now }: AptListsState): boolean =>
   cache_valid_time > 0 ? fetchedAt + cache_valid_time < now : update_cache === true;
 
 export interface AptPlan {

@@ -2,13 +2,13 @@ import { posix } from 'node:path';
 import type * as z from 'zod';
 import { KplayError } from '../../model/errors.ts';
 import type { Change, Output, Step } from '../../model/module.ts';
-import { type FolderFile, folderFiles } from '../../hosts/probes/directory-files.ts';
+import { type DirectoryFile, directoryFiles } from '../../hosts/probes/directory-files.ts';
 import type { Node } from '../../hosts/probes/stat.ts';
 import { argsOf, bool, choice, int, mode, optional, str } from '../arguments/args.ts';
 import { defineModule } from '../arguments/define.ts';
 import { type EditArgs, editOnly, type EditPlan, type EditSeen, editStep, observeEdit, planEdit } from '../edit/edit.ts';
 import { writeTextFile } from '../files/atomic-write.ts';
-import { removeFile, stillHolds, unchangedFile, unchangedFolderFile } from '../files/precondition.ts';
+import { removeFile, stillHolds, unchangedFile, unchangedDirectoryFile } from '../files/precondition.ts';
 import { updateListsScript } from './apt-script.ts';
 import { enableIn, fileNameFor, type ListChange, readLine, removeFrom, type SourceList, withSource } from './source-lists.ts';
 
@@ -29,7 +29,7 @@ const args = argsOf(() => ({
 type Args = z.output<typeof args>;
 
 const MAIN_LIST = '/etc/apt/sources.list';
-const FOLDER = `${MAIN_LIST}.d`;
+const DIRECTORY = `${MAIN_LIST}.d`;
 
 /** E_ARGS where it is no source, or a disabled one. */
 const sourceOf = ({ repo }: Args): string => {
@@ -45,16 +45,16 @@ const sourceOf = ({ repo }: Args): string => {
 /** The file for a repository that no list has. */
 const targetOf = (params: Args): EditArgs => {
   const name = `${params.filename ?? fileNameFor(sourceOf(params))}.list`;
-  return { ...editOnly(name.includes('/') ? name : `${FOLDER}/${name}`), mode: params.mode };
+  return { ...editOnly(name.includes('/') ? name : `${DIRECTORY}/${name}`), mode: params.mode };
 };
 
 interface Seen {
   readonly main: EditSeen;
-  readonly folder: readonly FolderFile[];
+  readonly folder: readonly DirectoryFile[];
   readonly target: EditSeen;
 }
 const isReadByApt = (path: string): boolean =>
-  path === MAIN_LIST || (posix.dirname(path) === FOLDER && /^[^.].*\.list$/s.test(posix.basename(path)));
+  path === MAIN_LIST || (posix.dirname(path) === DIRECTORY && /^[^.].*\.list$/s.test(posix.basename(path)));
 const listsIn = ({ main: { at, bytes }, folder }: Seen): readonly SourceList[] => [
   ...(at.target && bytes
     ? [
@@ -67,7 +67,7 @@ const listsIn = ({ main: { at, bytes }, folder }: Seen): readonly SourceList[] =
         },
       ]
     : []),
-  ...folder.filter(({ path }) => isReadByApt(path)).map(file => ({ ...file, precondition: unchangedFolderFile(file) })),
+  ...folder.filter(({ path }) => isReadByApt(path)).map(file => ({ ...file, precondition: unchangedDirectoryFile(file) })),
 ];
 
 interface Plan {
@@ -86,7 +86,7 @@ export const aptRepository = defineModule<Seen, Plan>()({
   reach: 'host',
   observe: params => ({
     main: observeEdit(editOnly(MAIN_LIST)),
-    folder: { kind: folderFiles, subject: FOLDER },
+    folder: { kind: directoryFiles, subject: DIRECTORY },
     target: observeEdit(targetOf(params)),
   }),
 

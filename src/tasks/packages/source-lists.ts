@@ -1,9 +1,9 @@
-import type { FolderFile } from '../../hosts/probes/directory-files.ts';
+import type { DirectoryFile } from '../../hosts/probes/directory-files.ts';
 import { linesWithEnds } from '../../ansible/value/text/lines.ts';
 import type { Precondition } from '../files/precondition.ts';
 
 /** A file of sources.list(5) in its one-line style. */
-export interface SourceList extends Omit<FolderFile, 'sha256'> {
+export interface SourceList extends Omit<DirectoryFile, 'sha256'> {
   readonly precondition: Precondition;
 }
 /** A file with the text that it is to have; undefined: it is to go. */

@@ -106,19 +106,19 @@ export const authorizedKey = defineModule<Seen, Plan>()({
       bits: 0o600,
       printsNode: true,
     });
-    const folder = posix.dirname(at.path);
-    const makeFolder = params.manage_dir
-      ? sh`[ -d ${folder} ] || mkdir -m 0700 -- ${folder}
-chown -- ${`${uid}:${gid}`} ${folder}
-chmod -- 00700 ${folder}`
-      : sh`mkdir -p -- ${folder}`;
+    const directory = posix.dirname(at.path);
+    const makeDirectory = params.manage_dir
+      ? sh`[ -d ${directory} ] || mkdir -m 0700 -- ${directory}
+chown -- ${`${uid}:${gid}`} ${directory}
+chmod -- 00700 ${directory}`
+      : sh`mkdir -p -- ${directory}`;
     return [
       {
         ...write,
         script: sh`set -e
-${raw(makeFolder)}
+${raw(makeDirectory)}
 ${raw(write.script)}`,
-        writes: [folder, file],
+        writes: [directory, file],
       },
     ];
   },

@@ -1,11 +1,11 @@
-import { noteFolder, TEMP_PREFIX } from '../../hosts/shell/temp-files.ts';
+import { trackTempDirectory, TEMP_PREFIX } from '../../hosts/shell/temp-files.ts';
 
 /**
  * Shell functions over passwd(5), shadow(5) and group(5), for hosts without shadow's programs: busybox has some of them on some systems, with
  * options of their own, but always awk, which takes names that are numbers for numbers unless they are joined to a text. A file is replaced whole, with the
  * mode and owner it had, and only by what was written whole: not every awk tells of a full disk.
  */
-export const ACCOUNT_FILES = `${noteFolder('/etc')}
+export const ACCOUNT_FILES = `${trackTempDirectory('/etc')}
 has() { command -v "$1" >/dev/null 2>&1; }
 set -e
 rewrite() {

@@ -1,6 +1,6 @@
 import type { Changes } from '../../model/module.ts';
 import { ENTRY, type User } from '../../hosts/probes/user.ts';
-import { noteHostFolder, TEMP_PREFIX } from '../../hosts/shell/temp-files.ts';
+import { trackHostTempDirectory, TEMP_PREFIX } from '../../hosts/shell/temp-files.ts';
 import { quote, raw, sh } from '../../hosts/shell/sh.ts';
 import { ACCOUNT_FILES } from './account-files.ts';
 import type { UserArgs } from './user-args.ts';
@@ -181,7 +181,7 @@ ids=\${line#*:*:}; uid=\${ids%%:*}; gid=\${ids#*:}; gid=\${gid%%:*}; line=\${lin
 case $file in /*) ;; *) file=\${line##*:}/$file ;; esac
 if ${isFree}; then
 [ -d "\${file%/*}" ] || { mkdir -m 700 "\${file%/*}"; chown "$uid:$gid" "\${file%/*}"; }
-${noteHostFolder('${file%/*}')}
+${trackHostTempDirectory('${file%/*}')}
 made=$(mktemp -d -- "\${file%/*}/${TEMP_PREFIX.text}XXXXXX")
 trap 'rm -rf -- "$made"' EXIT; trap 'exit 143' HUP INT TERM PIPE
 ${ssh_key_passphrase === undefined ? '' : asking(ssh_key_passphrase)}

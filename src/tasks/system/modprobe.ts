@@ -1,13 +1,13 @@
 import type * as z from 'zod';
 import type { Change, Step } from '../../model/module.ts';
-import { folderFiles, type FolderFile } from '../../hosts/probes/directory-files.ts';
-import { loaded, LOADED } from '../../hosts/probes/kernel.ts';
+import { directoryFiles, type DirectoryFile } from '../../hosts/probes/directory-files.ts';
+import { loaded, IS_LOADED_FUNCTION } from '../../hosts/probes/kernel.ts';
 import { raw, sh } from '../../hosts/shell/sh.ts';
 import { argsOf, choice, str } from '../arguments/args.ts';
 import { defineModule } from '../arguments/define.ts';
 import { shlexSplit } from '../../ansible/value/text/shlex.ts';
 import { writeTextFile } from '../files/atomic-write.ts';
-import { stillHolds, unchangedFolderFile } from '../files/precondition.ts';
+import { stillHolds, unchangedDirectoryFile } from '../files/precondition.ts';
 
 const args = argsOf(() => ({
   name: str.describe('The kernel module.'),
@@ -22,24 +22,24 @@ const args = argsOf(() => ({
 type Args = z.output<typeof args>;
 interface Seen {
   readonly loaded: boolean;
-  readonly modules: readonly FolderFile[] | undefined;
-  readonly options: readonly FolderFile[] | undefined;
+  readonly modules: readonly DirectoryFile[] | undefined;
+  readonly options: readonly DirectoryFile[] | undefined;
 }
 
-const FOLDERS = { modules: '/etc/modules-load.d', options: '/etc/modprobe.d' } as const;
+const DIRECTORIES = { modules: '/etc/modules-load.d', options: '/etc/modprobe.d' } as const;
 const escaped = (name: string): string => name.replace(/[.*+?^$()[\]{}|\\]/g, '\\$&');
 
 /** A file that is to hold another text. */
 interface Rewrite {
   readonly path: string;
-  readonly old?: FolderFile | undefined;
+  readonly old?: DirectoryFile | undefined;
   readonly after: string;
 }
 
-const commented = (files: readonly FolderFile[], line: RegExp): readonly Rewrite[] =>
+const commented = (files: readonly DirectoryFile[], line: RegExp): readonly Rewrite[] =>
   files.map(old => ({ path: old.path, old, after: old.text.replace(line, '#$&') })).filter(({ old, after }) => old.text !== after);
 /** With one file written anew, whatever becomes of it otherwise. */
-const withFile = (rewrites: readonly Rewrite[], files: readonly FolderFile[], path: string, after: string): readonly Rewrite[] => [
+const withFile = (rewrites: readonly Rewrite[], files: readonly DirectoryFile[], path: string, after: string): readonly Rewrite[] => [
   ...rewrites.filter(rewrite => rewrite.path !== path),
   { path, old: files.find(file => file.path === path), after },
 ];
@@ -56,14 +56,16 @@ const rewrites = ({ name, params, persistent }: Args, { modules = [], options = 
   const same = kept.size === new Set(wanted).size && wanted.every(param => kept.has(param));
   const lines = wanted.map(param => `options ${name} ${param}`).join('\n');
   return [
-    ...(modules.some(({ text }) => text.search(loads) >= 0) ? [] : withFile([], modules, `${FOLDERS.modules}/${name}.conf`, `${name}\n`)),
-    ...(same ? [] : withFile(silenced, options, `${FOLDERS.options}/${name}.conf`, `${lines}\n`)),
+    ...(modules.some(({ text }) => text.search(loads) >= 0)
+      ? []
+      : withFile([], modules, `${DIRECTORIES.modules}/${name}.conf`, `${name}\n`)),
+    ...(same ? [] : withFile(silenced, options, `${DIRECTORIES.options}/${name}.conf`, `${lines}\n`)),
   ];
 };
 
 /** The name given to modprobe may be an alias: a module counts as loaded only if it is there afterwards. */
 const load = ({ name, params }: Args): Step => ({
-  script: sh`${raw(LOADED)}
+  script: sh`${raw(IS_LOADED_FUNCTION)}
 modprobe -- ${name} ${shlexSplit(params)} || exit
 loaded ${name}`,
   writes: [],
@@ -85,8 +87,8 @@ export const modprobe = defineModule<Seen, Plan>()({
   args,
   observe: ({ name, persistent }) => ({
     loaded: { kind: loaded, subject: name },
-    modules: persistent === 'disabled' ? undefined : { kind: folderFiles, subject: FOLDERS.modules },
-    options: persistent === 'disabled' ? undefined : { kind: folderFiles, subject: FOLDERS.options },
+    modules: persistent === 'disabled' ? undefined : { kind: directoryFiles, subject: DIRECTORIES.modules },
+    options: persistent === 'disabled' ? undefined : { kind: directoryFiles, subject: DIRECTORIES.options },
   }),
 
   analyze(wanted, seen) {
@@ -108,7 +110,7 @@ export const modprobe = defineModule<Seen, Plan>()({
     return [
       ...(moves ? [move] : []),
       ...files.map(({ path, old, after }) =>
-        writeTextFile(path, after, old ? unchangedFolderFile(old) : stillHolds(path, undefined), old?.node),
+        writeTextFile(path, after, old ? unchangedDirectoryFile(old) : stillHolds(path, undefined), old?.node),
       ),
     ];
   },

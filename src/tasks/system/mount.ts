@@ -98,7 +98,7 @@ while parent=\${top%/*}; [ -n "$parent" ] && ! [ -e "$parent" ]; do top=$parent;
 unmake() { cd "\${top%/*}/" && rmdir -p -- "\${name#"\${top%/*}/"}" 2>/dev/null; }
 said=$(mkdir -p -- "$name" 2>&1) || fail "Error making dir $name"`;
 
-/** Mounts; where that fails fstab gets its old text again, unless another process has changed the `written` one, and folders made on the way go. */
+/** Mounts; where that fails fstab gets its old text again, unless another process has changed the `written` one, and directories made on the way go. */
 const mountStep = (
   params: Args,
   action: 'mount' | 'remount',

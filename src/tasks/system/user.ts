@@ -16,7 +16,7 @@ interface Seen {
   readonly home: Stat | undefined;
   readonly shell: Stat | undefined;
 }
-/** Ansible fills in the variables and home folders of whoever runs the task. */
+/** Ansible fills in the variables and home directories of whoever runs the task. */
 const expanded = (wanted: UserArgs, { home, shell }: Seen): UserArgs => ({
   ...wanted,
   ...(home && { home: home.path }),

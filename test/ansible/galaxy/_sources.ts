@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { onTestFinished } from 'vitest';
 import { builtFiles } from '../../../src/ansible/galaxy/collection-files.ts';
-import { Placement } from '../../../src/ansible/galaxy/staged-install.ts';
+import { StagedInstall } from '../../../src/ansible/galaxy/staged-install.ts';
 import { serve } from '../../hosts/http/_server.ts';
 
 export type Files = Readonly<Record<string, string>>;
@@ -57,7 +57,7 @@ export const source = (name: string, version: string, dependencies: Files = {}, 
 /** A collection as it is published. */
 export const published = (files: Files): Buffer => {
   const dir = folderWith({});
-  using placement = new Placement();
+  using placement = new StagedInstall();
   placement.prepare(join(dir, 'built'), builtFiles(folderWith(files)).tree);
   placement.apply();
   return execFileSync('tar', ['-czf', '-', '-C', join(dir, 'built'), ...readdirSync(join(dir, 'built'))], { maxBuffer: 2 ** 26 });

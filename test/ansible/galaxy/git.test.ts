@@ -2,12 +2,12 @@ import { existsSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { realClock } from '../../../src/app/clock.ts';
-import type { Surroundings } from '../../../src/ansible/galaxy/download.ts';
+import type { FetchContext } from '../../../src/ansible/galaxy/download.ts';
 import { checkOut } from '../../../src/ansible/galaxy/git.ts';
 import { serve } from '../../hosts/http/_server.ts';
 import { folderWith, git, repository } from './_sources.ts';
 
-const around = (signal = new AbortController().signal): Surroundings => ({ cwd: '/', signal, clock: realClock, stallSeconds: 60 });
+const around = (signal = new AbortController().signal): FetchContext => ({ cwd: '/', signal, clock: realClock, stallSeconds: 60 });
 
 /** A repository over HTTP, as plain files, for those who log in as me:s3cret%. */
 const served = async (dir: string): Promise<string> => {

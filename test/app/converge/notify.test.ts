@@ -7,7 +7,7 @@ import { json } from 'node:stream/consumers';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { withInventoryLock } from '../../../src/app/run/inventory-lock.ts';
 import { postJson } from '../../../src/app/converge/webhook.ts';
-import type { Ending } from '../../../src/app/report/published/webhook-payload.ts';
+import type { WebhookPayload } from '../../../src/app/report/published/webhook-payload.ts';
 import { folder, kplay, started } from '../../cli/_kplay.ts';
 
 const site = (task: string): string => `- hosts: all\n  gather_facts: false\n  tasks:\n    - ${task}\n`;
@@ -16,9 +16,9 @@ const JOB = ['converge', 'site.yml', '-i', 'hosts', '--textfile', 'metrics/night
 
 /** A server that keeps what it is sent. */
 const receiver = async (answer: (response: ServerResponse) => void = response => void response.end()) => {
-  const requests: { readonly request: IncomingMessage; readonly body: Ending }[] = [];
+  const requests: { readonly request: IncomingMessage; readonly body: WebhookPayload }[] = [];
   const server = createServer(async (request, response) => {
-    requests.push({ request, body: (await json(request)) as Ending });
+    requests.push({ request, body: (await json(request)) as WebhookPayload });
     answer(response);
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');

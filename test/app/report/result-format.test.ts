@@ -6,7 +6,7 @@ import {
   asJson,
   asYaml,
   type ResultFormat,
-  withStreamsBelow,
+  withOutputStreams,
   type WriteYaml,
 } from '../../../src/app/report/result-format.ts';
 import { toYaml } from '../../../src/ansible/template/yaml/emitter.ts';
@@ -35,7 +35,7 @@ const PLUGINS: readonly (readonly [string, Fields, ResultFormat])[] = [
   ['ansible.builtin.default', { result_format: 'yaml' }, asYaml(writeYaml)],
   ['ansible.builtin.default', { result_format: 'yaml', pretty_results: false }, asYaml(writeYaml, false)],
   ['community.general.yaml', {}, asHeadedYaml(writeYaml)],
-  ['ansible.posix.debug', {}, withStreamsBelow(value => str(fromPlain(value)))],
+  ['ansible.posix.debug', {}, withOutputStreams(value => str(fromPlain(value)))],
 ];
 
 const KNOWN: readonly Fields[] = [

@@ -7,7 +7,7 @@ import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { setTimeout as after } from 'node:timers/promises';
 import { expect, onTestFinished } from 'vitest';
-import { labHere } from '../../../src/lab/lab.ts';
+import { labFromEnv } from '../../../src/lab/lab.ts';
 import { execute } from '../../tasks/_converge.ts';
 import { labShell } from '../../tasks/_lab.ts';
 import { folder, started } from '../../cli/_kplay.ts';
@@ -93,7 +93,7 @@ export const killRuns = async ({ hosts, cwd, args, reset, state }: Killed, times
 /** A web server on the lab's network that takes its time, which is what it costs to hit who asks it. */
 const serve = async (): Promise<string> => {
   const server = createServer((_, answer) => void after(500).then(() => answer.end('text')));
-  server.listen(0, labHere().gateway);
+  server.listen(0, labFromEnv().gateway);
   await once(server, 'listening');
   onTestFinished(() => void server.close());
   const { address, port } = server.address() as AddressInfo;

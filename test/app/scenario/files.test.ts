@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { findScenarios } from '../../../src/app/scenario/find.ts';
 import { restrictToLab, yamlText } from '../../../src/app/scenario/inventory.ts';
-import { hostOf, labHere } from '../../../src/lab/lab.ts';
+import { hostOf, labFromEnv } from '../../../src/lab/lab.ts';
 import type { Address } from '../../../src/model/session.ts';
 import { fromPlain } from '../../../src/ansible/value/value.ts';
 import type { Plain } from '../../../src/model/module.ts';
@@ -87,7 +87,7 @@ test('variables reach the inventory as they were written', () => {
 });
 
 describe('the fence', () => {
-  const lab = labHere({ KPLAY_LAB_DIR: '/nowhere', KPLAY_LAB_NETWORK: '10.89.24.0/26' });
+  const lab = labFromEnv({ KPLAY_LAB_DIR: '/nowhere', KPLAY_LAB_NETWORK: '10.89.24.0/26' });
   const fence = restrictToLab([{ ...hostOf(lab, 1), name: 'web', docker: false, bare: false }], lab);
   const web: Address = { name: 'web', connection: 'ssh', host: '10.89.24.11', timeoutMs: 1 };
 

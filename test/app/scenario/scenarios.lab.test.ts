@@ -2,13 +2,13 @@ import { once } from 'node:events';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { labHere } from '../../../src/lab/lab.ts';
+import { labFromEnv } from '../../../src/lab/lab.ts';
 import { folder, kplay, started } from '../../cli/_kplay.ts';
 
 /** Labs in a folder of their own, and what is left of them. */
 const labs = () => {
   const dir = folder({});
-  const env = { KPLAY_LAB_DIR: join(dir, 'lab'), KPLAY_CACHE: labHere().cacheDir };
+  const env = { KPLAY_LAB_DIR: join(dir, 'lab'), KPLAY_CACHE: labFromEnv().cacheDir };
   onTestFinished(async () => void (await kplay(dir, ['test', '--down'], env)));
   const mounts = (): readonly string[] => readFileSync('/proc/self/mounts', 'utf8').split('\n');
   return { env, left: () => [...readdirSync(dir), ...mounts().filter(line => line.includes(dir))] };

@@ -4,13 +4,13 @@ import { cpus, loadavg, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { onTestFinished } from 'vitest';
-import { hostOf, keyOf, knownHostsOf, labHere, registryOf } from '../../../src/lab/lab.ts';
+import { hostOf, keyOf, knownHostsOf, labFromEnv, registryOf } from '../../../src/lab/lab.ts';
 import type { Counts, Event, Outcome } from '../../../src/model/event.ts';
 import { execute } from '../../tasks/_converge.ts';
 import { labShell } from '../../tasks/_lab.ts';
 import type { Report } from './load.ts';
 
-const lab = labHere();
+const lab = labFromEnv();
 const address = (number: number): string => hostOf(lab, number).address;
 
 /** The lab's hosts as inventories/lab lists them. */

@@ -5,7 +5,7 @@ import { Agent, request } from 'node:https';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { type ImageSet, images, labHere } from '../../../src/lab/index.ts';
+import { type ImageSet, images, labFromEnv } from '../../../src/lab/index.ts';
 import type { Manifest } from '../../../src/cluster/kubernetes/manifest.ts';
 import type { Plain } from '../../../src/model/module.ts';
 import { freePort } from '../../hosts/transport/_keys.ts';
@@ -13,10 +13,10 @@ import { freePort } from '../../hosts/transport/_keys.ts';
 /** A program that the lab has fetched or compiled for its images; it does so where nobody did. */
 export const program = async (name: string, set: ImageSet = 'kubernetes'): Promise<string> => {
   const find = (): string | undefined =>
-    ['conda', 'go'].flatMap(kind => globSync(join(labHere().cacheDir, kind, '*', name))).find(path => !path.includes('unfinished-'));
+    ['conda', 'go'].flatMap(kind => globSync(join(labFromEnv().cacheDir, kind, '*', name))).find(path => !path.includes('unfinished-'));
   if (find() === undefined) await images(line => console.log(`lab: ${line}`), set);
   const path = find();
-  if (path === undefined) throw new Error(`no ${name} in ${labHere().cacheDir}`);
+  if (path === undefined) throw new Error(`no ${name} in ${labFromEnv().cacheDir}`);
   return path;
 };
 /** As long as making the images takes where nobody did. */

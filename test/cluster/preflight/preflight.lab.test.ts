@@ -1,13 +1,13 @@
 import { appendFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { hostOf, keyOf, knownHostsOf, labHere } from '../../../src/lab/lab.ts';
+import { hostOf, keyOf, knownHostsOf, labFromEnv } from '../../../src/lab/lab.ts';
 import { folder, kplay as cli } from '../../cli/_kplay.ts';
 import { changedBy, kplay, told } from '../etcd/_cluster.ts';
 import { execute } from '../../tasks/_converge.ts';
 import { labShell } from '../../tasks/_lab.ts';
 
-const lab = labHere();
+const lab = labFromEnv();
 const address = (number: number): string => hostOf(lab, number).address;
 const on = (host: string, script: string): void => expect(execute(labShell(host), script).rc).toBe(0);
 

@@ -2,7 +2,7 @@ import { chmodSync, mkdirSync, mkdtempSync, symlinkSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { folderFiles } from '../../../src/hosts/probes/directory-files.ts';
+import { directoryFiles } from '../../../src/hosts/probes/directory-files.ts';
 import { lookAll, shells } from '../../tasks/_converge.ts';
 
 test.for(shells)('the files of folders in $name', shell => {
@@ -13,7 +13,7 @@ test.for(shells)('the files of folders in $name', shell => {
   mkdirSync(join(dir, 'sub'));
   symlinkSync('b.conf', join(dir, 'l'));
   symlinkSync('gone', join(dir, 'dangling'));
-  const [gone, kept, empty] = lookAll(folderFiles, [`${dir}/gone`, dir, `${dir}/sub`], shell);
+  const [gone, kept, empty] = lookAll(directoryFiles, [`${dir}/gone`, dir, `${dir}/sub`], shell);
   expect([gone, empty]).toEqual([[], []]);
   expect(kept).toMatchObject([
     { path: `${dir}/b.conf`, text: 'two\n\n', node: { bits: 0o600 } },

@@ -4,7 +4,13 @@ import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { ScriptCache } from '../../../src/hosts/shell/script-cache.ts';
-import { noteFolder, REGISTER_SHELL, TEMP_FILE_CLEANUP, TEMP_PREFIX, makeTempFolder } from '../../../src/hosts/shell/temp-files.ts';
+import {
+  trackTempDirectory,
+  REGISTER_SHELL,
+  TEMP_FILE_CLEANUP,
+  TEMP_PREFIX,
+  makeTempDirectory,
+} from '../../../src/hosts/shell/temp-files.ts';
 import { requestFrame, remoteShellCommand } from '../../../src/hosts/shell/remote-shell.ts';
 import { quote, sh } from '../../../src/hosts/shell/sh.ts';
 import { tempFolder, shells } from '../transport/_shells.ts';
@@ -31,7 +37,7 @@ describe.each(shells)('what a shell leaves on $name', ({ argv }) => {
     const [file = '', ...args] = argv(remoteShellCommand('m'));
     return spawnSync(file, args, { input: requestOf(script), encoding: 'utf8' }).stdout;
   };
-  const leaveIn = (folder: string): string => `${noteFolder(folder)}\n>${quote(folder)}/${TEMP_PREFIX.text}x\necho left`;
+  const leaveIn = (folder: string): string => `${trackTempDirectory(folder)}\n>${quote(folder)}/${TEMP_PREFIX.text}x\necho left`;
 
   test('is gone when it ends', async () => {
     const folder = join(tempFolder(), 'a folder');
@@ -71,7 +77,7 @@ describe.each(shells)('what a shell leaves on $name', ({ argv }) => {
 
   test('is removed also where it only looked', async () => {
     const shell = start();
-    const pid = await begin(shell, `${makeTempFolder('d', 'small')}\necho left`, 'quiet');
+    const pid = await begin(shell, `${makeTempDirectory('d', 'small')}\necho left`, 'quiet');
     process.kill(pid, 'SIGKILL');
     await once(shell, 'exit');
     expect(notesOf(pid).length).toBe(1);

@@ -11,13 +11,13 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { Architecture, FileName, ImageName } from '../../../src/cluster/artifacts/table.ts';
 import { IMAGE_NAMES, fileVersionOf, imageOf, releaseFileOf, versionsWith } from '../../../src/cluster/artifacts/table.ts';
 import { condaPrograms } from '../../../src/lab/images/conda.ts';
-import { labHere, mirror, mirrorCaOf, mirrorUrlOf, sshCommand, stopMirror } from '../../../src/lab/index.ts';
+import { labFromEnv, mirror, mirrorCaOf, mirrorUrlOf, sshCommand, stopMirror } from '../../../src/lab/index.ts';
 import { KUBERNETES } from '../../../src/lab/kubernetes/programs.ts';
 import { hostOf } from '../../../src/lab/lab.ts';
 import { run } from '../../../src/lab/run.ts';
 import { sh } from '../../../src/hosts/shell/sh.ts';
 
-const lab = labHere();
+const lab = labFromEnv();
 const versions = versionsWith({ kubernetes: '1.34.3', etcd: '3.6.16' });
 const { host: mirrorHost } = new URL(mirrorUrlOf(lab));
 const quiet = (): void => {};

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Fields, Plain } from '../../../src/model/module.ts';
-import { complaints } from '../../../src/tasks/arguments/argument-spec.ts';
+import { validationErrors } from '../../../src/tasks/arguments/argument-spec.ts';
 import { validateArgumentSpec } from '../../../src/tasks/flow/validate_argument_spec.ts';
 import { fromJson, toJson } from '../../../src/ansible/value/json.ts';
 import { type Dict, Float, fromPlain, type Value } from '../../../src/ansible/value/value.ts';
@@ -10,7 +10,7 @@ import { runAction } from '../_converge.ts';
 
 const validated = (spec: Plain, variables: Record<string, Plain>, provided: Plain = {}): Promise<Fields> =>
   runAction(validateArgumentSpec, { argument_spec: fromPlain(spec), provided_arguments: fromPlain(provided) }, { variables });
-const errorsOf = (spec: Plain, given: Plain): readonly string[] => complaints(fromPlain(spec) as Dict, fromPlain(given) as Dict);
+const errorsOf = (spec: Plain, given: Plain): readonly string[] => validationErrors(fromPlain(spec) as Dict, fromPlain(given) as Dict);
 
 describe('what is looked at', () => {
   test('variables of the names in the spec, and what is provided before them', async () => {
@@ -73,7 +73,7 @@ describe('values of options that are no_log', () => {
 });
 
 test('a number with a point stays one', () => {
-  expect(complaints(fromPlain({ v: { choices: ['1.0'] } }) as Dict, new Map([['v', new Float(1)]]))).toEqual([]);
+  expect(validationErrors(fromPlain({ v: { choices: ['1.0'] } }) as Dict, new Map([['v', new Float(1)]]))).toEqual([]);
 });
 test('no is the choice that means it', () => {
   expect(errorsOf({ a: { choices: ['no', 'maybe'] } }, { a: false })).toEqual([]);
@@ -173,6 +173,6 @@ test.runIf(oracleBin)('says what Ansible says', { timeout: 120_000 }, () => {
   const theirs = askOracle(PROGRAM, cases) as readonly (readonly string[] | null)[];
   const answered = cases.flatMap((text, index) => (theirs[index] === null ? [] : [{ text, told: theirs[index]!.map(settled) }]));
   expect(answered.length).toBeGreaterThan(500);
-  const ours = answered.map(({ text }) => ({ text, told: complaints(...(fromJson(text) as [Dict, Dict])).map(settled) }));
+  const ours = answered.map(({ text }) => ({ text, told: validationErrors(...(fromJson(text) as [Dict, Dict])).map(settled) }));
   expect(ours).toEqual(answered);
 });

@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, symlinkSync, writeFil
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { isBehind } from '../../../src/tasks/git/versions.ts';
+import { needsFetch } from '../../../src/tasks/git/versions.ts';
 import type { LocalRepository } from '../../../src/tasks/git/checkout.ts';
 import { git } from '../../../src/tasks/git/git.ts';
 import { reachRemote } from '../../../src/tasks/git/remote.ts';
@@ -110,7 +110,7 @@ test.for([
   [['refs/heads/main:'], {}, false],
 ] as const)('a fetch of %j into %j: brings something %s', ([refspecs, refs, brings]) => {
   const remote = new Map([['refs/heads/main', '1'], ['HEAD', '1'], ['refs/tags/a^{}', '1']]); // prettier-ignore
-  expect(isBehind(refspecs, 'up', { refs: new Map(Object.entries(refs)) } as unknown as LocalRepository, remote)).toBe(brings);
+  expect(needsFetch(refspecs, 'up', { refs: new Map(Object.entries(refs)) } as unknown as LocalRepository, remote)).toBe(brings);
 });
 
 test.for([

@@ -32,7 +32,7 @@ const checkApply = (
   else checkKeywords(new Fields(toNode(apply.value, apply.at)), 'Block', diagnostics);
 };
 
-/** Arguments that name a file to take in place of `main`, with the role's folder that it is in. */
+/** Arguments that name a file to take in place of `main`, with the role's directory that it is in. */
 export const FILE_ARGUMENTS = { tasks_from: 'tasks', vars_from: 'vars', defaults_from: 'defaults', handlers_from: 'handlers' } as const;
 export const ROLE_ARGS: readonly string[] = [
   'name',

@@ -39,7 +39,7 @@ const literalMisfit = (property: string, given: Located | undefined, type: Type)
   given && !isTemplate(given.value) ? misfit(property, given.value, type) : undefined;
 
 /** What is wrong with a task's keywords once their templates are evaluated: with the first that cannot be what it has to be. */
-export const wrongKeyword = (task: Task, evaluate: (keyword: Located) => Value | undefined): string | undefined => {
+export const invalidKeywordMessage = (task: Task, evaluate: (keyword: Located) => Value | undefined): string | undefined => {
   for (const [property, type] of Object.entries(OF_TASK)) {
     const given = task[property as keyof typeof OF_TASK];
     if (!given || typeof given.value === 'boolean') continue;

@@ -12,7 +12,7 @@ import { csvfile } from './csv.ts';
 import type { Lookups } from './define.ts';
 import type { Lookup } from '../evaluation.ts';
 import { ini } from './ini.ts';
-import { findFile, searchFolders } from './search.ts';
+import { findFile, searchDirectories } from './search.ts';
 
 const file: Lookup = (terms, named, context) =>
   terms.map(term => {
@@ -65,9 +65,10 @@ const fileglob: Lookup = (terms, _, context) =>
   terms.flatMap(term => {
     const pattern = str(term);
     const slash = pattern.lastIndexOf('/');
-    const folder = slash < 0 ? undefined : findFile(pattern.slice(0, slash) || '/', 'files', context);
-    const folders = slash < 0 ? searchFolders(context).flatMap(path => [join(path, 'files'), path]) : folder === undefined ? [] : [folder];
-    for (const path of folders) {
+    const directory = slash < 0 ? undefined : findFile(pattern.slice(0, slash) || '/', 'files', context);
+    const directories =
+      slash < 0 ? searchDirectories(context).flatMap(path => [join(path, 'files'), path]) : directory === undefined ? [] : [directory];
+    for (const path of directories) {
       const found = context.io.glob(join(path, pattern.slice(slash + 1))).filter(name => context.io.kind(name, true) === 'file');
       if (found.length > 0) return found;
     }
@@ -104,9 +105,9 @@ const candidates = (terms: readonly Value[], named: ReadonlyMap<string, Value>):
 };
 const firstFound: Lookup = (terms, named, context) => {
   const { names, skip } = candidates(terms.length > 0 ? terms : [named.get('files') ?? []], named);
-  const folder = str(named.get('_subdir') ?? 'files');
+  const directory = str(named.get('_subdir') ?? 'files');
   for (const name of names) {
-    const path = findFile(name, folder, context);
+    const path = findFile(name, directory, context);
     if (path !== undefined) return [path];
   }
   if (skip) return [];

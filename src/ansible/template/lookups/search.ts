@@ -7,18 +7,18 @@ import { str } from '../../value/repr.ts';
 import { expandUser } from '../filters/path.ts';
 import type { EvaluationContext } from '../evaluation.ts';
 
-/** Folders that lookups search, nearest first: the task's own (`ansible_search_path`), then the evaluation's. */
-export const searchFolders = (context: EvaluationContext): readonly string[] => {
+/** Directories that lookups search, nearest first: the task's own (`ansible_search_path`), then the evaluation's. */
+export const searchDirectories = (context: EvaluationContext): readonly string[] => {
   const own = context.scope.lookup('ansible_search_path');
   return [...new Set([...(isList(own) ? own.map(str) : []), ...context.searchPath])];
 };
 
-/** Where Ansible finds a file that a lookup names: in `folder` of each search folder, then beside it. Undefined when nowhere. */
-export const findFile = (name: string, folder: string, context: EvaluationContext): string | undefined => {
+/** Where Ansible finds a file that a lookup names: in `directory` of each search directory, then beside it. Undefined when nowhere. */
+export const findFile = (name: string, directory: string, context: EvaluationContext): string | undefined => {
   const wanted = expandUser(name, context);
   const candidates = isAbsolute(wanted)
     ? [wanted]
-    : searchFolders(context).flatMap(path => [join(path, folder, wanted), join(path, wanted)]);
+    : searchDirectories(context).flatMap(path => [join(path, directory, wanted), join(path, wanted)]);
   return candidates.map(normalize).find(path => context.io.kind(path, true) !== undefined);
 };
 

@@ -35,18 +35,18 @@ const toFilter =
  */
 export class FilterPlugins {
   readonly #require = createRequire(import.meta.url);
-  readonly #folders = new Set<string>();
+  readonly #directories = new Set<string>();
   readonly #filters = new Map<string, Filter>();
 
-  /** Reads the folder `filter_plugins` of a playbook's or role's own, once; E_FILE for a module that cannot be loaded. */
+  /** Reads the directory `filter_plugins` of a playbook's or role's own, once; E_FILE for a module that cannot be loaded. */
   add(home: string): void {
-    const folder = join(home, 'filter_plugins');
-    if (this.#folders.has(folder) || !existsSync(folder)) return;
-    this.#folders.add(folder);
+    const directory = join(home, 'filter_plugins');
+    if (this.#directories.has(directory) || !existsSync(directory)) return;
+    this.#directories.add(directory);
     // Node.js loads them, and whatever they import.
-    reportRead('tree', folder);
-    for (const name of readdirSync(folder).toSorted()) {
-      const path = join(folder, name);
+    reportRead('tree', directory);
+    for (const name of readdirSync(directory).toSorted()) {
+      const path = join(directory, name);
       if (/\.[cm]?[jt]s$/.test(name) && !name.endsWith('.d.ts')) this.#load(path);
     }
   }

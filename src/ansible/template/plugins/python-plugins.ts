@@ -7,8 +7,8 @@ import type { Value } from '../../value/value.ts';
 import type { EvaluationContext, Filter, Test } from '../evaluation.ts';
 import type { Lookup } from '../evaluation.ts';
 
-/** Where the plugins of a kind are, in the folder of a playbook or role. */
-const FOLDERS: Readonly<Record<PluginKind, string>> = { filter: 'filter_plugins', test: 'test_plugins', lookup: 'lookup_plugins' };
+/** Where the plugins of a kind are, in the directory of a playbook or role. */
+const DIRECTORIES: Readonly<Record<PluginKind, string>> = { filter: 'filter_plugins', test: 'test_plugins', lookup: 'lookup_plugins' };
 
 /** Filters, tests and lookups that are written in Python, as templates call them. */
 export class PythonPlugins {
@@ -20,13 +20,13 @@ export class PythonPlugins {
     this.#core = core;
   }
 
-  /** Adds the plugins of a playbook's or role's folder. */
+  /** Adds the plugins of a playbook's or role's directory. */
   add(home: string): void {
     if (this.#homes.has(home)) return;
     this.#homes.add(home);
     this.#core.addFolder(home);
     for (const plugins of ['filter', 'test', 'lookup'] as const)
-      for (const name of namesIn(join(home, FOLDERS[plugins]), plugins)) this.#ownNames[plugins].add(name);
+      for (const name of namesIn(join(home, DIRECTORIES[plugins]), plugins)) this.#ownNames[plugins].add(name);
   }
 
   /** `own`: only if it is in a file of the user's own, which comes before what is built in. */
@@ -63,8 +63,10 @@ export class PythonPlugins {
 /** `'name': …`, `dict(name=…)`, `filters['name'] = …`. */
 const KEY = /['"](\w+)['"]\s*(?::|\]\s*=)|\b(\w+)=(?!=)/g;
 /** A lookup is named like its file; filters and tests are keys of dicts, which are looked for in the text: to load it takes a second. */
-const namesIn = (folder: string, kind: PluginKind): readonly string[] => {
-  const files = existsSync(folder) ? readdirSync(folder).filter(name => name.endsWith('.py')) : [];
+const namesIn = (directory: string, kind: PluginKind): readonly string[] => {
+  const files = existsSync(directory) ? readdirSync(directory).filter(name => name.endsWith('.py')) : [];
   if (kind === 'lookup') return files.map(name => name.slice(0, -'.py'.length));
-  return files.flatMap(name => [...readFileSync(join(folder, name), 'utf8').matchAll(KEY)].map(([, quoted, bare]) => quoted ?? bare ?? ''));
+  return files.flatMap(name =>
+    [...readFileSync(join(directory, name), 'utf8').matchAll(KEY)].map(([, quoted, bare]) => quoted ?? bare ?? ''),
+  );
 };

@@ -5,7 +5,7 @@ import { counted } from '../event-text.ts';
 import { taskTitle } from '../failure.ts';
 import { FEW_HOSTS, hostNames } from '../host-names.ts';
 import type { Cell, PageChange, PagePlay, PageResult, PageTask } from './html-page.ts';
-import { isFailure, LISTED_HOSTS, type PlayRecord, type Result, type TaskRecord, type Turn } from './play-record.ts';
+import { isFailure, LISTED_HOSTS, type PlayRecord, type Result, type TaskRecord, type HostTiming } from './play-record.ts';
 
 const GLYPHS: Readonly<Record<Result['status'], string>> = {
   ok: '·',
@@ -120,8 +120,8 @@ const countCell = (shown: readonly Shown[], status: string): Cell | null => {
     : null;
 };
 
-const turnLabel = ({ host, delegate }: Turn): string => (delegate === undefined ? host : `${host} -> ${delegate}`);
-const turnRow = (turn: Turn): readonly string[] => {
+const turnLabel = ({ host, delegate }: HostTiming): string => (delegate === undefined ? host : `${host} -> ${delegate}`);
+const turnRow = (turn: HostTiming): readonly string[] => {
   const { endedMs, durationMs } = turn;
   return [turnLabel(turn), clockText(endedMs - durationMs), clockText(endedMs), durationText(durationMs)];
 };

@@ -1,7 +1,7 @@
 import { counted, fileName } from '../event-text.ts';
 import { stoppedLines, taskTitle } from '../failure.ts';
 import { hostNames } from '../host-names.ts';
-import { isFailure, LISTED_HOSTS, type PlayRecord, type Result, type Said, type TaskRecord } from './play-record.ts';
+import { isFailure, LISTED_HOSTS, type PlayRecord, type Result, type ResultDetails, type TaskRecord } from './play-record.ts';
 import type { Report, Write } from '../report.ts';
 import { clipped, type Output } from './result-output.ts';
 import { recordReport, type RunRecord } from './run-record.ts';
@@ -97,7 +97,7 @@ const messageOf = ({ status, said }: Result): string => {
   return clipped((item ? `item=${item.label}: ${item.output.message}` : said?.output.message) || status, 400);
 };
 
-const saidLines = ({ output, items, itemsLeftOut }: Said, showsDiffs: boolean): string[] => [
+const saidLines = ({ output, items, itemsLeftOut }: ResultDetails, showsDiffs: boolean): string[] => [
   ...outputLines(output, showsDiffs),
   ...items.flatMap(item => [`${item.status}: item=${item.label}`, ...outputLines(item.output, showsDiffs)]),
   ...(itemsLeftOut === 0 ? [] : [`${counted(itemsLeftOut, 'more item')}`]),

@@ -18,17 +18,17 @@ export interface Result {
   readonly status: Status | 'unknown';
   readonly hosts: string[];
   /** Of the first `LISTED_HOSTS` of them. */
-  readonly turns: Turn[];
+  readonly turns: HostTiming[];
   /** The first host's. There is none where a limit was reached. */
-  readonly said?: Said;
+  readonly said?: ResultDetails;
 }
-export interface Turn {
+export interface HostTiming {
   readonly host: string;
   readonly delegate?: string;
   readonly endedMs: number;
   readonly durationMs: number;
 }
-export interface Said {
+export interface ResultDetails {
   readonly output: Output;
   readonly items: readonly Item[];
   readonly itemsLeftOut: number;
@@ -46,14 +46,14 @@ export const LISTED_HOSTS = 50;
 const MAX_KINDS = 50;
 
 /** How many characters of output a run's record may still take. Failures have their own, so that chatter cannot crowd them out. */
-export interface Room {
+export interface OutputBudget {
   failures: number;
   others: number;
 }
 
 export const isFailure = ({ status }: Pick<Result, 'status'>): boolean => !['ok', 'changed', 'skipped'].includes(status);
 const limitOf = (result: Pick<Result, 'status'>): number => MAX_KINDS * (isFailure(result) ? 2 : 1);
-const delegateOf = ({ host, delegate = host }: Outcome): Pick<Turn, 'delegate'> => (delegate === host ? {} : { delegate });
+const delegateOf = ({ host, delegate = host }: Outcome): Pick<HostTiming, 'delegate'> => (delegate === host ? {} : { delegate });
 
 /** What became of a play's tasks. Its size grows with hosts and tasks, and not with what they print. */
 export class PlayRecord {
@@ -63,7 +63,7 @@ export class PlayRecord {
   note: string | undefined;
   /** When its last outcome came. */
   endedMs = 0;
-  readonly #room: Room;
+  readonly #room: OutputBudget;
   /** Hosts with their places in the inventory. */
   readonly #places = new Map<string, number>();
   /** By where a task is written: its records, and how many of them each host has come to. */
@@ -71,7 +71,10 @@ export class PlayRecord {
   readonly #started = new Map<number, { readonly record: TaskRecord; untilMs: number }>();
   readonly #loops = new Map<string, { readonly items: Item[]; itemsLeftOut: number }>();
 
-  constructor({ name, at, hosts = [] }: { readonly name: string; readonly at?: Source; readonly hosts?: readonly string[] }, room: Room) {
+  constructor(
+    { name, at, hosts = [] }: { readonly name: string; readonly at?: Source; readonly hosts?: readonly string[] },
+    room: OutputBudget,
+  ) {
     this.name = name;
     this.at = at;
     this.#room = room;
@@ -126,7 +129,7 @@ export class PlayRecord {
     if (turns.length < LISTED_HOSTS) turns.push({ host, endedMs: atMs, durationMs, ...delegateOf(outcome) });
   }
 
-  #resultOf({ results }: TaskRecord, status: Result['status'], host: string, said: Said): Result {
+  #resultOf({ results }: TaskRecord, status: Result['status'], host: string, said: ResultDetails): Result {
     const text = JSON.stringify([status, said]);
     const share = isFailure({ status }) ? 'failures' : 'others';
     const kind = share === 'failures' && this.#places.size > FEW_HOSTS ? withoutHost(text, host) : text;

@@ -6,7 +6,7 @@ import { failureOf } from '../failure.ts';
 import { shortName } from '../outcome-lines.ts';
 import { pythonJson } from '../python-json.ts';
 import { HIDDEN } from '../../../model/secrets.ts';
-import { withoutEvidentSecrets, withoutNamedSecrets } from './secrets.ts';
+import { withoutKeysAndPasswords, withoutNamedSecrets } from './secrets.ts';
 
 /** What a task, or an item of its loop, said on a host. Each text may be empty, and has a limit. */
 export interface Output {
@@ -32,7 +32,7 @@ export const clipped = (text: string, most = MAX_TEXT): string => {
 };
 
 /** A text as a report has it. */
-export const published = (text: string, most?: number): string => clipped(withoutEvidentSecrets(text), most);
+export const published = (text: string, most?: number): string => clipped(withoutKeysAndPasswords(text), most);
 
 /** Told otherwise, said twice, or different on each host for no reason. `invocation` has the module's arguments, passwords among them. */
 const LEFT_OUT: ReadonlySet<string> = new Set(

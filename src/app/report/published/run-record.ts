@@ -2,7 +2,7 @@ import type { Counts, Event, Outcome } from '../../../model/event.ts';
 import { isFields } from '../../../model/json.ts';
 import type { Fields } from '../../../model/module.ts';
 import { warningText } from '../event-text.ts';
-import { LISTED_HOSTS, PlayRecord, type Room } from './play-record.ts';
+import { LISTED_HOSTS, PlayRecord, type OutputBudget } from './play-record.ts';
 import type { Report, Write } from '../report.ts';
 import { clipped, fieldsText, gathersFacts, published } from './result-output.ts';
 
@@ -29,7 +29,7 @@ export class RunRecord {
   readonly plays = new Map<number, PlayRecord>();
   readonly facts = new Map<string, HostFacts>();
   readonly warnings = new Set<string>();
-  #room: Room = { failures: ROOM, others: ROOM };
+  #room: OutputBudget = { failures: ROOM, others: ROOM };
 
   handle(event: Event): void {
     const atMs = Date.parse(event.time);

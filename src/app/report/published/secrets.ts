@@ -4,7 +4,7 @@ import { HIDDEN } from '../../../model/secrets.ts';
 import { mayNameSecret } from '../../../model/secrets/patterns.ts';
 
 /** Without what is a secret by its looks: private keys, and passwords in URLs. */
-export const withoutEvidentSecrets = (text: string): string =>
+export const withoutKeysAndPasswords = (text: string): string =>
   text
     .replaceAll(/(-----BEGIN [A-Z ]*PRIVATE KEY-----)[^]*?(-----END [A-Z ]*PRIVATE KEY-----|$)/g, `$1${HIDDEN}$2`)
     .replaceAll(/(:\/\/[^\s/:@]*:)[^\s/]+@/g, `$1${HIDDEN}@`);

@@ -5,7 +5,7 @@ import { failureOf } from '../failure.ts';
 import { published } from './result-output.ts';
 
 /** How a `kplay converge` ended. It is the body of the webhook, which docs/guides/reports.md explains. */
-export interface Ending {
+export interface WebhookPayload {
   readonly format: 1;
   /** One line for people; chats show it. */
   readonly text: string;
@@ -27,20 +27,20 @@ export interface Ending {
 /** `drifted`: the check would change it. `changed`: the repair did. */
 const STATES = ['drifted', 'changed', 'failed', 'unreachable'] as const;
 type HostState = (typeof STATES)[number];
-type Job = Pick<Ending, 'exitCode' | 'playbooks' | 'controller' | 'user' | 'version' | 'started' | 'ended'>;
+type Job = Pick<WebhookPayload, 'exitCode' | 'playbooks' | 'controller' | 'user' | 'version' | 'started' | 'ended'>;
 
-const STATUSES: Readonly<Record<number, Ending['status']>> = { 0: 'converged', 3: 'repaired', 6: 'refused', 130: 'interrupted' };
+const STATUSES: Readonly<Record<number, WebhookPayload['status']>> = { 0: 'converged', 3: 'repaired', 6: 'refused', 130: 'interrupted' };
 /** Receivers have limits; Slack's is 40,000 characters. */
 const [MAX_NAMES, MAX_FAILURES, MAX_MESSAGE] = [50, 10, 500];
 
 /** Gathers the events of a check and of the repair that may follow it. */
-export class EndingBuilder {
+export class WebhookPayloadBuilder {
   #start: Extract<Event, { type: 'run-start' }> | undefined;
   #run: string | undefined;
   #reason: string | undefined;
   readonly #all = new Set<string>();
   readonly #hosts = byState(() => new Set<string>());
-  readonly #failures: Ending['failures'][number][] = [];
+  readonly #failures: WebhookPayload['failures'][number][] = [];
 
   handle(event: Event): void {
     if (event.type === 'run-start') [this.#start, this.#run] = [event, this.#run ?? event.run];
@@ -57,7 +57,7 @@ export class EndingBuilder {
     this.#failures.push({ host, task: published(task, MAX_MESSAGE), at, message: published(message, MAX_MESSAGE) });
   }
 
-  ending(job: Job): Ending {
+  ending(job: Job): WebhookPayload {
     const status = STATUSES[job.exitCode] ?? 'failed';
     const counts = { all: this.#all.size, ...byState(state => this.#hosts[state].size) };
     const told = STATES.filter(state => counts[state] > 0).map(state => `, ${counts[state]} ${state}`);
@@ -89,7 +89,7 @@ const asChatText = (text: string): string =>
  * In Prometheus' text format. `name` is a label that tells several jobs of one machine apart. There are no HELP and TYPE lines: converged.yaml writes the first
  * two metrics without them, and node-exporter drops what two files describe differently.
  */
-export const metricsText = ({ ended, exitCode, durationMs, counts }: Ending, name: string): string => {
+export const metricsText = ({ ended, exitCode, durationMs, counts }: WebhookPayload, name: string): string => {
   const label = `name="${name.replaceAll(/["\\]/g, '\\$&').replaceAll('\n', '\\n')}"`;
   return [
     `kplay_converge_timestamp_seconds{${label}} ${Math.floor(Date.parse(ended) / 1000)}`,

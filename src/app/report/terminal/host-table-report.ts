@@ -1,7 +1,7 @@
 import { Listr, ListrLogger, ProcessOutput } from 'listr2';
 import type { Event } from '../../../model/event.ts';
-import { LiveLines } from './notable-lines.ts';
-import { LiveModel } from './host-table.ts';
+import { NotableLines } from './notable-lines.ts';
+import { HostTable } from './host-table.ts';
 import { forTerminal, painter, terminalWriter } from '../paint.ts';
 import type { PlainOptions } from '../plain.ts';
 import type { Report } from '../report.ts';
@@ -25,10 +25,10 @@ const REFRESH_MS = 500;
  * Each play as a table of its hosts that is redrawn in place, at the bottom of the screen. Above it stay plain lines for what people should read: what
  * changed, failures, differences, debug messages, a line for each play that is over, and the recap.
  */
-export const liveReport = (screen: Screen, options: LiveOptions): Report => {
+export const hostTableReport = (screen: Screen, options: LiveOptions): Report => {
   const write = terminalWriter(screen, options.color);
   const { warn = write, color, now = Date.now } = options;
-  let play: LiveModel | undefined;
+  let play: HostTable | undefined;
   let drawing: Drawing | undefined;
   // What is printed and who asks take turns with what is drawn.
   let turn: Promise<unknown> = Promise.resolve();
@@ -54,7 +54,7 @@ export const liveReport = (screen: Screen, options: LiveOptions): Report => {
     unprinted.push(work);
     if (unprinted.length === 1) void aside(printAll);
   };
-  const lines = new LiveLines(text => print(() => write(text)), { ...options, warn: text => print(() => warn(text)) });
+  const lines = new NotableLines(text => print(() => write(text)), { ...options, warn: text => print(() => warn(text)) });
   const timer = setInterval(() => lines.release(now()), REFRESH_MS).unref();
   const finish = (): void => {
     if (!play) return;
@@ -67,7 +67,7 @@ export const liveReport = (screen: Screen, options: LiveOptions): Report => {
   const handle = (event: Event): void => {
     if (event.type === 'play-start') {
       finish();
-      play = new LiveModel(event, painter(color));
+      play = new HostTable(event, painter(color));
       print(() => undefined);
     } else if (['no-hosts', 'playbook-end', 'recap', 'run-end'].includes(event.type)) finish();
     play?.handle(event);
@@ -87,7 +87,7 @@ export const liveReport = (screen: Screen, options: LiveOptions): Report => {
   return { handle, close, aside: ask };
 };
 
-const textOf = (play: LiveModel, { rows = 24, columns = 80 }: Screen, nowMs: number): string =>
+const textOf = (play: HostTable, { rows = 24, columns = 80 }: Screen, nowMs: number): string =>
   play.lines({ rows: Math.min(MAX_ROWS, rows - 2), columns: columns - LISTR_MARGIN }, nowMs).join('\n');
 
 /** A text that is redrawn in place until it is cleared. */

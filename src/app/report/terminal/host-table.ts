@@ -37,7 +37,7 @@ const MAX_GLYPHS = 24;
 const NAME_SHARE = 0.4;
 
 /** The state of a play for the live view. The time is always given, never read. */
-export class LiveModel {
+export class HostTable {
   readonly #name: string;
   readonly #startedMs: number;
   readonly #hosts: Map<string, LiveHost>;

@@ -10,16 +10,16 @@ import { type PlainOptions, plainReport } from '../plain.ts';
 import { fittedRecapLines } from '../recap.ts';
 import type { Report, Write } from '../report.ts';
 
-type Told = Extract<Event, { type: 'item' | 'outcome' }>;
+type ResultEvent = Extract<Event, { type: 'item' | 'outcome' }>;
 
 /** Hosts of which a task has the same to say. */
-interface Alike {
+interface HostGroup {
   readonly hosts: string[];
   /** What is printed: the items and the outcome of the one that is first in the inventory. */
-  example: readonly Told[];
+  example: readonly ResultEvent[];
 }
 interface HeldTask {
-  readonly alike: Map<string, Alike>;
+  readonly alike: Map<string, HostGroup>;
   /** Hosts beyond the last kind that is printed. */
   readonly others: Pick<Outcome, 'host' | 'status'>[];
   readonly sinceMs: number;
@@ -35,7 +35,7 @@ const PASSED_ON: readonly Event['type'][] = ['no-hosts', 'playbook-end', 'recap'
  * The lines that stay above the live view: Ansible's, of what changed or failed, differences, debug messages, and the recap. In a play of many hosts a task's
  * lines are held until it is over; then those of one host stand for all that say the same.
  */
-export class LiveLines {
+export class NotableLines {
   readonly #write: Write;
   readonly #options: PlainOptions;
   readonly #lines: Report;
@@ -44,7 +44,7 @@ export class LiveLines {
   /** Its hosts do not wait for each other, so no task's start says that another is over. */
   #isFree = false;
   /** Items worth reading, of loops that are not over. */
-  readonly #items = new Map<string, Told[]>();
+  readonly #items = new Map<string, ResultEvent[]>();
   readonly #held = new Map<number, HeldTask>();
 
   constructor(write: Write, options: PlainOptions) {
@@ -79,7 +79,7 @@ export class LiveLines {
     return this.#places.size > FEW_HOSTS;
   }
 
-  #told(event: Told): void {
+  #told(event: ResultEvent): void {
     const { outcome } = event;
     const key = taskHostKey(outcome);
     const items = this.#items.get(key) ?? [];
@@ -93,10 +93,10 @@ export class LiveLines {
     if (event.type === 'outcome') this.#items.delete(key);
   }
 
-  #hold(told: readonly Told[]): void {
+  #hold(told: readonly ResultEvent[]): void {
     const { outcome, time } = told.at(-1)!;
     const { task, host, status } = outcome;
-    const held = this.#held.get(task.id) ?? { alike: new Map<string, Alike>(), others: [], sinceMs: Date.parse(time) };
+    const held = this.#held.get(task.id) ?? { alike: new Map<string, HostGroup>(), others: [], sinceMs: Date.parse(time) };
     this.#held.set(task.id, held);
     const kind = told.map(event => kindOf(event, this.#options.diff)).join('\n');
     const alike = held.alike.get(kind);
@@ -111,7 +111,7 @@ export class LiveLines {
   #print(id: number): void {
     const { alike, others } = this.#held.get(id)!;
     this.#held.delete(id);
-    const outcomeOf = ({ example }: Alike): Outcome => example.at(-1)!.outcome;
+    const outcomeOf = ({ example }: HostGroup): Outcome => example.at(-1)!.outcome;
     const kinds = [...alike.values()].toSorted(
       (a, b) => Number(hasFailed(outcomeOf(a))) - Number(hasFailed(outcomeOf(b))) || this.#byPlace(outcomeOf(a).host, outcomeOf(b).host),
     );
@@ -146,7 +146,7 @@ const isNotable = (outcome: Outcome, diff: boolean): boolean =>
   outcome.status === 'changed' || hasFailed(outcome) || (isDebug(outcome) && outcome.status === 'ok') || shownDiff(outcome, diff) !== '';
 
 /** What a reader learns of an event. Times and other fields of a failure differ from host to host, and tell nothing new. */
-const kindOf = (event: Told, diff: boolean): string => {
+const kindOf = (event: ResultEvent, diff: boolean): string => {
   const { outcome } = event;
   const head = [outcome.status, event.type === 'item' ? event.item : ''];
   if (hasFailed(outcome)) {

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { guardNames } from '../../../cluster/guard/required-permits.ts';
-import { inventoryOf, labHere } from '../../../lab/lab.ts';
+import { inventoryOf, labFromEnv } from '../../../lab/lab.ts';
 import { isTemplate } from '../../../ansible/playbook/fields.ts';
 import { SPECIAL_TAGS } from '../../../ansible/playbook/select.ts';
 import type { Task } from '../../../ansible/playbook/types.ts';
@@ -26,7 +26,7 @@ export const offerValues = async ({ placeholder, flag, text }: Slot, position: P
   const complete =
     BY_NAME[flag?.key ?? `kplay ${position.path.join(' ')}`] ?? BY_PLACEHOLDER[placeholder.name] ?? (isPath ? files : nothing);
   const project = await projectOf(position.others, system);
-  const lab = position.path[0] === 'lab' && { flags: { inventory: orNothing(() => [inventoryOf(labHere(system.env))]) ?? [] } };
+  const lab = position.path[0] === 'lab' && { flags: { inventory: orNothing(() => [inventoryOf(labFromEnv(system.env))]) ?? [] } };
   return await complete(text, { ...project, ...lab, others: position.others, system });
 };
 

@@ -1,10 +1,10 @@
 import { guardNames } from '../../../cluster/guard/required-permits.ts';
-import { type Holder, KEYWORDS, TEXT_KEYWORDS } from '../../../ansible/playbook/keywords.ts';
+import { type KeywordOwner, KEYWORDS, TEXT_KEYWORDS } from '../../../ansible/playbook/keywords.ts';
 import { PROMPT_KEYS, STRATEGIES } from '../../../ansible/playbook/play.ts';
 import { described, each, listOf, MAPPING, only, orText, ref, SCALAR, type Schema, type Schemas } from './values.ts';
 
 /** Of those that playbooks and files of tasks hold. */
-type Keyword = (typeof KEYWORDS)[Exclude<Holder, 'RoleMetadata'>][number];
+type Keyword = (typeof KEYWORDS)[Exclude<KeywordOwner, 'RoleMetadata'>][number];
 
 const [BOOLEAN, NUMBER, TASKS] = [ref('boolean'), ref('number'), ref('tasks')];
 const PROMPT = only(each(PROMPT_KEYS, () => true));
@@ -103,7 +103,7 @@ const MEANINGS: Readonly<Record<Keyword, readonly [meaning: string, value?: Sche
 };
 
 /** The keywords that may stand in these. */
-export const keywordsOf = (...holders: readonly Exclude<Holder, 'RoleMetadata'>[]): Schemas =>
+export const keywordsOf = (...holders: readonly Exclude<KeywordOwner, 'RoleMetadata'>[]): Schemas =>
   each(
     holders.flatMap(holder => KEYWORDS[holder]),
     name => {

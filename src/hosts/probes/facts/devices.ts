@@ -2,7 +2,7 @@ import type { Fields, Plain } from '../../../model/module.ts';
 import type { HostData } from './collector.ts';
 
 const BLOCK = '/sys/block';
-/** A partition is called after its disk, with a number; there is no need to look into all that a disk's folder holds. */
+/** A partition is called after its disk, with a number; there is no need to look into all that a disk's directory holds. */
 const PARTITION = '*[0-9]';
 export const DEVICE_FILES: readonly string[] = [
   ...['vendor', 'model', 'sas_address', 'sas_device_handle', 'serial'].map(name => `device/${name}`),
@@ -16,9 +16,9 @@ export const DEVICE_FILES: readonly string[] = [
   `${PARTITION}/size`,
 ].map(name => `${BLOCK}/*/${name}`);
 
-const LINK_FOLDERS = { ids: 'by-id', uuids: 'by-uuid', labels: 'by-label' } as const;
+const LINK_DIRECTORIES = { ids: 'by-id', uuids: 'by-uuid', labels: 'by-label' } as const;
 export const DEVICE_LINKS: readonly string[] = [
-  ...Object.values(LINK_FOLDERS).map(folder => `/dev/disk/${folder}/*`),
+  ...Object.values(LINK_DIRECTORIES).map(directory => `/dev/disk/${directory}/*`),
   ...['slaves/*', 'holders/*', `${PARTITION}/holders/*`].map(name => `${BLOCK}/*/${name}`),
 ];
 
@@ -32,12 +32,12 @@ const baseName = (path: string): string => path.replace(/^.*\//, '');
 
 const allLinks = (host: HostData): Links => ({
   ...Object.fromEntries(
-    Object.entries(LINK_FOLDERS).map(([kind, folder]) => [
+    Object.entries(LINK_DIRECTORIES).map(([kind, directory]) => [
       kind,
       grouped(
         host
           .links(/^\/dev\/disk\/([^/]+)\/(.+)$/)
-          .filter(([, of]) => of === folder)
+          .filter(([, of]) => of === directory)
           .map(([path, , name = '']) => [baseName(host.link(path) ?? ''), name] as const),
       ),
     ]),

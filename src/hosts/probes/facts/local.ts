@@ -6,7 +6,7 @@ import { shellPath } from '../../shell/path.ts';
 import { IS_PROGRAM } from '../program.ts';
 
 /**
- * Facts that a host tells of itself: the `*.fact` files of a folder (the subject), as JSON or INI; an executable one is run, and its output
+ * Facts that a host tells of itself: the `*.fact` files of a directory (the subject), as JSON or INI; an executable one is run, and its output
  * read. Outward: such a program may look anywhere, and is never run ahead of its turn.
  */
 export const localFacts: ProbeKind<Fields> = {
@@ -32,9 +32,9 @@ done
       ':',
     ].join('\n'),
   parse: (stdout, subjects) => {
-    const folders = stdout.toString().split('\0folder').slice(1);
+    const directories = stdout.toString().split('\0folder').slice(1);
     return subjects.map((_, i): Fields | Error => {
-      const pieces = (folders[i] ?? '').split('\0').slice(1);
+      const pieces = (directories[i] ?? '').split('\0').slice(1);
       const local: Record<string, Plain> = {};
       for (let at = 0; at + 4 < pieces.length; at += 5) {
         const [name = '', path = '', text = '', rc = '', errors = ''] = pieces.slice(at, at + 5);

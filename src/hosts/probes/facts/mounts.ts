@@ -56,7 +56,7 @@ const uuids = (text: string): ReadonlyMap<string, string> => {
   return found;
 };
 
-/** Mount points whose source is a folder of a file system, not its root. */
+/** Mount points whose source is a directory of a file system, not its root. */
 const bound = (mountinfo: string): ReadonlySet<string> =>
   new Set(
     splitLines(mountinfo)

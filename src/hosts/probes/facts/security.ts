@@ -54,16 +54,16 @@ else echo unseen; stat -f -c %T /; stat -c %i /; fi`,
   },
 };
 
-const KEY_FOLDERS = ['/etc/ssh', '/etc/openssh', '/etc'];
+const KEY_DIRECTORIES = ['/etc/ssh', '/etc/openssh', '/etc'];
 const KEY_TYPES = ['dsa', 'rsa', 'ecdsa', 'ed25519'];
 export const sshPubKeys: Collector = {
   name: 'ssh_pub_keys',
   ids: ['ssh_host_pub_keys', ...KEY_TYPES.map(type => `ssh_host_key_${type}_public`)],
-  files: KEY_FOLDERS.map(folder => `${folder}/ssh_host_*_key.pub`),
+  files: KEY_DIRECTORIES.map(directory => `${directory}/ssh_host_*_key.pub`),
   read(host) {
-    for (const folder of KEY_FOLDERS) {
+    for (const directory of KEY_DIRECTORIES) {
       const keys = KEY_TYPES.flatMap(type => {
-        const [keytype, key] = splitWords(host.file(`${folder}/ssh_host_${type}_key.pub`) ?? '');
+        const [keytype, key] = splitWords(host.file(`${directory}/ssh_host_${type}_key.pub`) ?? '');
         const name = `ssh_host_key_${type}_public`;
         return keytype === undefined || key === undefined
           ? []

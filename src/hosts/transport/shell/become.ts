@@ -7,7 +7,7 @@ import { raw, sh } from '../../shell/sh.ts';
  * sudo or su with its arguments, as Ansible's plugins build them (default flags `-H -S -n`). If there is no password, sudo must not ask for one (`-n`), otherwise it
  * must read it from stdin (`-S`); `prompt` is what it prints before that. `flags` is shell text, like Ansible's become_flags.
  */
-export const becomeBy = ({ method, user, password, flags }: Become, prompt?: string): string => {
+export const becomePrefix = ({ method, user, password, flags }: Become, prompt?: string): string => {
   if (method === 'su') return sh`su ${raw(flags ?? '')} ${user}`;
   const others = (flags ?? '-H').replaceAll(/(^|\s)(?:-n|-S|--non-interactive|--stdin)(?=\s|$)/g, '$1');
   const asks = password === undefined ? '-S -n' : prompt === undefined ? '-S' : sh`-S -p ${prompt}`;
@@ -16,7 +16,7 @@ export const becomeBy = ({ method, user, password, flags }: Become, prompt?: str
 /** The command that starts the remote shell as another user. */
 export const becomeCommand = (become: Become, prompt: string, marker: string): string => {
   const end = become.method === 'su' ? '-c' : '-- /bin/sh -c';
-  return sh`exec ${raw(becomeBy(become, prompt))} ${raw(end)} ${remoteShellCommand(marker)}`;
+  return sh`exec ${raw(becomePrefix(become, prompt))} ${raw(end)} ${remoteShellCommand(marker)}`;
 };
 
 /**

@@ -3,7 +3,7 @@ import type { Clock } from '../../../model/clock.ts';
 import { KplayError } from '../../../model/errors.ts';
 import type { Become } from '../../../model/session.ts';
 import type { Channel } from '../../shell/channel.ts';
-import { findReady, type Ready, remoteShellCommand } from '../../shell/remote-shell.ts';
+import { findReady, type ShellGreeting, remoteShellCommand } from '../../shell/remote-shell.ts';
 import { asksPassword, becomeCommand, becomeFailure, withoutPrompts } from './become.ts';
 
 /** What is needed to start a remote shell. */
@@ -16,7 +16,10 @@ export interface ShellLauncher {
 }
 
 /** Starts the remote shell of one user and waits until it is ready. Fails with E_BECOME, or with E_CONNECT for the login user. */
-export const startShell = async (launcher: ShellLauncher, become: Become | undefined): Promise<{ channel: Channel; ready: Ready }> => {
+export const startShell = async (
+  launcher: ShellLauncher,
+  become: Become | undefined,
+): Promise<{ channel: Channel; ready: ShellGreeting }> => {
   const marker = `kplay-${randomBytes(9).toString('hex')}`;
   const prompt = `[kplay ${randomBytes(9).toString('hex')}] password: `;
   const channel = await launcher.start(become ? becomeCommand(become, prompt, marker) : remoteShellCommand(marker));
@@ -39,8 +42,8 @@ const waitUntilReady = async (
   channel: Channel,
   become: Become | undefined,
   { marker, prompt }: { readonly marker: string; readonly prompt: string },
-): Promise<Ready> => {
-  const { promise, resolve, reject } = Promise.withResolvers<Ready>();
+): Promise<ShellGreeting> => {
+  const { promise, resolve, reject } = Promise.withResolvers<ShellGreeting>();
   const stop = new AbortController();
   const output: Record<'out' | 'err', Buffer> = { out: NOTHING, err: NOTHING };
   /** Where the output after the answered prompt begins. */

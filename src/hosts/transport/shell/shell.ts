@@ -4,7 +4,7 @@ import { KplayError } from '../../../model/errors.ts';
 import type { Request, Response } from '../../../model/session.ts';
 import type { Channel } from '../../shell/channel.ts';
 import { killScript } from '../../shell/kill-script.ts';
-import { type Ready, requestFrame } from '../../shell/remote-shell.ts';
+import { type ShellGreeting, requestFrame } from '../../shell/remote-shell.ts';
 import { ScriptCache } from '../../shell/script-cache.ts';
 import { OutputSplitter } from '../../shell/splitter.ts';
 import { LinkLost } from './link-lost.ts';
@@ -19,7 +19,7 @@ interface ShellOptions {
   /** What messages call the host. */
   readonly host: string;
   readonly channel: Channel;
-  readonly ready: Ready;
+  readonly ready: ShellGreeting;
   readonly nonce: string;
   readonly clock: Clock;
   /** Runs a script in a new shell of the same user, and resolves with its output. The script is made once the shell is there. */

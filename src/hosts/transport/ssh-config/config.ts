@@ -16,9 +16,9 @@ import { type Destination, destinationOf, expandPath, expandTokens, isNone, type
  */
 export const sshConfig = (user: LocalUser, file?: string): ((host: string, args: ParsedSshArgs) => Promise<HostConfig>) => {
   const context = { ...user, files: new ConfigFiles(), programs: new ConfigPrograms() };
-  const userFolder = join(user.home, '.ssh');
+  const userDirectory = join(user.home, '.ssh');
   const defaults = [
-    { file: join(userFolder, 'config'), base: userFolder },
+    { file: join(userDirectory, 'config'), base: userDirectory },
     { file: '/etc/ssh/ssh_config', base: '/etc/ssh' },
   ];
   return async (host, args) => {
@@ -28,7 +28,7 @@ export const sshConfig = (user: LocalUser, file?: string): ((host: string, args:
     if (only === 'none') return readHostConfig(host, args.lines, [], context);
     const path = only.replace(/^~(?=\/)/, user.home);
     if (!existsSync(path)) throw configError(`there is no file ${path}`, undefined);
-    return readHostConfig(host, args.lines, [{ file: path, base: userFolder }], context);
+    return readHostConfig(host, args.lines, [{ file: path, base: userDirectory }], context);
   };
 };
 
@@ -39,7 +39,7 @@ const refuseUnsafeNames = (host: string, { lines }: ParsedSshArgs): void => {
   if (/^-|['`";&<>|(){}\p{Cc}]|\s-|\\$/u.test(user)) throw configError(`no user has the name '${user}'`, undefined);
 };
 
-/** A file, and the folder that relative names in its Include lines start from. */
+/** A file, and the directory that relative names in its Include lines start from. */
 interface Source {
   readonly file: string;
   readonly base: string;

@@ -30,16 +30,16 @@ export class ConfigFiles {
 const expandWildcards = (path: string): readonly string[] => {
   if (!/[*?[]/.test(path)) return [path];
   const parts = path.split('/').filter(part => part !== '');
-  return parts.reduce<readonly string[]>((folders, part) => folders.flatMap(folder => entriesMatching(folder, part)), ['/']);
+  return parts.reduce<readonly string[]>((directories, part) => directories.flatMap(directory => entriesMatching(directory, part)), ['/']);
 };
 
-const entriesMatching = (folder: string, part: string): readonly string[] => {
-  if (!/[*?[]/.test(part)) return [join(folder, part)];
+const entriesMatching = (directory: string, part: string): readonly string[] => {
+  if (!/[*?[]/.test(part)) return [join(directory, part)];
   const pattern = wildcardRegExp(part);
-  return entriesOf(folder)
+  return entriesOf(directory)
     .filter(entry => pattern.test(entry) && (part.startsWith('.') || !entry.startsWith('.')))
     .toSorted()
-    .map(entry => join(folder, entry));
+    .map(entry => join(directory, entry));
 };
 
 const wildcardRegExp = (part: string): RegExp =>
@@ -48,12 +48,12 @@ const wildcardRegExp = (part: string): RegExp =>
     's',
   );
 
-const entriesOf = (folder: string): readonly string[] => {
+const entriesOf = (directory: string): readonly string[] => {
   try {
-    return readdirSync(folder);
+    return readdirSync(directory);
   } catch (cause) {
     if (['ENOENT', 'ENOTDIR'].includes((cause as NodeJS.ErrnoException).code ?? '')) return [];
-    throw configError(`${folder} cannot be read: ${(cause as Error).message}`, undefined, { cause });
+    throw configError(`${directory} cannot be read: ${(cause as Error).message}`, undefined, { cause });
   }
 };
 

@@ -35,13 +35,13 @@ export const fingerprint = (key: Buffer): string => `SHA256:${createHash('sha256
 export const keyType = (key: Buffer): string => (key.length < 4 ? '' : key.toString('latin1', 4, 4 + key.readUInt32BE(0)));
 
 /** What known_hosts says of the key that a host presents. */
-export type Verdict =
+export type HostKeyStatus =
   | { readonly status: 'known' | 'unknown' }
   | { readonly status: 'revoked' | 'changed'; readonly entry: KnownHost }
   /** Only a certificate authority is on record for the host, so its plain key proves nothing. */
   | { readonly status: 'certified'; readonly entry: KnownHost };
 
-export const checkHostKey = (entries: readonly KnownHost[], name: string, key: Buffer): Verdict => {
+export const checkHostKey = (entries: readonly KnownHost[], name: string, key: Buffer): HostKeyStatus => {
   const ofHost = entries.filter(entry => matchesHost(entry.hosts, name));
   const revoked = entries.find(entry => entry.marker === '@revoked' && entry.key.equals(key) && matchesHostOnAnyPort(entry, name));
   if (revoked) return { status: 'revoked', entry: revoked };

@@ -1,7 +1,7 @@
 import { PassThrough } from 'node:stream';
 import { stripVTControlCharacters } from 'node:util';
 import { expect, test } from 'vitest';
-import { liveReport } from '../../../../src/app/report/terminal/host-table-report.ts';
+import { hostTableReport } from '../../../../src/app/report/terminal/host-table-report.ts';
 import { counts, ended, feed, play, started, task } from '../_events.ts';
 import { eventfulRun } from '../_run.ts';
 
@@ -17,7 +17,7 @@ const screen = () => {
 
 test('what changed and what failed stays above the line that a play leaves, and the recap comes last', async () => {
   const { stream, text } = screen();
-  const report = liveReport(stream, { verbosity: 0, diff: false, color: false, now: () => Date.UTC(2026, 0, 1, 0, 1) });
+  const report = hostTableReport(stream, { verbosity: 0, diff: false, color: false, now: () => Date.UTC(2026, 0, 1, 0, 1) });
   feed(report, eventfulRun());
   await report.close();
   const order = [
@@ -37,7 +37,7 @@ test('what changed and what failed stays above the line that a play leaves, and 
 
 test('debug messages are for reading; other results are not', async () => {
   const { stream, text } = screen();
-  const report = liveReport(stream, { verbosity: 0, diff: false, color: false });
+  const report = hostTableReport(stream, { verbosity: 0, diff: false, color: false });
   const [say, act] = [task(1, { action: 'debug' }), task(2)];
   feed(report, [
     play('p', ['a']),

@@ -1,14 +1,14 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Event, Status, Untimed } from '../../../../src/model/event.ts';
-import { LiveModel } from '../../../../src/app/report/terminal/host-table.ts';
+import { HostTable } from '../../../../src/app/report/terminal/host-table.ts';
 import { painter } from '../../../../src/app/report/paint.ts';
 import { ended, play, started, task } from '../_events.ts';
 
 const START = Date.UTC(2026, 0, 1);
-const board = (hosts: readonly string[], events: readonly Untimed<Event>[]): LiveModel => {
+const board = (hosts: readonly string[], events: readonly Untimed<Event>[]): HostTable => {
   const time = new Date(START).toISOString();
-  const made = new LiveModel({ time, ...play('p', hosts) } as Extract<Event, { type: 'play-start' }>, painter(false));
+  const made = new HostTable({ time, ...play('p', hosts) } as Extract<Event, { type: 'play-start' }>, painter(false));
   for (const event of events) made.handle({ time, ...event } as Event);
   return made;
 };

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import type { Event, Untimed } from '../../../../src/model/event.ts';
-import { LiveLines } from '../../../../src/app/report/terminal/notable-lines.ts';
+import { NotableLines } from '../../../../src/app/report/terminal/notable-lines.ts';
 import { counts, ended, feed, fleet, item, play, started, task } from '../_events.ts';
 
-const printed = (events: readonly Untimed<Event>[], columns = 80): { lines: LiveLines; text: () => string } => {
+const printed = (events: readonly Untimed<Event>[], columns = 80): { lines: NotableLines; text: () => string } => {
   let text = '';
-  const lines = new LiveLines(part => (text += part), { verbosity: 0, diff: true, color: false, columns });
+  const lines = new NotableLines(part => (text += part), { verbosity: 0, diff: true, color: false, columns });
   feed({ handle: event => lines.handle(event), close: () => Promise.resolve() }, events);
   return { lines, text: () => text };
 };
