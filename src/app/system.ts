@@ -1,4 +1,4 @@
-import type { AnswerEnd } from '../model/question.ts';
+import type { AnswerEnd } from '../model/prompt.ts';
 import type { CreateDaemonClient } from '../hosts/transport/daemon-client.ts';
 import type { Signals } from './signals.ts';
 

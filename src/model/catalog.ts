@@ -1,5 +1,5 @@
 import type { z } from 'zod';
-import type { ForeignAction, ForeignModule } from './foreign.ts';
+import type { ForeignAction, ForeignModule } from './third-party.ts';
 import type { Action, AnyPlan, ApiModule, Module } from './module.ts';
 
 /** The types that the registry and the engine use. A module's own types were checked where it was defined. */

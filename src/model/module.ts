@@ -2,7 +2,7 @@ import type { z } from 'zod';
 import type { KplayError } from './errors.ts';
 import type { ExactNumber } from './exact-number.ts';
 import type { ApiTunnel } from './api-tunnel.ts';
-import type { AnswerEnd } from './question.ts';
+import type { AnswerEnd } from './prompt.ts';
 import type { Probe, Probes } from './probe.ts';
 
 /** What a module returns is JSON: the engine turns it into template values when it is registered. */

@@ -1,5 +1,5 @@
 import { LOOK_AHEAD_POLICY, type LookAheadPolicy } from '../../src/engine/look-ahead-policy.ts';
-import type { RunOptions } from '../../src/engine/settings.ts';
+import type { RunOptions } from '../../src/engine/options.ts';
 import type { Connector } from '../../src/model/session.ts';
 import { type ResolveOptions, Templar } from '../../src/ansible/template/templar.ts';
 import type { TemplateIo } from '../../src/ansible/template/io.ts';

@@ -1,6 +1,6 @@
 import type { Journal } from '../../src/engine/journal/journal.ts';
 import { run } from '../../src/engine/run/run.ts';
-import type { RunOptions } from '../../src/engine/settings.ts';
+import type { RunOptions } from '../../src/engine/options.ts';
 import type { Event } from '../../src/model/event.ts';
 import { Inventory } from '../../src/inventory/inventory.ts';
 import type { Action } from '../../src/model/module.ts';

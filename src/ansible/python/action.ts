@@ -4,7 +4,7 @@ import { createReadStream, existsSync, readFileSync, statSync } from '../../mode
 import { KplayError } from '../../model/errors.ts';
 import { parsePlain } from '../../model/json.ts';
 import type { Fields, Input, Output, Step } from '../../model/module.ts';
-import type { ForeignAction, ForeignModule, ForeignResult, ForeignTask } from '../../model/foreign.ts';
+import type { ForeignAction, ForeignModule, ForeignResult, ForeignTask } from '../../model/third-party.ts';
 import { sh } from '../../hosts/shell/sh.ts';
 import { messageOf } from '../value/errors.ts';
 import { type Scope, ScopeDict } from '../value/scope.ts';

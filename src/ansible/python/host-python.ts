@@ -1,4 +1,4 @@
-import type { ForeignContext } from '../../model/foreign.ts';
+import type { ForeignContext } from '../../model/third-party.ts';
 
 /** Ansible's order (INTERPRETER_PYTHON_FALLBACK), where the inventory does not say which Python. */
 export const PYTHONS: readonly string[] = [

@@ -1,5 +1,5 @@
 import * as z from 'zod';
-import type { ForeignModule } from '../../model/foreign.ts';
+import type { ForeignModule } from '../../model/third-party.ts';
 
 /** What is said of everything that others wrote, by its full name or the one that its file in the project has. */
 export const foreignInfo = (fullName: string): Omit<ForeignModule, 'kind' | 'run' | 'job'> => {

@@ -1,7 +1,7 @@
 import { readFileSync } from '../../model/files/reads.ts';
 import { KplayError } from '../../model/errors.ts';
 import type { Fields, Output } from '../../model/module.ts';
-import type { ForeignAction, ForeignContext, ForeignJob, ForeignModule } from '../../model/foreign.ts';
+import type { ForeignAction, ForeignContext, ForeignJob, ForeignModule } from '../../model/third-party.ts';
 import type { ForeignPlaces } from '../../model/catalog.ts';
 import type { AnsibleCore } from './ansible-core.ts';
 import { foreignAction } from './action.ts';

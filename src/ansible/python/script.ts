@@ -1,6 +1,6 @@
 import { KplayError } from '../../model/errors.ts';
 import type { Step } from '../../model/module.ts';
-import type { ForeignContext } from '../../model/foreign.ts';
+import type { ForeignContext } from '../../model/third-party.ts';
 import { sh } from '../../hosts/shell/sh.ts';
 import { makeTempDirectory } from '../../hosts/shell/temp-files.ts';
 import { fromJson } from '../value/json.ts';

@@ -3,7 +3,7 @@ import type { Document } from 'yaml';
 import { limitError } from '../../model/limits/limits.ts';
 import { KplayError } from '../../model/errors.ts';
 import type { Diagnostic } from '../../model/errors.ts';
-import { codePoint } from '../../model/unseen.ts';
+import { codePoint } from '../../model/text/invisible.ts';
 import { Vault } from '../vault/vault.ts';
 import { NodeBuilder } from './node-builder.ts';
 import type { Locate, YamlNode } from './node.ts';

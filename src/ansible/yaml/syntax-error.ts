@@ -1,7 +1,7 @@
 import type { YAMLError } from 'yaml';
 import { KplayError } from '../../model/errors.ts';
 import { place } from '../../model/source.ts';
-import { UNSEEN, codePoint } from '../../model/unseen.ts';
+import { UNSEEN, codePoint } from '../../model/text/invisible.ts';
 import type { Locate } from './node.ts';
 
 /** What people usually meant, by the line the parser stumbled over; the first that fits. */

@@ -1,4 +1,4 @@
-import type { ConnectionDefaults } from '../../engine/settings.ts';
+import type { ConnectionDefaults } from '../../engine/options.ts';
 import type { Connector } from '../../model/session.ts';
 import { connector } from '../../hosts/transport/connector.ts';
 import type { HostKeyPolicy } from '../../hosts/transport/ssh/host-keys.ts';

@@ -1,7 +1,7 @@
 import { EventEmitter } from 'node:events';
 import type { Socket } from 'node:net';
 import { Writable } from 'node:stream';
-import type { AnswerEnd } from '../../model/question.ts';
+import type { AnswerEnd } from '../../model/prompt.ts';
 import { KplayError } from '../../model/errors.ts';
 import { frameHeader, onMessages } from './connections/protocol.ts';
 import { EXIT } from '../exit-codes.ts';

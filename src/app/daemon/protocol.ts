@@ -1,4 +1,4 @@
-import type { AnswerEnd } from '../../model/question.ts';
+import type { AnswerEnd } from '../../model/prompt.ts';
 import { readlinkSync, statSync } from 'node:fs';
 
 /**

@@ -1,7 +1,7 @@
 import { writeSync } from 'node:fs';
 import { ReadStream } from 'node:tty';
 import { KplayError } from '../../model/errors.ts';
-import { type AnswerEnd, CTRL_C } from '../../model/question.ts';
+import { type AnswerEnd, CTRL_C } from '../../model/prompt.ts';
 import { LineEditor, openTerminal } from './password.ts';
 
 /** Asks on the terminal itself for what ends otherwise than a line does. Fails with E_USAGE without a terminal. */

@@ -1,13 +1,13 @@
-import { isNotYetKnown, type OverseenOptions } from '../../engine/task/overseer.ts';
+import { isNotYetKnown, type OverseenOptions } from '../../engine/task/interceptor.ts';
 import { withReadListener } from '../../model/files/reads.ts';
 import { KplayError } from '../../model/errors.ts';
 import type { Deviation, Plan } from '../../model/plan.ts';
 import { deviationsOf } from '../../engine/plan/deviations.ts';
 import type { PlanFile } from '../../engine/plan/file.ts';
-import { Follower } from '../../engine/plan/follower.ts';
+import { Follower } from '../../engine/plan/enforcer.ts';
 import type { Inputs } from '../../engine/plan/inputs.ts';
 import { Planner, type PlannerOptions } from '../../engine/plan/planner.ts';
-import { showUnseen } from '../../model/unseen.ts';
+import { showUnseen } from '../../model/text/invisible.ts';
 import { deviationLines } from '../report/plan/text.ts';
 import { EXIT } from '../exit-codes.ts';
 import type { Io } from '../io.ts';

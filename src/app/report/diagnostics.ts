@@ -1,6 +1,6 @@
 import type { Diagnostic } from '../../model/errors.ts';
 import { place } from '../../model/source.ts';
-import { showUnseen } from '../../model/unseen.ts';
+import { showUnseen } from '../../model/text/invisible.ts';
 import { painter } from './paint.ts';
 import { counted } from './event-text.ts';
 

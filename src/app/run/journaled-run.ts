@@ -4,7 +4,7 @@ import type { Entry } from '../../engine/journal/entry.ts';
 import { Journal, type Resumed } from '../../engine/journal/journal.ts';
 import { RunHistory, type Invocation } from '../../engine/journal/history.ts';
 import { RerunPrompts } from '../../engine/journal/rerun-prompts.ts';
-import type { RunOptions } from '../../engine/settings.ts';
+import type { RunOptions } from '../../engine/options.ts';
 import { KplayError } from '../../model/errors.ts';
 import type { Counts, Emit } from '../../model/event.ts';
 import { EXIT } from '../exit-codes.ts';

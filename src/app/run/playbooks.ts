@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import { run } from '../../engine/run/run.ts';
-import type { RunOptions } from '../../engine/settings.ts';
+import type { RunOptions } from '../../engine/options.ts';
 import { DEFAULT_GUARDS } from '../../cluster/guard/required-permits.ts';
 import type { Inventory } from '../../inventory/inventory.ts';
 import { KplayError } from '../../model/errors.ts';
@@ -12,7 +12,7 @@ import { type CompileOptions, type Files, filesOf } from '../../ansible/playbook
 import { compilePlaybook } from '../../ansible/playbook/playbook.ts';
 import { unknownTags } from '../../ansible/playbook/select.ts';
 import type { Play, Playbook } from '../../ansible/playbook/types.ts';
-import type { AnswerEnd } from '../../model/question.ts';
+import type { AnswerEnd } from '../../model/prompt.ts';
 import { markUnsafe } from '../../ansible/value/unsafe.ts';
 import type { Value } from '../../ansible/value/value.ts';
 import { realClock } from '../clock.ts';

@@ -1,6 +1,6 @@
 import { mkdir, symlink, writeFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
-import type { ConnectionDefaults } from '../../engine/settings.ts';
+import type { ConnectionDefaults } from '../../engine/options.ts';
 import type { HostSpec } from '../../lab/index.ts';
 import { hostOf, type Lab } from '../../lab/lab.ts';
 import type { RunSettings, Settings } from '../settings/settings.ts';

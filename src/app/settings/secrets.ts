@@ -1,4 +1,4 @@
-import type { RunOptions } from '../../engine/settings.ts';
+import type { RunOptions } from '../../engine/options.ts';
 import { KplayError } from '../../model/errors.ts';
 import { isFields } from '../../model/json.ts';
 import type { Plain } from '../../model/module.ts';

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
-import type { OverseenOptions } from '../../engine/task/overseer.ts';
+import type { OverseenOptions } from '../../engine/task/interceptor.ts';
 import { Secrets } from '../../model/secrets.ts';
 import type { SemanticsVersion } from '../../model/semantics.ts';
 import { Vault } from '../../ansible/vault/vault.ts';

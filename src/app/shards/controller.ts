@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import type { Duplex } from 'node:stream';
-import type { RunOptions } from '../../engine/settings.ts';
+import type { RunOptions } from '../../engine/options.ts';
 import { KplayError } from '../../model/errors.ts';
 import { identityVariables } from '../../model/identity.ts';
 import { coordinate } from './coordinator.ts';

@@ -1,5 +1,5 @@
 import { listenForStats } from '../../engine/run/custom-stats.ts';
-import type { RunOptions } from '../../engine/settings.ts';
+import type { RunOptions } from '../../engine/options.ts';
 import { KplayError } from '../../model/errors.ts';
 import type { Counts, Emit } from '../../model/event.ts';
 import type { OpenedText } from '../../ansible/vault/vault.ts';

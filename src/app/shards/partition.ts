@@ -1,4 +1,4 @@
-import type { RunOptions } from '../../engine/settings.ts';
+import type { RunOptions } from '../../engine/options.ts';
 import { needsOneProcess, onController, whyNotInShards, whyNotTaskInShards } from '../../engine/shard.ts';
 import { everyTask, isSelected } from '../../ansible/playbook/select.ts';
 import type { Partition } from './controller-client.ts';

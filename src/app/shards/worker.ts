@@ -1,5 +1,5 @@
 import { onController } from '../../engine/shard.ts';
-import type { OverseenOptions } from '../../engine/task/overseer.ts';
+import type { OverseenOptions } from '../../engine/task/interceptor.ts';
 import { type Diagnostic, KplayError } from '../../model/errors.ts';
 import type { Address } from '../../model/session.ts';
 import { ControllerClient } from './controller-client.ts';

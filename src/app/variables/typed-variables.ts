@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { variableSchema } from '../../cluster/variables/schema.ts';
-import type { RunOptions } from '../../engine/settings.ts';
+import type { RunOptions } from '../../engine/options.ts';
 import { VarsDirectories } from '../../ansible/vars/files.ts';
 import type { Vars } from '../../ansible/vars/layered.ts';
 import { mergedVars } from '../../ansible/vars/merge.ts';

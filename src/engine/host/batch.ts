@@ -3,11 +3,11 @@ import type { TaskInfo } from '../../model/event.ts';
 import type { Permits } from '../../cluster/guard/permits.ts';
 import { taskName } from '../../ansible/playbook/select.ts';
 import type { Located, Node, Play, Task } from '../../ansible/playbook/types.ts';
-import type { HostState } from '../task/host-state.ts';
+import type { HostState } from '../state/host-state.ts';
 import { Lockstep, type Position, Round } from './lockstep.ts';
-import type { RunContext } from '../task/run-context.ts';
-import type { Result } from '../task/result/result.ts';
-import type { TaskRunner } from '../task/task-runner.ts';
+import type { RunContext } from '../state/run-context.ts';
+import type { Result } from '../result/result.ts';
+import type { TaskRunner } from '../task/run-task.ts';
 import { PlayEnded } from './control-flow.ts';
 
 export interface BatchParts {

@@ -1,8 +1,8 @@
 import { isSet } from '../../ansible/playbook/fields.ts';
 import type { Node, Task } from '../../ansible/playbook/types.ts';
 import type { Machine } from '../remote/targets.ts';
-import type { Company } from '../task/task-run.ts';
-import type { HostState } from '../task/host-state.ts';
+import type { Company } from '../task/execution.ts';
+import type { HostState } from '../state/host-state.ts';
 import type { Batch } from './batch.ts';
 import type { Cursor } from './cursor.ts';
 import type { Round } from './lockstep.ts';

@@ -1,9 +1,9 @@
 import type { Located, Node, Task } from '../../ansible/playbook/types.ts';
 import type { Batch } from './batch.ts';
-import type { HostState } from '../task/host-state.ts';
+import type { HostState } from '../state/host-state.ts';
 import type { Position, Round } from './lockstep.ts';
 import type { PendingHandlers } from './pending-handlers.ts';
-import type { Result } from '../task/result/result.ts';
+import type { Result } from '../result/result.ts';
 
 /** What follows a node, for prefetching. */
 export interface Remaining {

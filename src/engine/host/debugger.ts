@@ -1,12 +1,12 @@
 import { KplayError } from '../../model/errors.ts';
-import { CTRL_C } from '../../model/question.ts';
+import { CTRL_C } from '../../model/prompt.ts';
 import { taskName } from '../../ansible/playbook/select.ts';
 import type { Task } from '../../ansible/playbook/types.ts';
 import { repr } from '../../ansible/value/repr.ts';
 import { withVariables, type Scope } from '../../ansible/value/scope.ts';
 import { fromPlain, type Value } from '../../ansible/value/value.ts';
-import { isFailed, isSkipped, isUnreachable, outcomeOf, type Result, statusOf } from '../task/result/result.ts';
-import type { TaskRun } from '../task/task-run.ts';
+import { isFailed, isSkipped, isUnreachable, outcomeOf, type Result, statusOf } from '../result/result.ts';
+import type { TaskRun } from '../task/execution.ts';
 import type { Batch } from './batch.ts';
 
 /** What `debugger` may say, and of which results it then asks. Errors that are ignored do not count. */

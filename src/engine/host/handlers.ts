@@ -2,7 +2,7 @@ import { KplayError } from '../../model/errors.ts';
 import type { TaskInfo } from '../../model/event.ts';
 import type { Task } from '../../ansible/playbook/types.ts';
 import type { Batch } from './batch.ts';
-import type { HostState } from '../task/host-state.ts';
+import type { HostState } from '../state/host-state.ts';
 
 /**
  * Records what a changed task notifies. Names are matched with handlers at the flush, as includes may have added some by then; what a handler notifies is matched

@@ -3,14 +3,14 @@ import type { TaskInfo } from '../../model/event.ts';
 import type { Block, Located, Node, Task } from '../../ansible/playbook/types.ts';
 import type { Batch } from './batch.ts';
 import { HostEnded, HostFailed } from './control-flow.ts';
-import type { HostState } from '../task/host-state.ts';
+import type { HostState } from '../state/host-state.ts';
 import { include, prefetchInclude } from './include.ts';
 import type { Position, Round } from './lockstep.ts';
-import { requireTaskFitForShards } from './meetings.ts';
+import { requireTaskFitForShards } from './shard-barrier.ts';
 import { runMeta } from './meta.ts';
 import { answer, notify } from './handlers.ts';
 import { PendingHandlers } from './pending-handlers.ts';
-import { failure, type Result, isChanged, isFailed, outcomeOf, statusOf } from '../task/result/result.ts';
+import { failure, type Result, isChanged, isFailed, outcomeOf, statusOf } from '../result/result.ts';
 import {
   followedBy,
   type Remaining,
@@ -22,12 +22,12 @@ import {
   upcoming,
   type HostRun,
 } from './cursor.ts';
-import type { Company, TaskRun } from '../task/task-run.ts';
+import type { Company, TaskRun } from '../task/execution.ts';
 import { Chain } from '../remote/chain.ts';
 import { companyOf, linksAllowed } from './chaining.ts';
 import { syncDisks } from '../remote/disk-sync.ts';
-import { GATHERED, gathered, storeResult } from '../task/result/store.ts';
-import { type Stumble, Trail } from './trail.ts';
+import { GATHERED, gathered, storeResult } from '../state/store-result.ts';
+import { type Stumble, Trail } from './resume-tracker.ts';
 
 /** Takes one host through one batch of a play, in step with the others. */
 export class HostRunner implements HostRun {

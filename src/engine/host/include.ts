@@ -12,14 +12,14 @@ import { withTaint, type Scope } from '../../ansible/value/scope.ts';
 import type { Value } from '../../ansible/value/value.ts';
 import { TaintedVars } from '../../ansible/vars/precedence.ts';
 import type { Batch } from './batch.ts';
-import { unmet } from '../task/conditions.ts';
-import { learnFromItem } from '../task/secrets/learn.ts';
-import { HIDDEN_INCLUDED_ITEM, HIDDEN_ITEM, itemVars, labelOf, withNames } from '../task/loop.ts';
+import { unmet } from '../evaluate/conditions.ts';
+import { learnFromItem } from '../evaluate/register-secrets.ts';
+import { HIDDEN_INCLUDED_ITEM, HIDDEN_ITEM, itemVars, labelOf, withNames } from '../evaluate/loop.ts';
 import type { Round } from './lockstep.ts';
-import { combine, failure, named, NOTHING_SAID, outcomeOf, type Result, skipped, statusOf } from '../task/result/result.ts';
+import { combine, failure, named, NOTHING_SAID, outcomeOf, type Result, skipped, statusOf } from '../result/result.ts';
 import { followedBy, type Cursor, type HostRun, type Next } from './cursor.ts';
-import { storeResult } from '../task/result/store.ts';
-import type { Templating } from '../task/templating.ts';
+import { storeResult } from '../state/store-result.ts';
+import type { Templating } from '../evaluate/templating.ts';
 
 /** What one host includes, for one item of a loop. */
 interface Asked {

@@ -1,4 +1,4 @@
-import type { Result } from '../task/result/result.ts';
+import type { Result } from '../result/result.ts';
 
 /** Where a host stands in a play: the path of child numbers through sections, blocks and includes. Compared in order. */
 export type Position = readonly number[];

@@ -1,6 +1,6 @@
 import { KplayError } from '../../model/errors.ts';
 import type { Task } from '../../ansible/playbook/types.ts';
-import { unmet } from '../task/conditions.ts';
+import { unmet } from '../evaluate/conditions.ts';
 import { HostEnded, PlayEnded } from './control-flow.ts';
 import type { Round } from './lockstep.ts';
 import type { Cursor, HostRun, Next } from './cursor.ts';

@@ -7,8 +7,8 @@ import { digest, writtenOf } from '../journal/digest.ts';
 import type { StepResult, Notification } from '../journal/entry.ts';
 import type { ActWatcher, Journal } from '../journal/journal.ts';
 import type { RecordedNotification } from '../journal/history.ts';
-import type { HostState } from '../task/host-state.ts';
-import type { Result } from '../task/result/result.ts';
+import type { HostState } from '../state/host-state.ts';
+import type { Result } from '../result/result.ts';
 import type { Batch } from './batch.ts';
 import { handlersFor, nameOf } from './handlers.ts';
 

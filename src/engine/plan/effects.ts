@@ -1,9 +1,9 @@
 import { posix } from 'node:path';
-import type { Arguments } from '../task/arguments.ts';
+import type { Arguments } from '../evaluate/arguments.ts';
 import type { ModuleDefinition } from '../../model/catalog.ts';
 import type { Located, Task } from '../../ansible/playbook/types.ts';
 import { type Stat, stat } from '../../hosts/probes/stat.ts';
-import type { Look, Sight } from './look.ts';
+import type { Look, Sight } from './dry-run.ts';
 
 /** What tasks read and write, as paths. What is not known here reads and writes `/`: all of its machine. */
 

@@ -1,4 +1,4 @@
-import type { Turn } from '../task/overseer.ts';
+import type { Turn } from '../task/interceptor.ts';
 import type { PlannedChange, Proof, Prospect, Until } from '../../model/plan.ts';
 import type { Source } from '../../model/source.ts';
 

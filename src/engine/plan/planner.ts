@@ -1,26 +1,26 @@
 import { HostFailed } from '../host/control-flow.ts';
-import type { HostState } from '../task/host-state.ts';
-import { isNotYetKnown, type Overseer, type Turn } from '../task/overseer.ts';
-import { isChanged, isFailed, outcomeOf, type Result, statusOf } from '../task/result/result.ts';
-import type { TaskRun } from '../task/task-run.ts';
-import type { TaskRunner } from '../task/task-runner.ts';
+import type { HostState } from '../state/host-state.ts';
+import { isNotYetKnown, type Overseer, type Turn } from '../task/interceptor.ts';
+import { isChanged, isFailed, outcomeOf, type Result, statusOf } from '../result/result.ts';
+import type { TaskRun } from '../task/execution.ts';
+import type { TaskRunner } from '../task/run-task.ts';
 import { KplayError } from '../../model/errors.ts';
 import type { Plan, Until } from '../../model/plan.ts';
 import type { Node, Task } from '../../ansible/playbook/types.ts';
 import { moduleOf } from '../../ansible/playbook/module-choice.ts';
 import type { VariableSources } from '../../ansible/vars/precedence.ts';
 import { Forecast } from './forecast.ts';
-import { Forecasts } from './forecasts.ts';
-import { assumed, foresee, type Foresight } from './foresee.ts';
+import { Forecasts } from './plan-builder.ts';
+import { assumed, foresee, type Foresight } from './forecast-execution.ts';
 import type { Inputs } from './inputs.ts';
-import { Machines } from './machines.ts';
-import { Notices } from './notices.ts';
+import { Machines } from './write-tracker.ts';
+import { Notices } from './notifications.ts';
 import { PossibleReads } from './possible-reads.ts';
-import { Proofs } from './proofs.ts';
+import { Proofs } from './fingerprints.ts';
 import { metaVerb, TaskIds } from './task-ids.ts';
-import { unevaluated } from './unevaluated.ts';
+import { unevaluated } from './forecast-unevaluated.ts';
 import { readsOwnResult, variablesSetBy } from './variables-set.ts';
-import { UnknownValue, untilOf, Veils } from './veils.ts';
+import { UnknownValue, untilOf, Veils } from './unknown-variables.ts';
 
 export interface PlannerOptions extends Pick<Foresight, 'diff' | 'runsReadOnly'> {
   readonly salt: string;

@@ -1,8 +1,8 @@
 import { dirname, join } from 'node:path';
-import type { HostState } from '../task/host-state.ts';
-import { itemsOf, itemVars, withNames } from '../task/loop.ts';
-import { isNotYetKnown } from '../task/overseer.ts';
-import type { TaskRunner } from '../task/task-runner.ts';
+import type { HostState } from '../state/host-state.ts';
+import { itemsOf, itemVars, withNames } from '../evaluate/loop.ts';
+import { isNotYetKnown } from '../task/interceptor.ts';
+import type { TaskRunner } from '../task/run-task.ts';
 import { globSync, reportRead } from '../../model/files/reads.ts';
 import { KplayError } from '../../model/errors.ts';
 import { fileAt } from '../../model/files/file-at.ts';
@@ -14,7 +14,7 @@ import type { Value } from '../../ansible/value/value.ts';
 import type { LayeredScope } from '../../ansible/vars/layered.ts';
 import { type Evaluate, filesMatching, namesOfExpression, namesOfTemplate, referencesIn, stringsIn } from './file-names.ts';
 import type { Inputs } from './inputs.ts';
-import { textOf } from './proofs.ts';
+import { textOf } from './fingerprints.ts';
 
 /** Arguments that name a file of the controller, unless the module reads it on the host. */
 const SOURCE_ARGUMENTS = ['src', 'template', 'ca_cert', 'ca_key'];

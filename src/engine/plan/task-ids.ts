@@ -1,5 +1,5 @@
-import type { HostState } from '../task/host-state.ts';
-import type { Turn } from '../task/overseer.ts';
+import type { HostState } from '../state/host-state.ts';
+import type { Turn } from '../task/interceptor.ts';
 import { place } from '../../model/source.ts';
 import type { Task } from '../../ansible/playbook/types.ts';
 

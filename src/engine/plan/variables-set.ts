@@ -1,5 +1,5 @@
-import { factsIn } from '../task/conditions.ts';
-import type { Result } from '../task/result/result.ts';
+import { factsIn } from '../evaluate/conditions.ts';
+import type { Result } from '../result/result.ts';
 import type { ModuleDefinition } from '../../model/catalog.ts';
 import type { Task } from '../../ansible/playbook/types.ts';
 

@@ -8,7 +8,7 @@ import { shlexSplit } from '../../ansible/value/text/shlex.ts';
 import { str } from '../../ansible/value/repr.ts';
 import type { Value } from '../../ansible/value/value.ts';
 import { sh } from '../../hosts/shell/sh.ts';
-import type { ConnectionDefaults } from '../settings.ts';
+import type { ConnectionDefaults } from '../options.ts';
 
 /** A keyword's templated value, or undefined when it was not written. */
 export type Keyword = <K extends keyof InheritedKeywords>(name: K) => Value | undefined;

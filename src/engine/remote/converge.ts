@@ -1,11 +1,11 @@
 import { KplayError } from '../../model/errors.ts';
 import type { Changes, Reconnection, Controller, Fields, Foresight, PredictedState, Mode, Output, Step } from '../../model/module.ts';
-import type { ForeignResult } from '../../model/foreign.ts';
+import type { ForeignResult } from '../../model/third-party.ts';
 import type { AnyApiModule, AnyModule, HostModule } from '../../model/catalog.ts';
 import type { ApiTunnel } from '../../model/api-tunnel.ts';
 import { probesIn } from '../../model/probe.ts';
 import { Progress, retryConflicts } from './conflicts.ts';
-import type { Contents } from './contents.ts';
+import type { Contents } from './content-cache.ts';
 import { awaitHost, answerOfLeaving } from './reconnect.ts';
 import type { Prefetch, Found, Observer } from './observer.ts';
 import type { Act, ObservationCache } from './observation-cache.ts';

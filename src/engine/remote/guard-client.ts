@@ -10,7 +10,7 @@ import type { Request, Response } from '../../model/session.ts';
 import { sh } from '../../hosts/shell/sh.ts';
 import { toPlain } from '../../ansible/value/plain.ts';
 import type { Scope } from '../../ansible/value/scope.ts';
-import { claimedScript, claimScript, readClaims, unclaimScript } from './claims.ts';
+import { claimedScript, claimScript, readClaims, unclaimScript } from './lock-scripts.ts';
 import { hostViewScript, noViewAfter, runningScript, viewFrom } from './host-processes.ts';
 import type { ExecutionContext, Target } from './targets.ts';
 

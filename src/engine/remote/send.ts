@@ -2,7 +2,7 @@ import { conflictIn } from '../../hosts/shell/conflict.ts';
 import { KplayError } from '../../model/errors.ts';
 import { reasonIn } from '../../model/text/reason.ts';
 import type { Input, Output, Step } from '../../model/module.ts';
-import type { Contents } from './contents.ts';
+import type { Contents } from './content-cache.ts';
 import { becomeKey, type ExecutionContext } from './targets.ts';
 
 export interface Sender {

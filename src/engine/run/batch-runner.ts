@@ -7,15 +7,15 @@ import type { Scope } from '../../ansible/value/scope.ts';
 import type { Value } from '../../ansible/value/value.ts';
 import { truthy } from '../remote/address.ts';
 import { Batch, type HostFailure } from '../host/batch.ts';
-import type { RunContext } from '../task/run-context.ts';
+import type { RunContext } from '../state/run-context.ts';
 import { HostEnded, PlayEnded } from '../host/control-flow.ts';
-import type { HostState } from '../task/host-state.ts';
-import { failure } from '../task/result/result.ts';
+import type { HostState } from '../state/host-state.ts';
+import { failure } from '../result/result.ts';
 import type { Inventory } from '../../inventory/inventory.ts';
-import type { RunOptions } from '../settings.ts';
-import { TaskRunner } from '../task/task-runner.ts';
-import type { Variables } from '../task/variables.ts';
-import { Meetings } from '../host/meetings.ts';
+import type { RunOptions } from '../options.ts';
+import { TaskRunner } from '../task/run-task.ts';
+import type { Variables } from '../state/variables.ts';
+import { Meetings } from '../host/shard-barrier.ts';
 import { HostRunner } from '../host/host-runner.ts';
 
 /** What all batches of a play have in common. The play has only the tasks that tags select. */

@@ -5,11 +5,11 @@ import { isTruthy } from '../../ansible/value/kinds.ts';
 import { str } from '../../ansible/value/repr.ts';
 import type { Scope } from '../../ansible/value/scope.ts';
 import { batchesOf } from './batch-sizes.ts';
-import type { RunContext } from '../task/run-context.ts';
-import type { HostState } from '../task/host-state.ts';
+import type { RunContext } from '../state/run-context.ts';
+import type { HostState } from '../state/host-state.ts';
 import { runRolling } from './rolling.ts';
 import { runBatch, type PlayRun } from './batch-runner.ts';
-import { Variables } from '../task/variables.ts';
+import { Variables } from '../state/variables.ts';
 
 /** One play over its hosts, batch by batch. `ended`: every host of a batch is lost, and no later play may start. */
 export const runPlay = async (context: RunContext, written: Play, number: number): Promise<'done' | 'ended'> => {

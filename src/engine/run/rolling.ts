@@ -4,7 +4,7 @@ import { toPlain } from '../../ansible/value/plain.ts';
 import { str } from '../../ansible/value/repr.ts';
 import type { HostFailure } from '../host/batch.ts';
 import { nextOf, sizeOf } from './batch-sizes.ts';
-import type { HostState } from '../task/host-state.ts';
+import type { HostState } from '../state/host-state.ts';
 import { afterRollback, budgetSpent, budgetUnknown, type Rollback, type OtherHosts } from './rolling-errors.ts';
 import { runBatch, type Phase, type BatchResult, type PlayRun } from './batch-runner.ts';
 

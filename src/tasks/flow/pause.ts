@@ -2,7 +2,7 @@ import * as z from 'zod';
 import { KplayError } from '../../model/errors.ts';
 import { ExactNumber } from '../../model/exact-number.ts';
 import type { ActionContext } from '../../model/module.ts';
-import { CTRL_C } from '../../model/question.ts';
+import { CTRL_C } from '../../model/prompt.ts';
 import { argsOf, bool, optional, str } from '../arguments/args.ts';
 import { defineAction } from '../arguments/define.ts';
 import { pythonTime } from '../program.ts';

@@ -1,7 +1,7 @@
 import { PassThrough } from 'node:stream';
 import { realClock } from '../../../src/app/clock.ts';
 import { run } from '../../../src/engine/run/run.ts';
-import type { RunOptions } from '../../../src/engine/settings.ts';
+import type { RunOptions } from '../../../src/engine/options.ts';
 import { KplayError } from '../../../src/model/errors.ts';
 import { coordinate } from '../../../src/app/shards/coordinator.ts';
 import { ControllerClient, type Partition } from '../../../src/app/shards/controller-client.ts';

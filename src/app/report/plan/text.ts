@@ -3,7 +3,7 @@ import type { Plain } from '../../../model/module.ts';
 import type { Deviation, Plan, PlannedChange, PlannedTask, Prospect, Until } from '../../../model/plan.ts';
 import type { Source } from '../../../model/source.ts';
 import { lineWidth, wrapText } from '../../../model/text/wrap-text.ts';
-import { showUnseen } from '../../../model/unseen.ts';
+import { showUnseen } from '../../../model/text/invisible.ts';
 import { diffText, paintDiff } from '../diff.ts';
 import { painter, type Tone } from '../paint.ts';
 

@@ -1,6 +1,6 @@
 import { stripVTControlCharacters } from 'node:util';
 import type { Event, Outcome, Status, TaskInfo } from '../../../model/event.ts';
-import { showUnseen } from '../../../model/unseen.ts';
+import { showUnseen } from '../../../model/text/invisible.ts';
 import { durationText } from '../duration.ts';
 import { taskTitle } from '../failure.ts';
 import type { Paint, Tone } from '../paint.ts';

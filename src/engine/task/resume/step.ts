@@ -4,14 +4,14 @@ import type { StepResult, StepName } from '../../journal/entry.ts';
 import type { Journal, Resumed } from '../../journal/journal.ts';
 import type { RecordedStep } from '../../journal/history.ts';
 import type { RerunReason } from '../../journal/rerun-prompts.ts';
-import { execute } from '../execute.ts';
-import { guardClientFor } from '../module-runtime.ts';
-import { failure, isChanged, isFailed, isHidden, isSkipped, isUnreachable, type Result } from '../result/result.ts';
-import { AFRESH, type Start } from '../retries.ts';
-import { contentAfter, isEdit } from './edits.ts';
-import { assumedResult, endingOf, resultOf } from './ending.ts';
-import { changesByActing, type Execution, isEvaluated, isNoLog, setsByChance, stepName } from './execution.ts';
-import { adoptJob, canAdopt, leftJobOf } from './left-job.ts';
+import { execute } from '../modules/execute.ts';
+import { guardClientFor } from '../modules/runtime.ts';
+import { failure, isChanged, isFailed, isHidden, isSkipped, isUnreachable, type Result } from '../../result/result.ts';
+import { AFRESH, type Start } from '../stages/retry.ts';
+import { contentAfter, isEdit } from '../journal-edits.ts';
+import { assumedResult, endingOf, resultOf } from './recorded-result.ts';
+import { changesByActing, type Execution, isEvaluated, isNoLog, setsByChance, stepName } from './step-name.ts';
+import { adoptJob, canAdopt, leftJobOf } from './background-job.ts';
 
 type Attempts = (start: Start) => Promise<Result>;
 

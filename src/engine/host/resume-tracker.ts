@@ -1,0 +1,39 @@
+import type { FailureSpan } from '../journal/entry.ts';
+import type { Journal } from '../journal/journal.ts';
+import type { HostState } from '../state/host-state.ts';
+
+/** A failure within a block, and how many changes the host had made by then. */
+export interface Stumble {
+  readonly setback: FailureSpan;
+  readonly changes: number;
+}
+
+/** Counts the steps of one host, to tell the journal where a resumed run is to go on when the host fails. */
+export class Trail {
+  readonly #journal: Journal | undefined;
+  readonly #host: HostState;
+  #taskBegan: number;
+  constructor(journal: Journal | undefined, host: HostState) {
+    this.#journal = journal;
+    this.#host = host;
+    this.#taskBegan = this.steps;
+  }
+
+  get steps(): number {
+    return this.#journal?.steps(this.#host.name) ?? 0;
+  }
+  beginTask(): void {
+    this.#taskBegan = this.steps;
+  }
+  /** At the task that the host has come to, unless an inner block knows better. */
+  stumble(inner?: FailureSpan): Stumble {
+    return { setback: inner ?? { from: this.#taskBegan, to: this.steps }, changes: this.#host.counts.changed };
+  }
+  /** A rescue or an `always` that has changed something may have undone all of its block. */
+  behindBlock({ setback, changes }: Stumble, blockBegan: number): FailureSpan {
+    return this.#host.counts.changed > changes ? { ...setback, undone: blockBegan } : setback;
+  }
+  end(setback = this.stumble().setback): void {
+    this.#journal?.recordFailure(this.#host.name, setback);
+  }
+}

@@ -1,0 +1,125 @@
+import { createHmac } from 'node:crypto';
+import { readFileSync } from 'node:fs';
+import { isNotYetKnown } from '../task/interceptor.ts';
+import type { TaskRun } from '../task/execution.ts';
+import type { TaskRunner } from '../task/run-task.ts';
+import { fileAt } from '../../model/files/file-at.ts';
+import type { Proof } from '../../model/plan.ts';
+import { findFile } from '../../ansible/playbook/paths.ts';
+import type { Task } from '../../ansible/playbook/types.ts';
+import { content } from '../../hosts/probes/content.ts';
+import { sha256 } from '../../hosts/probes/digest.ts';
+import type { Stat } from '../../hosts/probes/stat.ts';
+import { repr } from '../../ansible/value/repr.ts';
+import { PyObject } from '../../ansible/value/value.ts';
+import { VaultedText } from '../../ansible/value/vaulted.ts';
+import { destinationOf, destinationsIn, writesFiles } from './effects.ts';
+import type { Execution, Look, Sight } from './dry-run.ts';
+
+/** Changes whose values are the time. */
+const OF_THE_MOMENT: ReadonlySet<string> = new Set(['update_cache', 'atime']);
+/** Of a task, these say where it is written and what hosts brought along. */
+const NOT_WRITTEN: ReadonlySet<string> = new Set(['at', 'role', 'outerKeywords', 'outerVars', 'includeParams', 'folders', 'includedFrom']);
+/** Variables that are another thing each time, or hold all others. */
+const NOT_PINNED: ReadonlySet<string> = new Set(['omit', 'vars', 'hostvars', 'ansible_verbosity', 'ansible_diff_mode', 'ansible_forks']);
+const MOST_READ_BYTES = 1 << 20;
+
+/** Digests by which a run knows a plan's hosts and tasks again. A plan holds them instead of contents and arguments. */
+export class Proofs {
+  readonly #salt: string;
+  constructor(salt: string) {
+    this.#salt = salt;
+  }
+
+  ofTask(task: Task): string {
+    return this.#digest(writtenText(task));
+  }
+
+  ofLook(execution: Execution, look: Look): Proof {
+    const { changes, sights } = look;
+    const { module, args, taskRun } = execution;
+    // Others' modules tell their changes in words that may differ each time.
+    const lasting = module.kind === 'module' || module.kind === 'api' ? changes.filter(({ key }) => !OF_THE_MOMENT.has(key)) : [];
+    return [
+      taskRun.begun ?? 0,
+      this.#digest(
+        textOf([
+          module.name,
+          args,
+          placeOf(execution, look),
+          changes.length > 0,
+          lasting.map(({ path, key, after }) => [path, key, after]),
+        ]),
+      ),
+      this.#digest(textOf([lasting.map(({ before }) => before).filter(before => before !== null), filesIn(execution, sights)])),
+    ];
+  }
+
+  /** Of a task that cannot be evaluated yet: the files and variables that it names, and what is at its destination. */
+  ofUnknown(runner: TaskRunner, { host, task }: Pick<TaskRun, 'host' | 'task'>, there?: Stat): Proof {
+    const scope = runner.variables.scope(host, task).asWritten();
+    const texts = [writtenText(task), ...filesNamedBy(runner, task)];
+    const named = new Set(NOT_PINNED);
+    // The list grows by the definitions of the names in it.
+    for (const text of texts)
+      for (const [name] of text.matchAll(/[A-Za-z_]\w*/g)) {
+        if (named.has(name)) continue;
+        named.add(name);
+        try {
+          const value = scope.lookup(name);
+          if (value !== undefined) texts.push(textOf([name, value], key => key === 'atime'));
+        } catch (error) {
+          if (!isNotYetKnown(error)) throw error;
+        }
+      }
+    return [-1, this.#digest(textOf(texts)), this.#digest(textOf(there ? stampOf(there, true) : null))];
+  }
+
+  #digest(text: string): string {
+    return createHmac('sha256', this.#salt).update(text).digest('base64url').slice(0, 16);
+  }
+}
+
+/** All that tells the files which an execution writes from others, also what it does not change. */
+export const filesIn = ({ module, args }: Execution, sights: readonly Sight[]): string => {
+  if (!writesFiles(module)) return '';
+  const contents = sights.filter(({ kind }) => kind === content || kind === sha256).map(({ seen }) => seen);
+  const isDated = (one: Stat): boolean => contents.length === 0 && (one.target?.type === 'file' || args['state'] === 'absent');
+  return textOf([contents, destinationsIn(sights, destinationOf(args, module)).map(one => stampOf(one, isDated(one)))]);
+};
+const stampOf = ({ node, target, linkTo }: Stat, isDated: boolean): unknown =>
+  [node, target].map(one => one && [one.type, one.bits, one.uid, one.gid, linkTo, isDated && [one.sizeBytes, one.mtime]]);
+
+const placeOf = ({ runner, taskRun: { host, task }, scope, module }: Execution, { where }: Look): unknown => {
+  if (!where || module.kind === 'action') return null;
+  // The connection may be one that another name of the machine has opened.
+  const { host: address, port, user } = runner.plannedContext(host, task, scope).address;
+  return [address, port, user, where.become?.user, where.prelude];
+};
+
+const filesNamedBy = ({ variables, context }: TaskRunner, task: Task): readonly string[] =>
+  ['src', 'file', '_raw_params'].flatMap(argument => {
+    const name = task.args.get(argument)?.value;
+    if (typeof name !== 'string' || name.startsWith('/') || task.args.has('remote_src') || /[\s\0]/.test(name)) return [];
+    const kind = FOLDERS[task.action] ?? 'files';
+    const { path } = findFile(name, kind, task.folders, variables.play.folder, context.options.files);
+    const found = path === undefined ? undefined : fileAt(path);
+    if (!found?.isFile()) return [];
+    return found.size > MOST_READ_BYTES ? `${found.size} ${found.mtimeMs}` : readFileSync(path!, 'latin1');
+  });
+const FOLDERS: Readonly<Record<string, 'templates' | 'tasks' | 'vars'>> = {
+  template: 'templates',
+  include_tasks: 'tasks',
+  include_vars: 'vars',
+};
+
+export const writtenText = (task: Task): string => textOf(task, key => NOT_WRITTEN.has(key));
+export const textOf = (of: unknown, leavesOut?: (key: string) => boolean): string =>
+  JSON.stringify(of, function (this: Record<string, unknown>, key, value: unknown) {
+    const given = this[key];
+    if (leavesOut?.(key)) return undefined;
+    if (Buffer.isBuffer(given)) return given.toString('base64');
+    if (given instanceof Map) return [...given].filter(([name]) => !leavesOut?.(String(name)));
+    if (given instanceof VaultedText) return given.ciphertext;
+    return given instanceof PyObject || typeof given === 'bigint' ? repr(given) : value;
+  });

@@ -1,0 +1,45 @@
+import { isHidden } from '../result/result.ts';
+import { isForeign } from '../../model/catalog.ts';
+import type { Change, Plain } from '../../model/module.ts';
+import type { PlannedChange } from '../../model/plan.ts';
+import { str } from '../../ansible/value/repr.ts';
+import { destinationOf, writesFiles } from './effects.ts';
+import type { Execution, Look } from './dry-run.ts';
+
+/** Keys, and modules, whose values are names and versions. Other text may be made of a secret. */
+const PLAIN_KEYS: ReadonlySet<string> = new Set([
+  'state', 'mode', 'owner', 'group', 'groups', 'src', 'shell', 'home', 'image', 'commit', 'policy', 'role', 'taints',
+]); // prettier-ignore
+const PLAIN_MODULES: ReadonlySet<string> = new Set(['apt', 'dpkg_selections', 'hostname', 'sysctl', 'timezone', 'alternatives', 'group']);
+/** What runs is shown as it is written, with its templates. */
+const RUNS: ReadonlySet<string> = new Set(['command', 'script', 'request', 'wait']);
+const WRITTEN = ['_raw_params', 'cmd', 'argv', 'url', 'path', 'port'];
+
+/** What a plan tells of a look's changes. */
+export const shownChanges = (execution: Execution, { changes, result }: Look, diff: boolean): readonly PlannedChange[] => {
+  const { runner, taskRun, scope, module, args } = execution;
+  if (changes.length === 0) return [];
+  const keywords = runner.keywords(taskRun.host, taskRun.task, scope);
+  if (isHidden(result) || keywords.flag('noLog', runner.context.options.noLog)) return [{ key: 'no_log' }];
+  const showsAll = diff && keywords.flag('diff', true);
+  const { dest } = result.fields;
+  const own = writesFiles(module) ? (typeof dest === 'string' ? dest : destinationOf(args, module)) : nameIn(args['name'], changes);
+  return changes.map(({ path = own, key, before, after }) => {
+    const named = { ...(path !== undefined && { path }), key: key === 'sha256' ? 'content' : key };
+    const isPlain = PLAIN_KEYS.has(key) || PLAIN_MODULES.has(module.name) || [before, after].every(isNoText);
+    if (isForeign(module) && key !== 'content') return { ...named, key: 'changed' };
+    if (key === 'sha256' || key === 'update_cache') return named;
+    if (isPlain) return { ...named, before, after };
+    return { ...named, ...(RUNS.has(key) && { after: asWritten(execution) }), ...(showsAll && { diff: { before, after } }) };
+  });
+};
+
+/** The service, user or container that it is about, unless the changes are called by it. */
+const nameIn = (name: unknown, changes: readonly Change[]): string | undefined =>
+  typeof name === 'string' && !changes.some(({ key }) => key === name) ? name : undefined;
+const isNoText = (value: Plain): boolean => value === null || typeof value === 'boolean';
+
+const asWritten = ({ taskRun: { task } }: Execution): string => {
+  const value = WRITTEN.map(name => task.args.get(name)?.value).find(one => one !== undefined) ?? task.action;
+  return (Array.isArray(value) ? value.map(str).join(' ') : str(value)).trim();
+};

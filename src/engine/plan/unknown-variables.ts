@@ -1,0 +1,109 @@
+import type { HostState } from '../state/host-state.ts';
+import { NotYetKnown } from '../task/interceptor.ts';
+import type { Until } from '../../model/plan.ts';
+import type { Value } from '../../ansible/value/value.ts';
+import type { Vars } from '../../ansible/vars/layered.ts';
+import type { VariableSources } from '../../ansible/vars/precedence.ts';
+import type { Forecast } from './forecast.ts';
+
+export class UnknownValue extends NotYetKnown {
+  readonly until: Until;
+  constructor(until: Until) {
+    super('task' in until ? `the result of '${until.task}' is not known yet` : `${until.because} differs each time`);
+    this.until = until;
+  }
+}
+/** Of an error that `isNotYetKnown`. */
+export const untilOf = (error: Error): Until =>
+  error instanceof UnknownValue ? error.until : { because: error.message.replace(/,? is not evaluated.*/, '') };
+
+/** A map of which some values throw when they are read. */
+class Veiled<Key> extends Map<Key, Value> {
+  readonly #until: (key: Key) => Until | undefined;
+  constructor(known: ReadonlyMap<Key, Value>, until: (key: Key) => Until | undefined) {
+    super(known);
+    this.#until = until;
+  }
+  override get(key: Key): Value | undefined {
+    const until = this.#until(key);
+    if (until) throw new UnknownValue(until);
+    return super.get(key);
+  }
+}
+/** As a value, it is also read as a whole, and asked what it has. */
+class VeiledDict extends Veiled<Value> {
+  override has(key: Value): boolean {
+    return this.get(key) !== undefined;
+  }
+  override [Symbol.iterator](): MapIterator<[Value, Value]> {
+    for (const key of [...this.keys(), '']) this.get(key);
+    return super[Symbol.iterator]();
+  }
+  override entries(): MapIterator<[Value, Value]> {
+    return this[Symbol.iterator]();
+  }
+}
+
+const FLEETING = /^(?:ansible_)?(date_time|uptime_seconds|loadavg|memfree_mb|swapfree_mb|memory_mb|mounts)$/;
+const fleeting = (name: Value): Until | undefined => (FLEETING.test(String(name)) ? { because: `the fact ${String(name)}` } : undefined);
+
+/** What the result of a task that acts is known to have. */
+const KNOWN_FIELDS: ReadonlySet<Value> = new Set(['changed', 'failed', 'skipped', 'unreachable', 'results', 'item']);
+const withoutDetails = (result: Value, until: Until): Value => {
+  if (!(result instanceof Map)) return result;
+  const items = result.get('results');
+  const known = Array.isArray(items)
+    ? new Map(result).set(
+        'results',
+        items.map(item => withoutDetails(item, until)),
+      )
+    : result;
+  return new VeiledDict(known, key => (KNOWN_FIELDS.has(key) ? undefined : until));
+};
+
+interface Stored {
+  readonly by: Forecast;
+  readonly isResult: boolean;
+}
+
+/** Hides from templates what only the run will know: results of tasks that have not run, what is made of them, and facts that do not last. */
+export class Veils {
+  readonly #stored = new Map<HostState, Map<string, Stored>>();
+  readonly #known = new Map<HostState, { readonly version: number; readonly vars: Vars }>();
+  readonly #facts = new WeakMap<Vars, Vars>();
+
+  /** A task has set this variable, or may have. */
+  store(host: HostState, name: string, by: Forecast, isResult: boolean): void {
+    this.#stored.set(host, (this.#stored.get(host) ?? new Map<string, Stored>()).set(name, { by, isResult }));
+    host.version += 1;
+  }
+
+  over(host: HostState, sources: VariableSources): VariableSources {
+    if (!this.#stored.has(host) && !host.hasFact('module_setup')) return sources;
+    let known = this.#known.get(host);
+    if (known?.version !== host.version) this.#known.set(host, (known = { version: host.version, vars: this.#veiled(host) }));
+    return { ...sources, facts: this.#lasting(host.facts), setFacts: known.vars };
+  }
+
+  #veiled(host: HostState): Vars {
+    const stored = [...(this.#stored.get(host) ?? [])].filter(([, { by, isResult }]) => by.until ?? (isResult && by.hides));
+    if (stored.length === 0) return host.known;
+    const [known, unknown] = [new Map(host.known), new Map<string, Until>()];
+    for (const [name, { by, isResult }] of stored) {
+      if (by.until || by.hides === 'all') unknown.set(name, (isResult ? undefined : by.until) ?? by.hasRun);
+      else known.set(name, withoutDetails(known.get(name) ?? null, by.hasRun));
+    }
+    return new Veiled(known, name => unknown.get(name));
+  }
+
+  #lasting(facts: Vars): Vars {
+    const all = facts.get('ansible_facts');
+    if (!(all instanceof Map) || all.size === 0) return facts;
+    let lasting = this.#facts.get(facts);
+    if (!lasting) {
+      const known = new Map(facts).set('ansible_facts', new VeiledDict(all, fleeting));
+      this.#facts.set(facts, (lasting = new Veiled(known, name => (known.has(name) ? fleeting(name) : undefined))));
+    }
+    return lasting;
+  }
+}

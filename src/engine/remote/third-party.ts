@@ -1,0 +1,83 @@
+import type { Mode, Step } from '../../model/module.ts';
+import type { ForeignContext, ForeignJob, ForeignModule } from '../../model/third-party.ts';
+import type { HostModule } from '../../model/catalog.ts';
+import { toJson } from '../../ansible/value/json.ts';
+import type { Value } from '../../ansible/value/value.ts';
+import { type AsyncJob, type AsyncOptions, pacedJob, startSteps } from './async-job.ts';
+import { acting, type Converged, type Invocation, type ModuleRuntime, paced } from './converge.ts';
+import { noteWrites } from './disk-sync.ts';
+import { send } from './send.ts';
+import { beside, inTurn } from './targets.ts';
+
+/** All that such a module may have written: anything. */
+const ANYWHERE: readonly Step[] = [{ script: '' }];
+
+/** Runs a module that others wrote. */
+export const runForeign = async (invocation: ForeignInvocation, runtime: ModuleRuntime): Promise<Converged> => {
+  const { module, where: place, mode } = invocation;
+  const where = runtime.guarded(module) ? place : beside(place);
+  const run = (as: Mode): Promise<Converged> => module.run(argumentsOf(invocation), contextOf({ ...invocation, where, mode: as }, runtime));
+  return permitted(module, mode, runtime, as =>
+    inTurn(where, async () => {
+      if (as.check) return run(as);
+      return { ...(await acting(where, 'world', runtime, () => run(as))), note: () => noteWrites(where, ANYWHERE) };
+    }),
+  );
+};
+
+/** Starts it in the background, where it outlives the run. In check mode, and where a permit may be needed, it runs at once. */
+export const startForeign = async (
+  invocation: ForeignInvocation,
+  runtime: ModuleRuntime,
+  asyncOptions: AsyncOptions,
+): Promise<AsyncJob> => {
+  const { module, mode } = invocation;
+  const start = async (): Promise<AsyncJob | undefined> => {
+    const where = beside(invocation.where);
+    const job = await module.job(argumentsOf(invocation), contextOf({ ...invocation, where }, runtime));
+    return inTurn(where, () => startSteps(stepsOf(job), where, runtime, asyncOptions));
+  };
+  const started = mode.check || runtime.guarded(module) ? undefined : await pacedJob(invocation, runtime, asyncOptions, start);
+  return started ?? { folder: asyncOptions.folder, done: await runForeign(invocation, runtime) };
+};
+export const stepsOf = ({ step, conclude }: ForeignJob): Parameters<typeof startSteps>[0] => ({
+  steps: [step],
+  reach: 'world',
+  conclude: ([output]) => conclude(output!),
+});
+
+const argumentsOf = ({ args }: ForeignInvocation): string => toJson(new Map(Object.entries(args)) as Value);
+const contextOf = ({ where, mode, timeoutMs, isAsync, variable }: ForeignInvocation, runtime: ModuleRuntime): ForeignContext => ({
+  ...mode,
+  isAsync: isAsync === true,
+  variable,
+  environment: where.identity,
+  send: step => send(step, where, runtime, timeoutMs, () => undefined),
+});
+
+/**
+ * Runs what others wrote. Where changes need a permit, it first says in check mode whether it would make any: a second run that changes nothing needs
+ * none. One that does not support check mode says nothing, and is taken to change something. Nothing proves that its check mode changes nothing, so that
+ * is paced, too.
+ */
+export const permitted = async (
+  module: HostModule,
+  mode: Mode,
+  runtime: ModuleRuntime,
+  run: (as: Mode) => Promise<Converged>,
+): Promise<Converged> => {
+  const isGuarded = runtime.guarded(module);
+  if (mode.check || isGuarded) {
+    const foreseen = await paced(module, runtime, () => run({ ...mode, check: true }));
+    const isUnchanged = foreseen.result['changed'] !== true && foreseen.result['skipped'] !== true && foreseen.result['failed'] !== true;
+    if (isGuarded && !isUnchanged) await runtime.permit(module, foreseen.changes);
+    if (mode.check || isUnchanged) return foreseen;
+  }
+  return paced(module, runtime, () => run(mode));
+};
+
+interface ForeignInvocation extends Pick<Invocation<ForeignModule>, 'module' | 'args' | 'where' | 'mode' | 'timeoutMs'> {
+  readonly isAsync?: boolean;
+  /** A variable of the host it runs on. */
+  readonly variable: (name: string) => Value | undefined;
+}

@@ -1,0 +1,211 @@
+import { withRuntimeLimits } from '../../model/limits/limits.ts';
+import { type ErrorCode, KplayError } from '../../model/errors.ts';
+import type { Outcome, Status, TaskInfo } from '../../model/event.ts';
+import { isFields } from '../../model/json.ts';
+import type { Changes, Fields, Plain } from '../../model/module.ts';
+import { toPlain } from '../../ansible/value/plain.ts';
+import type { WithTaint } from '../../ansible/value/scope.ts';
+import type { Value } from '../../ansible/value/value.ts';
+
+/** What one execution of a task on one host came to: Ansible's result fields and the changes behind them. */
+export interface Result {
+  readonly fields: Fields;
+  readonly changes: Changes;
+  /** What `register` stores as `diff`; reports tell the changes themselves. */
+  readonly diff?: Plain;
+  /** With what the module was called. `register` keeps it of a loop's items. */
+  readonly invocation?: Plain;
+  readonly hint?: string;
+  /** The kind of a failure that was thrown. */
+  readonly code?: ErrorCode;
+  /** Short text of a failure. */
+  readonly message?: string;
+  readonly about?: About;
+  /** A template of the task itself could not be evaluated: the loop around it, if there is one, ends with this. */
+  readonly unevaluated?: true;
+  /** `failed_when` and its like do not count. */
+  readonly isFinal?: true;
+  /** It is from the journal: nothing was done for it now. */
+  readonly isReplayed?: true;
+  /** In a loop: the result of each item. */
+  readonly items?: readonly Result[];
+  /** Facts as the template values they are, where JSON would lose what they are (set_fact). */
+  readonly facts?: ReadonlyMap<string, WithTaint<Value>>;
+  /** To be called where the result counts as changed: what was written is then synced to the host's disk. */
+  readonly note?: () => void;
+}
+/** What the task's keywords say for this execution. */
+export interface About {
+  readonly ignoreErrors: boolean;
+  readonly ignoreUnreachable: boolean;
+  readonly noLog: boolean;
+  /** The host it was delegated to. */
+  readonly delegate: string | undefined;
+  readonly diff?: boolean;
+}
+export const NOTHING_SAID: About = { ignoreErrors: false, ignoreUnreachable: false, noLog: false, delegate: undefined };
+
+const truthy = (value: Plain | undefined): boolean =>
+  value === true || (value !== undefined && value !== null && value !== false && value !== 0 && value !== '');
+/** What `failed_when` has found decides, also where `until` was never met; in a loop, what it has found of the items. */
+export const isFailed = ({ fields, items = [] }: Result): boolean => {
+  const judged = [fields, ...items.map(item => item.fields)].filter(one => one['failed_when_result'] !== undefined);
+  return judged.length > 0 ? judged.some(one => truthy(one['failed_when_result'])) : truthy(fields['failed']);
+};
+export const isChanged = ({ fields }: Result): boolean => truthy(fields['changed']);
+export const isSkipped = ({ fields }: Result): boolean => truthy(fields['skipped']);
+export const isUnreachable = ({ fields }: Result): boolean => truthy(fields['unreachable']);
+
+const UNREACHABLE: ReadonlySet<string> = new Set(['E_CONNECT', 'E_AUTH', 'E_HOST_KEY', 'E_LINK_LOST', 'E_ROUTE']);
+
+/** A known error as a failed or unreachable result; anything else is a bug, and rethrown. */
+export const failure = (thrown: unknown): Result => {
+  const error = withRuntimeLimits(thrown);
+  if (!(error instanceof KplayError) || error.code === 'E_INTERRUPTED') throw error;
+  const { code, message, detail, hint, fields } = error;
+  const unreachable = UNREACHABLE.has(code);
+  return {
+    fields: {
+      changed: false,
+      ...(unreachable ? { unreachable: true } : { failed: true }),
+      msg: message,
+      ...(detail !== undefined && detail !== '' && { stderr: detail }),
+      ...fields,
+    },
+    changes: [],
+    code,
+    message,
+    ...(hint !== undefined && { hint }),
+  };
+};
+
+/** The result as `register` stores it. */
+export const registered = (result: Result): Plain => {
+  const { invocation: _invocation, ...fields } = returned(result);
+  return withoutInternal(fields);
+};
+const returned = ({ fields, diff, invocation, items }: Result): Fields => ({
+  ...fields,
+  ...(diff !== undefined && { diff }),
+  ...(invocation !== undefined && { invocation }),
+  ...(items && { results: items.map(returned) }),
+});
+/** Ansible's strip_internal_keys. */
+const withoutInternal = (value: Plain): Plain => {
+  if (Array.isArray(value)) return value.map(withoutInternal);
+  if (!isFields(value)) return value;
+  const kept = Object.entries(value).filter(([key]) => !key.startsWith('_ansible_'));
+  return Object.fromEntries(kept.map(([key, item]) => [key, withoutInternal(item)]));
+};
+
+/** `when` was false. */
+export const skipped = (condition: string | boolean | undefined): Result => ({
+  fields: {
+    changed: false,
+    skipped: true,
+    skip_reason: 'Conditional result was False',
+    ...(condition !== undefined && { false_condition: condition }),
+  },
+  changes: [],
+});
+
+/** The aggregate of a loop (SEMANTICS: skipped only if all items are). */
+export const combine = (items: readonly Result[]): Result => {
+  if (items.length === 0)
+    return { fields: { changed: false, skipped: true, skipped_reason: 'No items in the list', results: [] }, changes: [] };
+  const failed = items.filter(({ fields }) => truthy(fields['failed']));
+  const unreachable = items.some(isUnreachable);
+  const skippedAll = items.every(isSkipped);
+  const msg = failed.length > 0 ? 'One or more items failed' : skippedAll ? 'All items skipped' : 'All items completed';
+  const hint = failed.find(item => item.hint)?.hint;
+  const code = failed.find(item => item.code)?.code;
+  return {
+    fields: {
+      changed: items.some(isChanged),
+      ...(failed.length > 0 && { failed: true }),
+      ...(unreachable && { unreachable: true }),
+      skipped: skippedAll,
+      msg,
+      results: items.map(({ fields }) => fields),
+    },
+    changes: items.flatMap(({ changes }) => changes),
+    items,
+    ...(!skippedAll && items.every(item => item.isReplayed ?? isSkipped(item)) && { isReplayed: true }),
+    about: {
+      ignoreErrors: failed.every(item => item.about?.ignoreErrors ?? false),
+      ignoreUnreachable: items.filter(isUnreachable).every(item => item.about?.ignoreUnreachable ?? false),
+      noLog: items.some(item => item.about?.noLog ?? false),
+      // Each item has its own.
+      delegate: undefined,
+    },
+    ...(failed.length > 0 && { message: failed.map(({ message }) => message ?? msg).join('; ') }),
+    ...(hint !== undefined && { hint }),
+    ...(code !== undefined && { code }),
+  };
+};
+
+export const statusOf = (result: Result, rescued: boolean): Status => {
+  if (isUnreachable(result)) return 'unreachable';
+  if (isFailed(result)) return result.about?.ignoreErrors ? 'ignored' : rescued ? 'rescued' : 'failed';
+  if (isSkipped(result)) return 'skipped';
+  return isChanged(result) ? 'changed' : 'ok';
+};
+
+const CENSORED = "the output has been hidden due to the fact that 'no_log: true' was specified for this result";
+export const censored = (result: Result): Result => ({
+  fields: {
+    censored: CENSORED,
+    changed: isChanged(result),
+    ...(result.fields['attempts'] !== undefined && { attempts: result.fields['attempts'] }),
+    ...(isFailed(result) && { failed: true }),
+    ...(isSkipped(result) && { skipped: true }),
+  },
+  changes: [],
+  ...(isFailed(result) && { message: CENSORED }),
+});
+
+/** By the task's keyword, or by the result itself: include_vars of a file that Ansible Vault encrypted, an action plugin with whatever is true in Python. */
+export const isHidden = ({ fields, about }: Pick<Result, 'fields' | 'about'>): boolean =>
+  (about?.noLog ?? false) || truthy(fields['_ansible_no_log']);
+
+const hidesAny = ({ _ansible_no_log: hidden, results }: Fields): boolean =>
+  truthy(hidden) || (Array.isArray(results) && (results as readonly Plain[]).some(item => isFields(item) && hidesAny(item)));
+
+/** What reports may see. Where only some items of a loop are hidden, the others are not. */
+const visible = (result: Result): Result => {
+  const { fields, items } = result;
+  if (!isHidden(result) && !hidesAny(fields)) return result;
+  if (isHidden(result) || !items) return censored(result);
+  const shown = combine(items.map(visible));
+  return { ...shown, fields: { ...fields, results: shown.fields['results']! } };
+};
+
+/** One task's end on one host, as reports see it: censored under no_log. */
+export const outcomeOf = (task: TaskInfo, host: string, result: Result, status: Status, durationMs = 0): Outcome => {
+  const { delegate, diff } = result.about ?? NOTHING_SAID;
+  const { fields, changes, message, hint } = visible(result);
+  const { code } = result;
+  const bad = ['failed', 'unreachable', 'ignored', 'rescued'].includes(status);
+  return {
+    task,
+    host,
+    status,
+    result: fields,
+    changes,
+    durationMs,
+    ...(delegate !== undefined && { delegate }),
+    ...(diff !== undefined && { diff }),
+    ...(result.isReplayed && { replayed: true }),
+    ...(bad && { message: message ?? String(fields['msg'] ?? '') }),
+    ...(bad && hint !== undefined && { hint }),
+    ...(bad && code !== undefined && { code }),
+  };
+};
+
+/** A result with the item it is of. */
+export const named = (result: Result, vars: ReadonlyMap<string, Value>): Result => ({
+  ...result,
+  fields: { ...result.fields, ...(toPlain(new Map(vars)) as Fields) },
+});
+export const failureText = (fields: Fields): { readonly message?: string } =>
+  fields['failed'] === true ? { message: String(fields['msg'] ?? fields['message'] ?? 'failed') } : {};

@@ -1,0 +1,59 @@
+import type { Action, Fields, Plain } from '../../model/module.ts';
+import type { Task } from '../../ansible/playbook/types.ts';
+import { toPlain } from '../../ansible/value/plain.ts';
+import { fromPlain, type Value } from '../../ansible/value/value.ts';
+import { withVaulted } from '../../ansible/value/vaulted.ts';
+import { merged } from '../../ansible/value/merge.ts';
+import { factsIn } from '../evaluate/conditions.ts';
+import type { HostState } from './host-state.ts';
+import { registered, type Result } from '../result/result.ts';
+import type { RunContext } from './run-context.ts';
+import type { TaskRunner } from '../task/run-task.ts';
+import { moduleOf } from '../../ansible/playbook/module-choice.ts';
+
+/** The fact by which Ansible's `gathering: smart` knows a host whose facts were gathered. */
+export const GATHERED = '_ansible_facts_gathered';
+export const gathered = (result: Result): Result => {
+  const facts = factsIn(result.fields);
+  return facts ? { ...result, fields: { ...result.fields, ansible_facts: { ...facts, [GATHERED]: true } } } : result;
+};
+
+/** Stores what a task has returned among its host's variables: the registered result, and facts. */
+export const storeResult = (runner: TaskRunner, host: HostState, task: Task, result: Result): void => {
+  const { context } = runner;
+  const areDelegated = runner.keywords(host, task).flag('delegateFacts');
+  const definition = moduleOf(task, context.options.catalog);
+  const level = definition?.kind === 'action' ? definition.facts : undefined;
+  const store = level === 'set_fact' ? 'known' : level === 'include_vars' ? 'included' : 'facts';
+  for (const { fields, facts, about } of [result, ...(result.items ?? [])]) {
+    const owner = areDelegated && about?.delegate !== undefined ? context.hosts(about.delegate) : host;
+    const named = level === 'none' ? [] : Object.entries(factsIn(fields) ?? {});
+    const isCached = fields['_ansible_facts_cacheable'] === true;
+    for (const [name, value] of named) {
+      const made = facts?.get(name);
+      const read = store === 'included' ? includedValue(context, value, fields) : factValue(made?.value, value);
+      const fact = store === 'included' && context.options.hashBehaviour === 'merge' ? merged(owner.included.get(name), read) : read;
+      owner.set(store, name, fact, made?.tainted);
+      if (isCached) owner.set('facts', name, fact);
+    }
+    if (store !== 'facts') context.warnOfReserved(named.map(([name]) => name));
+    if (named.length > 0 && (isCached || store === 'facts')) owner.keepFacts();
+  }
+  if (task.register === undefined) return;
+  context.warnOfReserved([task.register]);
+  host.set('known', task.register, fromPlain(registered(result)), !isOwn(level, result));
+};
+
+/** Whether a result says only what the playbook and its files do: such texts may be templates (Ansible's _ACTION_WITH_CLEAN_FACTS). */
+const isOwn = (level: Action['facts'], { fields, facts, items = [] }: Result): boolean => {
+  if (fields['failed'] === true || (level !== 'set_fact' && level !== 'include_vars')) return false;
+  return [facts, ...items.map(item => item.facts)].every(made => [...(made?.values() ?? [])].every(({ tainted }) => !tainted));
+};
+
+/** Encrypted values are decrypted when they are used. */
+const includedValue = ({ vault }: RunContext, value: Plain, { ansible_included_var_files: files }: Fields): Value =>
+  withVaulted(fromPlain(value), ciphertext => vault.decrypt(ciphertext, String(files)).toString());
+
+/** The templated value, unless the module has converted it (`yes` to true). */
+const factValue = (templated: Value | undefined, plain: Plain): Value =>
+  templated === undefined || typeof toPlain(templated) !== typeof plain ? fromPlain(plain) : templated;

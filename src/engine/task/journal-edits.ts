@@ -1,0 +1,39 @@
+import type { AnyModule, ModuleDefinition } from '../../model/catalog.ts';
+import type { Journal } from '../journal/journal.ts';
+import type { Arguments } from '../evaluate/arguments.ts';
+
+/*
+ * What an edit writes depends on what it finds, so making it twice may differ from making it once: `replace` with `a` -> `aa`, or two edits of which the second
+ * undoes the first. The journal has the content that each edit was to leave. A resumed run repeats an edit unasked only if it leaves the same.
+ */
+
+/** With other values of these it is the same edit. */
+const NOT_OF_CONTENT = /^(?:backup|validate|create|mode|owner|group|attributes|unsafe_writes|se(?:user|role|type|level))$/;
+
+export const isEdit = (module: ModuleDefinition): module is AnyModule => module.kind === 'module' && module.predict !== undefined;
+
+export const editDigest = (journal: Journal, { name }: AnyModule, args: Arguments): string =>
+  journal.keyedDigest([name, Object.entries(args).filter(([argument]) => !NOT_OF_CONTENT.test(argument))]);
+
+export const contentAfter = (plan: object): Buffer | undefined => ('after' in plan && Buffer.isBuffer(plan.after) ? plan.after : undefined);
+
+/** The same module, which writes each edit to the journal before it is sent. */
+export const journallingEdits = <Module extends ModuleDefinition>(
+  module: Module,
+  args: Arguments,
+  host: string,
+  journal: Journal | undefined,
+): Module => {
+  if (!journal || !isEdit(module)) return module;
+  const act: AnyModule['act'] = (...given) => {
+    const after = contentAfter(given[2]);
+    if (after) journal.editing(host, editDigest(journal, module, args), after);
+    return module.act(...given);
+  };
+  // A link of a chain that has nothing to do may find something after the later links were made.
+  const foresee: AnyModule['foresee'] = (...given) => {
+    if (!contentAfter(given[2])) journal.editing(host, editDigest(journal, module, args), undefined);
+    return module.foresee?.(...given);
+  };
+  return { ...module, act, foresee };
+};

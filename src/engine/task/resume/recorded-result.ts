@@ -1,0 +1,44 @@
+import type { Fields } from '../../../model/module.ts';
+import type { Task } from '../../../ansible/playbook/types.ts';
+import { toPlain } from '../../../ansible/value/plain.ts';
+import type { StepResult } from '../../journal/entry.ts';
+import type { Secrets } from '../../../model/secrets.ts';
+import { factsIn } from '../../evaluate/conditions.ts';
+import { censored, isChanged, isFailed, isSkipped, type Result } from '../../result/result.ts';
+
+/** What the journal keeps of a result: all of it only where the playbook can read it. Contents of files are left out. */
+export const endingOf = (secrets: Secrets, task: Task, result: Result, isHidden: boolean): StepResult => {
+  const { changes, diff, facts, note: _note, about: _about, ...rest } = result;
+  const isRead = factsIn(result.fields) !== undefined;
+  const flags: StepResult = {
+    ...(isChanged(result) && { changed: true }),
+    ...(isFailed(result) && { failed: true }),
+    ...(isSkipped(result) && { skipped: true }),
+    ...(isRead && { isRead }),
+  };
+  if (isHidden || !(isRead || flags.failed || task.register !== undefined)) return flags;
+  // What set_fact stores is evaluated apart from what it returns.
+  const stored = facts && { ansible_facts: toPlain(new Map([...facts].map(([name, { value }]) => [name, value]))) };
+  const isOfContent = changes.some(({ key }) => key === 'content');
+  const kept = { ...rest, fields: { ...rest.fields, ...stored }, ...(diff !== undefined && !isOfContent && { diff }) };
+  return { ...flags, result: secrets.masked(kept as unknown as Fields) };
+};
+
+/** The result again; undefined where more of it is needed than the journal has. */
+export const resultOf = (secrets: Secrets, task: Task, ending: StepResult): Result | undefined => {
+  const whole = ending.result && secrets.unmasked(ending.result);
+  if (whole) return { ...(whole as unknown as Result), changes: [] };
+  return ending.isRead || task.register !== undefined ? undefined : bareResult(ending);
+};
+
+const bareResult = ({ changed, failed, skipped }: StepResult): Result => {
+  const result = { fields: { changed: changed === true, ...(failed && { failed }), ...(skipped && { skipped }) }, changes: [] };
+  return failed ? censored(result) : result;
+};
+
+/** Of a command that is taken as done. Nobody knows its output, so `changed_when` counts only where it needs none. */
+export const assumedResult = ({ changedWhen }: Task, ending: StepResult | undefined): Result => {
+  const changed = ending ? ending.changed === true : changedWhen?.some(({ value }) => value === false) !== true;
+  const output = { stdout: '', stdout_lines: [], stderr: '', stderr_lines: [] };
+  return { fields: { changed, failed: false, rc: 0, ...output, msg: 'taken as done: its output is not known' }, changes: [] };
+};
