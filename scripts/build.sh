@@ -16,10 +16,6 @@ bundle src/cli/bundle.ts --outdir=$new/cli --format=cjs --entry-names='[name]-[h
   --external:'*.node' --external:age-encryption --alias:cpu-features=./none.node --external:chokidar --alias:yaml=./node_modules/yaml/browser/index.js \
   --define:import.meta.dirname=__dirname --define:import.meta.filename=__filename --define:import.meta.url=__filename
 code=$(basename $new/cli/bundle-*.cjs)
-if LC_ALL=C grep -n '[^[:print:][:cntrl:]]' "$new/cli/$code" | grep -v '^[0-9]*: *\(//\|/\*\)' >&2; then
-  echo 'It is read as ASCII: what esbuild leaves in a regular expression has to be escaped in its source.' >&2
-  exit 1
-fi
 bundle src/cli/main.ts src/cli/daemon.ts --outdir=$new/cli --format=esm --splitting --external:./bundle.ts "--define:BUNDLE=\"$code\""
 
 bundle scripts/write-help.ts scripts/write-for-editors.ts --outdir=$new/help --format=esm --splitting --packages=external

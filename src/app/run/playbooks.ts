@@ -20,7 +20,6 @@ import { EXIT } from '../exit-codes.ts';
 import type { Io } from '../io.ts';
 import { isInFiles, requireExtraVars } from './journal-settings.ts';
 import { runWithJournal } from './journaled-run.ts';
-import { tuneV8 } from '../../cli/startup/v8-tuning.ts';
 import { usesShippedRoles } from '../variables/shipped.ts';
 import { openFactCache } from './fact-cache.ts';
 import { connectionDefaults, connectorOf } from '../connections/connector.ts';
@@ -127,7 +126,6 @@ const checkAndRun = async (settings: RunSettings, project: Project, io: Io, onCo
 };
 
 const startRun = async (options: RunOptions): Promise<number> => {
-  using _tuned = tuneV8(options.inventory.match('all', options.limit).hosts.length);
   return (await run(options)).exitCode;
 };
 
