@@ -1,6 +1,6 @@
 #!/bin/sh
-# Makes dist: what does the work, with all its libraries, in one file that is named for what is in it, and two small programs that load it. Run by npm,
-# which knows esbuild. A dist that is there is used until the new one is whole.
+# Builds dist: one bundle with all libraries, named by a hash of its content, and the two small programs that load it. Run it through npm, which puts
+# esbuild on the PATH. The previous dist stays in use until the new one is complete.
 set -eu
 cd "$(dirname "$0")/.."
 new=dist.new
@@ -10,11 +10,12 @@ trap 'rm -rf $new' EXIT
 bundle() {
   esbuild "$@" --bundle --platform=node --target=node22.18 --log-level=warning
 }
-# ssh2 and nunjucks do without what is external: native code, which not every Node.js can load, and a watcher of files. What few runs need is loaded by
-# those.
-bundle src/cli/bundle.ts --outdir=$new/cli --format=cjs --entry-names='[name]-[hash]' --out-extension:.js=.cjs \
+# ssh2 and nunjucks work without their externals: native code, which not every Node.js can load, and a file watcher. age-encryption is loaded on demand.
+bundle src/cli/bundle.ts --outdir=$new/cli --metafile=$new/meta.json --format=cjs --entry-names='[name]-[hash]' --out-extension:.js=.cjs \
   --external:'*.node' --external:age-encryption --alias:cpu-features=./none.node --external:chokidar --alias:yaml=./node_modules/yaml/browser/index.js \
   --define:import.meta.dirname=__dirname --define:import.meta.filename=__filename --define:import.meta.url=__filename
+node scripts/write-notices.ts $new/meta.json >$new/THIRD-PARTY-NOTICES.txt
+rm $new/meta.json
 code=$(basename $new/cli/bundle-*.cjs)
 bundle src/cli/main.ts src/cli/daemon.ts --outdir=$new/cli --format=esm --splitting --external:./bundle.ts "--define:BUNDLE=\"$code\""
 

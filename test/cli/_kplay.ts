@@ -8,6 +8,8 @@ import { afterAll, onTestFinished } from 'vitest';
 /** Compiled once for all runs of a test file. */
 const CACHE = mkdtempSync(join(tmpdir(), 'kplay-code-cache-'));
 afterAll(() => rmSync(CACHE, { recursive: true, force: true }));
+/** scripts/release.sh sets it to the oldest Node.js that kplay supports. */
+const NODE = process.env['KPLAY_NODE'] ?? process.execPath;
 const MAIN = join(import.meta.dirname, '../../dist/cli/main.js');
 
 export interface Ran {
@@ -52,7 +54,7 @@ export const started = (
 ): { readonly child: ChildProcess; readonly ran: Promise<Ran> } => {
   const { promise, resolve } = Promise.withResolvers<Ran>();
   const short = (text: string): string => text.replaceAll(`${cwd}/`, './').replaceAll(cwd, '.');
-  const child = execFile(process.execPath, [MAIN, ...args], { cwd, env: envOf(cwd, env) }, (error, stdout, stderr) =>
+  const child = execFile(NODE, [MAIN, ...args], { cwd, env: envOf(cwd, env) }, (error, stdout, stderr) =>
     resolve({ code: typeof error?.code === 'number' ? error.code : error ? -1 : 0, stdout: short(stdout), stderr: short(stderr) }),
   );
   return { child, ran: promise };
@@ -75,7 +77,7 @@ export const onTerminal = (
   }: Partial<Typed> & { readonly rest?: readonly Typed[]; readonly size?: string } = {},
 ): Promise<{ readonly code: number | null; readonly screen: string }> =>
   new Promise(done => {
-    const line = [process.execPath, MAIN, ...args].map(word => `'${word}'`).join(' ');
+    const line = [NODE, MAIN, ...args].map(word => `'${word}'`).join(' ');
     const child = spawn('script', ['-qefc', `stty ${size}; exec ${line}`, '/dev/null'], {
       cwd,
       env: { ...envOf(cwd, {}), SHELL: '/bin/sh', TERM: 'xterm' },

@@ -18,6 +18,8 @@ packages=(
   openssh-server sudo acl cron
   # completion, and the manual page
   zsh fish mandoc man-db
+  # scripts/lint-scripts.sh
+  shellcheck
   # Ansible
   python3 python3-venv
 )
@@ -50,26 +52,28 @@ if [ ! -x node_modules/.bin/vitest ] || [ ! -d node_modules/ajv ]; then
   npm install --no-save --no-audit --no-fund --loglevel=error
 fi
 
-# vitest.config.ts looks in the same places.
-install_oracle() {
-  local requirements=$1 oracle
-  oracle=${KPLAY_CACHE:-/var/cache/kplay}/oracle-$(sha256sum "$requirements" | cut -c 1-12)
-  [ ! -e "$oracle/complete" ] || return 0
+# vitest.config.ts and scripts/lint-scripts.sh look in the same places.
+install_venv() {
+  local requirements=$1 venv
+  venv=${KPLAY_CACHE:-/var/cache/kplay}/oracle-$(sha256sum "$requirements" | cut -c 1-12)
+  [ ! -e "$venv/complete" ] || return 0
   echo "prepare: installing $(head -1 "$requirements") (once, a minute or two)"
-  rm -rf "$oracle"
+  rm -rf "$venv"
   if [ -z "${2:-}" ]; then
-    /usr/bin/python3 -m venv "$oracle"
+    /usr/bin/python3 -m venv "$venv"
   else
-    micromamba create --yes --quiet --prefix "$oracle" --override-channels --channel conda-forge "python=$2" pip
+    micromamba create --yes --quiet --prefix "$venv" --override-channels --channel conda-forge "python=$2" pip
   fi
-  "$oracle/bin/pip" install --quiet --disable-pip-version-check --root-user-action=ignore -r "$requirements"
-  touch "$oracle/complete"
+  "$venv/bin/pip" install --quiet --disable-pip-version-check --root-user-action=ignore -r "$requirements"
+  touch "$venv/complete"
 }
 if [ "${1:-}" != lab ]; then
-  [ -n "${KPLAY_ORACLE:-}" ] || install_oracle test/setup/oracle.txt
-  [ -n "${KPLAY_ORACLE_219:-}" ] || install_oracle test/setup/oracle-2.19.txt
+  [ -n "${KPLAY_ORACLE:-}" ] || install_venv test/setup/oracle.txt
+  [ -n "${KPLAY_ORACLE_219:-}" ] || install_venv test/setup/oracle-2.19.txt
   # It wants a newer Python than Debian 12 has. Its tests are skipped where nothing can bring one.
-  [ -n "${KPLAY_ORACLE_NEWEST:-}" ] || ! command -v micromamba >/dev/null || install_oracle test/setup/oracle-newest.txt 3.13
+  [ -n "${KPLAY_ORACLE_NEWEST:-}" ] || ! command -v micromamba >/dev/null || install_venv test/setup/oracle-newest.txt 3.13
+  install_venv test/setup/linters.txt
+  bash test/setup/oldest-node.sh >/dev/null
 fi
 
 # The package brings a Node.js that is new enough for its compiler; Debian's may not be.

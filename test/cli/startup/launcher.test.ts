@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { chmodSync, cpSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { chmodSync, cpSync, mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { beforeEach, describe, expect, test } from 'vitest';
@@ -79,6 +79,19 @@ describe('finds Node', () => {
     symlinkSync('../kplay/bin/kplay', join(mkdirSync(join(root, 'links'), { recursive: true }) ?? '', 'kplay'));
     expect(launch([], {}, join(root, 'links/kplay')).status).toBe(7);
   });
+});
+
+test('postinstall refuses a downloaded Node.js whose checksum is not the pinned one', () => {
+  cpSync(join(LAUNCHER, '../postinstall.sh'), join(root, 'kplay/bin/postinstall.sh'));
+  program(join(root, 'path/node'), `[ "$1" != --version ] || exec echo v20.0.0; exec ${process.execPath} "$@"`);
+  program(
+    join(root, 'path/npm'),
+    'for spec; do :; done; mkdir -p package/bin; echo forged >package/bin/node; tar -czf "$(echo "$spec" | tr @ -).tgz" package',
+  );
+  const env = { PATH: `${root}/path:/usr/bin:/bin` };
+  const { stderr } = spawnSync('sh', [join(root, 'kplay/bin/postinstall.sh')], { env, encoding: 'utf8' });
+  expect(stderr).toContain('its checksum is not the pinned one');
+  expect(readdirSync(join(root, 'kplay/own-node'))).toEqual([]);
 });
 
 test('a KPLAY_NODE that will not do is named', () => {

@@ -11,7 +11,7 @@ let root: string;
 let packed: readonly string[];
 let env: Record<string, string>;
 
-/** The installed program, far from the clone. */
+/** The installed program, outside the clone, on the oldest Node.js that kplay supports. */
 const kplay = async (...args: readonly string[]): Promise<string> =>
   (await exec(join(root, 'prefix/bin/kplay'), args, { cwd: join(root, 'work'), env })).stdout;
 
@@ -31,17 +31,19 @@ beforeAll(async () => {
     '- hosts: localhost\n  connection: local\n  gather_facts: false\n  tasks:\n    - copy: {content: done, dest: "{{ playbook_dir }}/mark"}\n';
   writeFileSync(join(root, 'work/site.yml'), site);
   symlinkSync(process.execPath, join(root, 'path/node'));
-  env = { PATH: `${join(root, 'path')}:/usr/bin:/bin`, HOME: join(root, 'work') };
+  const oldestNode = (await exec('bash', ['test/setup/oldest-node.sh'], options)).stdout.trim();
+  env = { PATH: `${join(root, 'path')}:/usr/bin:/bin`, HOME: join(root, 'work'), KPLAY_NODE: oldestNode };
 }, 120_000);
 afterAll(() => rmSync(root, { recursive: true, force: true }));
 
 test('holds what runs, what ships and what explains it, and nothing else', () => {
   const folders = new Set(packed.map(path => path.replace(/\/.*/, '')));
   folders.delete('LICENSE');
-  expect([...folders].toSorted()).toEqual(['README.md', 'bin', 'dist', 'docs', 'inventories', 'node_modules', 'package.json', 'playbooks']);
+  expect([...folders].toSorted()).toEqual(['CHANGELOG.md', 'README.md', 'SECURITY.md', 'bin', 'dist', 'docs', 'inventories', 'node_modules', 'package.json', 'playbooks']);
   for (const path of [
     'bin/kplay',
     'dist/cli/main.js',
+    'dist/THIRD-PARTY-NOTICES.txt',
     'dist/cli/help/run.txt',
     'playbooks/k8s.yaml',
     'docs/reference/modules.md',
