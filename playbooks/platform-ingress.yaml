@@ -31,5 +31,5 @@
     - name: leave nothing
       include_role:
         name: ingress
-        tasks_from: left
+        tasks_from: remove-balancer
       when: "'ingress' in platform_touched"

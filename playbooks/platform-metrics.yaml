@@ -6,7 +6,7 @@
     - name: take part
       include_role:
         name: metrics
-        tasks_from: reached
+        tasks_from: group-hosts
       when: "'metrics' in platform_parts | default([]) or 'metrics' in (remove | default('')).split(',')"
 
 - name: make sure that metrics can work
@@ -18,7 +18,7 @@
     - name: look before anything is changed
       include_role:
         name: metrics
-        tasks_from: wanted
+        tasks_from: validate
 
     # A new Prometheus would miss them at once. Later they come last, so that rules and receivers can be changed while the API is down.
     - name: begin with the objects

@@ -7,7 +7,7 @@
     - name: look at the inventory
       include_role:
         name: registry
-        tasks_from: wanted
+        tasks_from: validate
       when: "'registry' in platform_parts | default([])"
 
 - name: registries, as far as no client notices
@@ -53,7 +53,7 @@
     - name: take it off hosts that have left the group
       include_role:
         name: registry
-        tasks_from: leave
+        tasks_from: remove
       when: "'registry' in platform_parts | default([]) and 'registries' not in group_names and ansible_limit is not defined"
 
     - name: remove all of it

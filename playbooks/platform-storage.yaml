@@ -31,7 +31,7 @@
         - name: look before anything is changed
           include_role:
             name: storage
-            tasks_from: wanted
+            tasks_from: validate
 
         - name: run Ceph
           include_role:

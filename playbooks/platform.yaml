@@ -11,7 +11,7 @@
     - name: look before anything is changed
       include_role:
         name: platform
-        tasks_from: wanted
+        tasks_from: validate
 
 # First: the registry's volume may be on it.
 - import_playbook: platform-storage.yaml

@@ -10,4 +10,4 @@
     - name: collect it
       include_role:
         name: registry
-        tasks_from: collect
+        tasks_from: gc

@@ -10,7 +10,7 @@
     - name: look before anything is changed
       include_role:
         name: traffic
-        tasks_from: wanted
+        tasks_from: validate
       when: state | default('') != 'absent'
 
 # All of them at once: clients come to each.
@@ -28,7 +28,7 @@
       - name: go back to the weights of before
         include_role:
           name: traffic
-          tasks_from: back
+          tasks_from: rollback
   tasks:
     # Hosts of a cluster have it from there.
     - name: run Docker

@@ -11,7 +11,7 @@ const FILES = {
   'render.yml': `- hosts: a
   gather_facts: false
   tasks:
-    - include_role: {name: logs, tasks_from: wanted, public: true}
+    - include_role: {name: logs, tasks_from: validate, public: true}
     - template: {src: logs.yaml.j2, dest: "{{ playbook_dir }}/objects"}
 `,
 };

@@ -52,7 +52,7 @@ test('Ceph is told what differs, and nothing is deleted', async () => {
   };
   const users = { same: { mon: 'allow r' }, other: { mon: 'allow *' }, new: { osd: 'allow r; $(x)' } };
   const wanted = { ceph_pools: { photos: { application: 'rgw', copies: 2 } }, ceph_users: users, ceph_own_pools: {}, ceph_own_users: {} };
-  expect(await render('due.j2', { ceph_has: has, ...wanted })).toEqual([
+  expect(await render('pending-commands.j2', { ceph_has: has, ...wanted })).toEqual([
     'ceph osd pool create photos',
     'ceph osd pool set photos size 2',
     'ceph osd pool application enable photos rgw',

@@ -1,5 +1,5 @@
 - name: refuse what cannot be
-  import_tasks: wanted.yml
+  import_tasks: validate.yml
 
 - name: find the API
   include_role:

@@ -1,14 +1,14 @@
 - name: have room
   include_role:
     name: platform
-    tasks_from: room
+    tasks_from: check-memory
   vars:
     platform_needs: { what: metrics-server, memory: "{{ addons_metrics_server_memory }}", nodes: 1 }
 
 - name: have the platform's authority
   include_role:
     name: platform
-    tasks_from: authority
+    tasks_from: ca
 
 - name: certificate by which API servers know it
   certificate:

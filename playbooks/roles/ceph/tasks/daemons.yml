@@ -41,7 +41,7 @@
   when: ceph_awaited != []
 
 - name: see which of the others would be started anew
-  include_tasks: stale.yml
+  include_tasks: check-restart.yml
   loop: "{{ (ceph_had + ceph_new) | intersect(ceph_here.running) }}"
   loop_control: *daemon
 

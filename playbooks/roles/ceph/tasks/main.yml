@@ -1,5 +1,5 @@
 - name: look before anything is changed
-  import_tasks: possible.yml
+  import_tasks: validate.yml
 
 # Hosts of a cluster have it from there.
 - name: run Docker
@@ -42,7 +42,7 @@
       when: inventory_hostname == ceph_monitors[0]
 
     - name: look again
-      include_tasks: find.yml
+      include_tasks: discover.yml
 
 - name: write what Ceph reads
   template:
@@ -82,7 +82,7 @@
     ceph_awaited: "{{ ceph_here.made | reject('match', 'osd') | list + ceph_osds | list }}"
 
 - name: give up OSDs whose disks are gone, or no longer named
-  include_tasks: retire.yml
+  include_tasks: remove-osd.yml
   loop: "{{ ceph_here.made | select('match', 'osd') | reject('in', ceph_osds) | list }}"
   loop_control:
     loop_var: ceph_daemon

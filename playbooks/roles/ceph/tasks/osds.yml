@@ -18,7 +18,7 @@
   when: not ansible_check_mode
 
 - name: look again
-  import_tasks: disks.yml
+  import_tasks: inspect-disks.yml
 
 - name: know which are new
   set_fact:

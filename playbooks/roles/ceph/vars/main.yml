@@ -10,7 +10,7 @@ ceph_pattern: "{{ kube_pattern if kube_pattern in ['docker', 'systemd-docker'] e
 # That of a metadata server must not begin with a digit.
 ceph_name: "{{ node_name | regex_replace('^(?=[0-9])', 'host-') }}"
 
-# Of find.yml.
+# Of discover.yml.
 ceph_here: "{{ ceph_seen[inventory_hostname] }}"
 ceph_fsids: "{{ ceph_seen.values() | map(attribute='fsids') | flatten | unique | list }}"
 ceph_founded: "{{ ceph_seen | dict2items | selectattr('value.made', 'contains', 'mon') | map(attribute='key') | list }}"

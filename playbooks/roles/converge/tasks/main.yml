@@ -50,7 +50,7 @@
   when: converge_schedule == 'timer'
 
 - name: start it by a timer no longer
-  include_tasks: no-timer.yml
+  include_tasks: remove-timer.yml
   when: converge_schedule != 'timer'
 
 - name: take away what was run

@@ -31,4 +31,4 @@
   loop: [Secret, ConfigMap]
 
 - name: end the turn of a run that was killed
-  import_tasks: done.yml
+  import_tasks: unlock.yml

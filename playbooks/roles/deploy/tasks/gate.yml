@@ -18,7 +18,7 @@
   when: app_own | length > 0
 
 - name: still have the turn
-  import_tasks: still.yml
+  import_tasks: check-lock.yml
   when: app_own | length > 0
 
 - name: all copies are still ready

@@ -14,7 +14,7 @@
         tasks_from: api
 
     - name: see what runs
-      import_tasks: look.yml
+      import_tasks: inspect.yml
       when: state == 'present'
 
 - name: have the image on the nodes

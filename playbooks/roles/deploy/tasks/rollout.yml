@@ -1,10 +1,10 @@
 # The record is written last. What a killed run has left, the next one therefore takes for new, and tries.
 - name: take the turn
-  include_tasks: turn.yml
+  include_tasks: lock.yml
   when: not ansible_check_mode
 
 - name: have its front, and send nothing to copies that are yet to be tried
-  import_tasks: front.yml
+  import_tasks: route.yml
   vars:
     deploy_front: "{{ deploy_was if deploy_version == deploy_was.beside else deploy_was | combine({'weight': '0'}) }}"
 
@@ -36,7 +36,7 @@
       when: deploy_is_new and not deploy_is_in_place and not ansible_check_mode
 
     - name: give it the requests
-      import_tasks: front.yml
+      import_tasks: route.yml
       vars:
         deploy_front: "{{ deploy_will }}"
 
@@ -47,14 +47,14 @@
       when: deploy_is_new and not ansible_check_mode
   rescue:
     - name: still have the turn
-      import_tasks: still.yml
+      import_tasks: check-lock.yml
 
     - name: go back
-      import_tasks: back.yml
+      import_tasks: rollback.yml
       when: deploy_was.version != '' and not ansible_check_mode
 
     - name: end the turn
-      import_tasks: done.yml
+      import_tasks: unlock.yml
 
     - name: say how it stands
       fail:
@@ -63,7 +63,7 @@
           {{ deploy_was.version ~ ' has all requests' if deploy_was.version else 'There is no version to go back to, so it stays as it is' }}
 
 - name: still have the turn
-  import_tasks: still.yml
+  import_tasks: check-lock.yml
 
 - name: put it on record
   k8s:
@@ -79,4 +79,4 @@
   when: deploy_will.beside == ''
 
 - name: end the turn
-  import_tasks: done.yml
+  import_tasks: unlock.yml

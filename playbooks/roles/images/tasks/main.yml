@@ -19,7 +19,7 @@
 - name: have its image
   include_role:
     name: registry
-    tasks_from: images
+    tasks_from: fetch-images
     apply: { check_mode: false }
   vars:
     registry_needed: ["{{ images_crane_image }}"]

@@ -1,14 +1,14 @@
 - name: have room
   include_role:
     name: platform
-    tasks_from: room
+    tasks_from: check-memory
   vars:
     platform_needs: { what: Envoy, memory: "{{ ingress_memory }}", nodes: "{{ ingress_hosts | length }}" }
 
 - name: have the platform's authority
   include_role:
     name: platform
-    tasks_from: authority
+    tasks_from: ca
 
 - name: keep certificates
   delegate_to: localhost

@@ -1,5 +1,5 @@
 - name: look before anything is changed
-  import_tasks: wanted.yml
+  import_tasks: validate.yml
 
 - name: find the API
   include_role:
@@ -7,12 +7,12 @@
     tasks_from: api
 
 - name: see that the cluster can take it
-  import_tasks: fits.yml
+  import_tasks: check-capacity.yml
 
 - name: have an authority
   include_role:
     name: platform
-    tasks_from: authority
+    tasks_from: ca
 
 - name: certificates of those who write and read logs
   certificate:

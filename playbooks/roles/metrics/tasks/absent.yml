@@ -7,7 +7,7 @@
 
 # Those that would tell of the others' end go first.
 - name: take it off the hosts
-  include_tasks: leave.yml
+  include_tasks: remove-units.yml
   vars:
     metrics_units: [check, alertmanager, prometheus, node-exporter]
     metrics_paths: [/usr/local/sbin/kplay-check, /run/kplay-check, "{{ metrics_dir }}", "{{ metrics_data }}", "{{ metrics_unpacked }}"]

@@ -5,7 +5,7 @@
 # Only when all that take its place were seen to work. Its history stays.
 - name: retire a former server
   when: not metrics_is_server and metrics_servers is subset(ansible_play_hosts) and 'was server' in metrics_found.stdout_lines
-  include_tasks: leave.yml
+  include_tasks: remove-units.yml
   vars:
     metrics_units: [alertmanager, prometheus]
     metrics_paths: "{{ [metrics_dir] | product(['prometheus.taken', 'prometheus', 'alertmanager.taken', 'alertmanager']) | map('join', '/') }}"

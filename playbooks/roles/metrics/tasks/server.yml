@@ -23,7 +23,7 @@
     force: false
 
 - name: keep Alertmanager
-  include_tasks: served.yml
+  include_tasks: service.yml
   vars:
     metrics_name: alertmanager
     metrics_memory_max: 512M
@@ -47,7 +47,7 @@
   register: metrics_trusted
 
 - name: keep Prometheus
-  include_tasks: served.yml
+  include_tasks: service.yml
   vars:
     metrics_name: prometheus
     metrics_memory_max: "{{ metrics_prometheus_bytes }}"

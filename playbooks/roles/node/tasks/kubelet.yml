@@ -29,7 +29,7 @@
 - name: have a place for CephFS
   include_role:
     name: storage
-    tasks_from: place
+    tasks_from: mountpoint
   when: kube_storage
 
 # It does not start with a state that it cannot read, and makes a new one where there is none.

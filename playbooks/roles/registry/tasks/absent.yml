@@ -1,8 +1,8 @@
 - name: have all hosts
-  import_tasks: whole.yml
+  import_tasks: require-all-hosts.yml
 
 - name: look
-  import_tasks: look.yml
+  import_tasks: inspect.yml
 
 - name: make sure that nobody needs it
   when: registry_stores_before | length > 0
@@ -15,7 +15,7 @@
       run_once: true
 
     - name: see what is in use
-      include_tasks: used.yml
+      include_tasks: images-in-use.yml
 
     - name: refuse to remove the only copy of an image that runs
       assert:
@@ -51,9 +51,9 @@
       when: registry_volume == ''
 
 - name: stop
-  import_tasks: leave.yml
+  import_tasks: remove.yml
 
 - name: trust it no more
-  include_tasks: distrust.yml
+  include_tasks: remove-trust.yml
   vars:
     registry_trust: []

@@ -40,7 +40,7 @@
     mode: '0644'
 
 - name: run haproxy
-  include_tasks: run.yml
+  include_tasks: run-component.yml
   vars:
     component_name: haproxy-registry
     component_image: "{{ loadbalancer_haproxy_image }}"
@@ -48,7 +48,7 @@
     component_command: [haproxy, -W, -db, -f, "{{ registry_dir }}/users.cfg", -f, "{{ registry_dir }}/haproxy.cfg"]
 
 - name: have haproxy read it
-  include_tasks: read.yml
+  include_tasks: reload-haproxy.yml
   when: not ansible_check_mode or 'works haproxy-registry' in registry_seen
 
 - name: forget a certificate that clients see no more

@@ -1,7 +1,7 @@
 - name: have an authority
   include_role:
     name: platform
-    tasks_from: authority
+    tasks_from: ca
 
 # Registries know each other by it, whichever one clients see.
 - name: have a certificate of the platform

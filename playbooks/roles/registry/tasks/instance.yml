@@ -19,7 +19,7 @@
     registry_component: mirror-{{ registry_prefixes[registry_mirrored] }}-registry
 
 - name: give up mirrors that are wanted no more
-  include_tasks: leave.yml
+  include_tasks: remove.yml
   loop: "{{ registry_seen | select('match', 'mirror-') | difference(registry_mirror_components) }}"
   loop_control:
     loop_var: registry_leaves

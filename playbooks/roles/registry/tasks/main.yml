@@ -1,6 +1,6 @@
 # All registries at once: nothing here restarts one that serves.
 - name: look
-  import_tasks: look.yml
+  import_tasks: inspect.yml
 
 - name: refuse a host that cannot run it
   assert:
@@ -41,7 +41,7 @@
   when: registry == registry_endpoint
 
 - name: have its images on the disk
-  include_tasks: images.yml
+  include_tasks: fetch-images.yml
   vars:
     registry_needed: "{{ registry_own_images }}"
 

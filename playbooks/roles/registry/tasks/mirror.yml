@@ -14,7 +14,7 @@
     mode: '0700'
 
 - name: run the mirror
-  include_tasks: run.yml
+  include_tasks: run-component.yml
   vars:
     component_name: "{{ registry_component }}"
     component_image: "{{ registry_image }}"

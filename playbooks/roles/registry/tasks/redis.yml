@@ -7,7 +7,7 @@
   register: registry_written
 
 - name: run Redis
-  include_tasks: run.yml
+  include_tasks: run-component.yml
   vars:
     component_name: redis-registry
     component_image: "{{ registry_redis_image }}"

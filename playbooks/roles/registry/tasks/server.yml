@@ -35,7 +35,7 @@
     mode: '0644'
 
 - name: run the registry
-  include_tasks: run.yml
+  include_tasks: run-component.yml
   vars:
     component_name: kplay-registry
     component_image: "{{ registry_image }}"

@@ -32,4 +32,4 @@
       loop: "{{ registry_known }}"
 
     - name: forget addresses and mirrors of before
-      import_tasks: distrust.yml
+      import_tasks: remove-trust.yml

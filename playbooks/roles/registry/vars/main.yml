@@ -34,12 +34,12 @@ registry_seen_elsewhere: "{{ registry_look_elsewhere.results | map(attribute='st
 registry_stores_before: "{{ registry_seen_by_all | select('match', 'store ') | map('regex_replace', '^store ', '') | unique | list }}"
 registry_keepers: "{{ ansible_play_hosts | map('extract', hostvars) | selectattr('registry_look.stdout', 'search', '(?m)^store ') | map(attribute='inventory_hostname') | list }}"
 
-# Who uses images (used.yml).
+# Who uses images (images-in-use.yml).
 registry_on_hosts: "{{ ansible_play_hosts | map('extract', hostvars, ['registry_host_uses', 'stdout_lines']) | flatten }}"
 registry_has_cluster: "{{ 'has a cluster' in registry_on_hosts }}"
 registry_workloads: [v1/Pod, v1/ReplicationController, apps/v1/Deployment, apps/v1/StatefulSet, apps/v1/DaemonSet, batch/v1/Job, batch/v1/CronJob]
 registry_revisions: [apps/v1/ReplicaSet, apps/v1/ControllerRevision]
 
-# Shell text of collect.yml. A collector outlives the run that started it.
+# Shell text of gc.yml. A collector outlives the run that started it.
 registry_is_mine: grep -qxF {{ registry_claim | quote }} {{ registry_dir }}/refused
 registry_await_collector: while running=$(docker ps --quiet --filter 'name=^collector-registry$') || exit; [ -n "$running" ]; do sleep 1; done

@@ -1,5 +1,5 @@
 - name: look before anything is removed
-  import_tasks: removable.yml
+  import_tasks: check-removal.yml
 
 - name: serve no claims
   k8s_set:

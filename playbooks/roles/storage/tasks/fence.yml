@@ -2,7 +2,7 @@
 - name: know Ceph
   include_role:
     name: ceph
-    tasks_from: find
+    tasks_from: discover
     public: true
   vars:
     ceph_unasked: ["{{ storage_lost }}"]

@@ -1,13 +1,13 @@
 # For a new node. Where platform.yaml has not run yet, there is nothing to mount.
 - name: see which classes are served
-  import_tasks: served.yml
+  import_tasks: storage-classes.yml
 
 - name: have CephFS
   guard: none
   when: storage_served != []
   block:
     - name: look first
-      include_tasks: wanted.yml
+      include_tasks: validate.yml
 
     - name: mount it
       include_tasks: node.yml

@@ -4,10 +4,10 @@
     tasks_from: api
 
 - name: see which classes it serves
-  import_tasks: served.yml
+  import_tasks: storage-classes.yml
 
 - name: refuse to take the driver from its volumes
-  include_tasks: unclaimed.yml
+  include_tasks: check-no-claims.yml
   vars:
     storage_classes: [rbd]
   when: not storage_rbd_images and 'rbd' in storage_served

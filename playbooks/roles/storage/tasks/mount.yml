@@ -60,4 +60,4 @@
     storage_cordoner: "{{ storage_node.resources[0].metadata.annotations['kplay.dev/cordon-owner'] | default('') }}"
 
 - name: see that it answers
-  import_tasks: mounted.yml
+  import_tasks: wait-for-mount.yml

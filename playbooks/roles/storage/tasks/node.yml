@@ -17,7 +17,7 @@
   import_tasks: users.yml
 
 - name: have a place for CephFS
-  import_tasks: place.yml
+  import_tasks: mountpoint.yml
 
 - name: mount CephFS
   include_tasks: mount.yml

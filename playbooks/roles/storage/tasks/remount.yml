@@ -15,7 +15,7 @@
   include_tasks: client.yml
 
 - name: wait for it
-  import_tasks: mounted.yml
+  import_tasks: wait-for-mount.yml
 
 # Also where a run was cut off before it could; not what somebody else has cordoned.
 - name: give the node back

@@ -24,7 +24,7 @@
 - name: have pools and users
   include_role:
     name: ceph
-    tasks_from: contents
+    tasks_from: pools-and-users
   vars:
     storage_logins: "{{ ansible_play_hosts | map('extract', hostvars, 'storage_login') | select('defined') | select | list }}"
     ceph_own_pools: "{{ {storage_rbd_pool: {} } if storage_rbd_images else {} }}"

@@ -19,7 +19,7 @@ storage_rbd_caps: { mon: profile rbd, mgr: "profile rbd pool={{ storage_rbd_pool
 # With it Kubernetes gives up a Node's pods without word from its kubelet.
 storage_taint: { key: node.kubernetes.io/out-of-service, value: fenced, effect: NoExecute }
 
-# Of served.yml.
+# Of storage-classes.yml.
 storage_served: "{{ storage_classes_found.resources | map(attribute='metadata.name') | list }}"
 # Of fence.yml. The inventory may not have the host any more.
 storage_lost_node: "{{ hostvars[storage_lost].node_name | default(storage_lost) }}"

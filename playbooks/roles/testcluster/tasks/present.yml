@@ -24,7 +24,7 @@
   register: testcluster_run
 
 - name: use it from here
-  include_tasks: here.yml
+  include_tasks: kubeconfig.yml
   when: not ansible_check_mode
 
 - name: have as many nodes as are asked for

@@ -1,6 +1,6 @@
 # keepalived first: another balancer takes the address, and open connections are let go of with their haproxy.
 - name: stop
-  include_tasks: leave.yml
+  include_tasks: remove-components.yml
   vars:
     traffic_leaves: ["keepalived-{{ traffic_name }}", "haproxy-{{ traffic_name }}"]
 

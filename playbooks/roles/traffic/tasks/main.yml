@@ -33,7 +33,7 @@
     component_command: ["{{ kube_programs.haproxy }}", -W, -db, -f, "{{ traffic_dir }}/haproxy.cfg"]
 
 - name: have haproxy read it
-  include_tasks: read.yml
+  include_tasks: reload.yml
   when: not ansible_check_mode
 
 - name: hold the address
@@ -53,7 +53,7 @@
   when: traffic_address != ''
 
 - name: hold no address
-  include_tasks: leave.yml
+  include_tasks: remove-components.yml
   vars:
     traffic_leaves: ["keepalived-{{ traffic_name }}"]
   when: traffic_address == ''

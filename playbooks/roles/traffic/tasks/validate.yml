@@ -78,7 +78,7 @@
 
 # One answer is enough: haproxy finds out by itself who else is there.
 - name: make sure that those who get more can take it
-  include_tasks: answers.yml
+  include_tasks: probe.yml
   loop: "{{ traffic_gainers | product(traffic_ports.values()) }}"
   loop_control:
     loop_var: traffic_asked

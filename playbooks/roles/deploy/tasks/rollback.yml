@@ -1,5 +1,5 @@
 - name: give all requests to the version of before
-  import_tasks: front.yml
+  import_tasks: route.yml
   vars:
     deploy_front: "{{ deploy_was | combine({'weight': '0'}) }}"
 
@@ -16,7 +16,7 @@
   k8s_set:
     name: "{{ deploy_set }}.{{ deploy_side }}"
     namespace: "{{ app_namespace }}"
-    template: worked.yaml.j2
+    template: last-good.yaml.j2
     wait_timeout: "{{ [deploy_timeout | int, platform_timeout | int] | max }}"
   when: deploy_is_in_place
 

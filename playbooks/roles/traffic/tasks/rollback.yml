@@ -8,7 +8,7 @@
         mode: '0644'
 
     - name: have haproxy read it
-      include_tasks: read.yml
+      include_tasks: reload.yml
       vars:
         traffic_mark: "{{ traffic_before | regex_findall('string ([0-9a-f]+) if') | last }}"
 

@@ -1,7 +1,7 @@
 - name: have a secret
   include_role:
     name: platform
-    tasks_from: secret
+    tasks_from: check-secret
 
 - name: refuse settings that cannot work
   assert:
@@ -68,5 +68,5 @@
   run_once: true
 
 - name: try rules and configuration
-  include_tasks: tried.yml
+  include_tasks: check-config.yml
   when: metrics_is_server

@@ -15,4 +15,4 @@
   shell: "! {{ registry_is_mine }} || : >{{ registry_dir }}/refused"
 
 - name: have haproxy read it
-  import_tasks: read.yml
+  import_tasks: reload-haproxy.yml

@@ -28,7 +28,7 @@
     ceph_needs: "{{ ceph_paths | length * (ceph_osd_memory | human_to_bytes) + '1G' | human_to_bytes }}"
 
 - name: look at the disks
-  import_tasks: disks.yml
+  import_tasks: inspect-disks.yml
 
 - name: refuse disks that have anything on them
   assert:

@@ -1,12 +1,12 @@
 # A layer that is pushed while the collector looks belongs to no image yet, and would be swept: so all registries refuse pushes first.
 - name: look at the inventory
-  import_tasks: wanted.yml
+  import_tasks: validate.yml
 
 - name: have all hosts
-  import_tasks: whole.yml
+  import_tasks: require-all-hosts.yml
 
 - name: look
-  import_tasks: look.yml
+  import_tasks: inspect.yml
 
 - name: refuse registries that are not as the inventory says
   assert:
@@ -15,7 +15,7 @@
     quiet: true
 
 - name: see what is in use
-  include_tasks: used.yml
+  include_tasks: images-in-use.yml
   when: registry_keep | length > 0
 
 # Of two runs the later one takes over, and only that one opens the registries again.
@@ -28,7 +28,7 @@
   when: inventory_hostname in registry_hosts
   block:
     - name: close
-      include_tasks: close.yml
+      include_tasks: block-pushes.yml
       when: not ansible_check_mode
 
     - name: sweep
@@ -36,5 +36,5 @@
       when: inventory_hostname == registry_hosts[0]
   always:
     - name: open
-      include_tasks: open.yml
+      include_tasks: allow-pushes.yml
       when: not ansible_check_mode

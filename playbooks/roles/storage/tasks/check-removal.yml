@@ -13,10 +13,10 @@
     tasks_from: api
 
 - name: see which classes it serves
-  import_tasks: served.yml
+  import_tasks: storage-classes.yml
 
 - name: refuse to take volumes from their claims
-  include_tasks: unclaimed.yml
+  include_tasks: check-no-claims.yml
   vars:
     storage_classes: "{{ storage_served | union(['cephfs']) }}"
 

@@ -6,7 +6,7 @@
   check_mode: false
 
 - name: get them
-  include_tasks: image.yml
+  include_tasks: fetch-image.yml
   loop: "{{ registry_missing.stdout_lines }}"
   loop_control:
     loop_var: registry_lacked

@@ -1,7 +1,7 @@
 - name: see that there is memory
   include_role:
     name: platform
-    tasks_from: room
+    tasks_from: check-memory
   loop:
     - { what: Kafka, memory: "{{ logs_broker_memory }}", nodes: "{{ logs_brokers | length }}" }
     - { what: OpenSearch, memory: "{{ logs_store_memory }}", nodes: "{{ logs_stores | length }}" }

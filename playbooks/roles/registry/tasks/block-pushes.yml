@@ -5,7 +5,7 @@
     mode: '0644'
 
 - name: have haproxy read it
-  import_tasks: read.yml
+  import_tasks: reload-haproxy.yml
 
 # haproxy is two processes when those of before have ended, which they do within hard-stop-after.
 - name: wait for requests that were let in before

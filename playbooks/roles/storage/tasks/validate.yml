@@ -1,7 +1,7 @@
 - name: see what there is of Ceph
   include_role:
     name: ceph
-    tasks_from: find
+    tasks_from: discover
     public: true
 
 - name: refuse storage that is not told right

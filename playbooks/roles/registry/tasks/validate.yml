@@ -1,7 +1,7 @@
 - name: have a secret
   include_role:
     name: platform
-    tasks_from: secret
+    tasks_from: check-secret
 
 - name: refuse a registry that cannot work
   assert:

@@ -4,11 +4,11 @@
   run_once: true
   block:
     - name: ask Ceph what it has
-      import_tasks: ask.yml
+      import_tasks: query.yml
 
     - name: know what is to be done
       set_fact:
-        ceph_due: "{{ lookup('template', 'due.j2').splitlines() | map('trim') | select | list }}"
+        ceph_due: "{{ lookup('template', 'pending-commands.j2').splitlines() | map('trim') | select | list }}"
 
     - name: name what Ceph is told
       debug:
@@ -23,5 +23,5 @@
       when: ceph_due != []
 
     - name: ask again
-      import_tasks: ask.yml
+      import_tasks: query.yml
       when: ceph_due != []

@@ -1,9 +1,9 @@
 - name: still have the turn
-  import_tasks: still.yml
+  import_tasks: check-lock.yml
 
 - name: send the requests where they belong
   k8s_set:
     name: "{{ deploy_set }}"
     namespace: "{{ app_namespace }}"
-    template: front.yaml.j2
+    template: routing.yaml.j2
   when: app_own | length == 0
