@@ -5,4 +5,4 @@
   any_errors_fatal: true
   roles:
     - role: addons
-      when: "'addons' in platform_touched"
+      when: "'addons' in platform_managed_parts"

@@ -6,4 +6,4 @@
   run_once: true
   roles:
     - role: delivery
-      when: "'delivery' in platform_touched"
+      when: "'delivery' in platform_managed_parts"

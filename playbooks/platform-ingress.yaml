@@ -5,7 +5,7 @@
   any_errors_fatal: true
   roles:
     - role: ingress
-      when: "'ingress' in platform_touched"
+      when: "'ingress' in platform_managed_parts"
 
 - name: the address of the ingress
   hosts: "{{ 'ingresses' if groups['ingresses'] | default([]) else 'masters' }}"
@@ -32,4 +32,4 @@
       include_role:
         name: ingress
         tasks_from: remove-balancer
-      when: "'ingress' in platform_touched"
+      when: "'ingress' in platform_managed_parts"

@@ -42,7 +42,7 @@
       include_role:
         name: registry
         tasks_from: instance
-      when: registry_served | default(false)
+      when: registry_is_serving | default(false)
 
 - name: registries that are wanted no more
   hosts: *clients

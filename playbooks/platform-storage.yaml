@@ -7,14 +7,14 @@
     - platform
   tasks:
     - name: take part
-      when: "'storage' in platform_touched and group_names | intersect(['cephs', 'masters', 'nodes']) != []"
+      when: "'storage' in platform_managed_parts and group_names | intersect(['cephs', 'masters', 'nodes']) != []"
       block:
         - name: reach the host
           ping:
 
         - name: know that it does
           set_fact:
-            storage_is_touched: true
+            storage_participates: true
 
 - name: storage
   hosts: all
@@ -26,7 +26,7 @@
     # No part of the cluster is taken down, and Ceph is asked what it can spare.
     - name: keep it, or remove it
       guard: none
-      when: storage_is_touched is defined
+      when: storage_participates is defined
       block:
         - name: look before anything is changed
           include_role:

@@ -40,7 +40,9 @@ test.for<[string, object, object, RegExp]>([
   ['more copies than hosts', { a: MONITOR }, { ceph_pools: { p: { copies: 4 } } }, /^4 copies/],
   ['other rights for the administrator', { a: MONITOR }, { ceph_users: { admin: {} } }, /called admin/],
 ])('what speaks against Ceph: %s', async ([, seen, vars, said]) =>
-  expect((await render('objections.j2', { ceph_seen: seen, ansible_play_hosts: ['a', 'b', 'c'], ...vars })).join('\n')).toMatch(said),
+  expect((await render('objections.j2', { ceph_host_states: seen, ansible_play_hosts: ['a', 'b', 'c'], ...vars })).join('\n')).toMatch(
+    said,
+  ),
 );
 
 test('Ceph is told what differs, and nothing is deleted', async () => {
@@ -51,8 +53,13 @@ test('Ceph is told what differs, and nothing is deleted', async () => {
     auth: { auth_dump: ['same', 'other', 'theirs'].map(name => ({ entity: `client.${name}`, caps: { mon: 'allow r' } })) },
   };
   const users = { same: { mon: 'allow r' }, other: { mon: 'allow *' }, new: { osd: 'allow r; $(x)' } };
-  const wanted = { ceph_pools: { photos: { application: 'rgw', copies: 2 } }, ceph_users: users, ceph_own_pools: {}, ceph_own_users: {} };
-  expect(await render('pending-commands.j2', { ceph_has: has, ...wanted })).toEqual([
+  const wanted = {
+    ceph_pools: { photos: { application: 'rgw', copies: 2 } },
+    ceph_users: users,
+    ceph_storage_pools: {},
+    ceph_storage_users: {},
+  };
+  expect(await render('pending-commands.j2', { ceph_current: has, ...wanted })).toEqual([
     'ceph osd pool create photos',
     'ceph osd pool set photos size 2',
     'ceph osd pool application enable photos rgw',

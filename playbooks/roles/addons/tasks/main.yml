@@ -7,14 +7,14 @@
     tasks_from: api
 
 - name: prepare for metrics-server
-  include_tasks: "{{ 'metrics-server' if 'metrics-server' in addons_wanted else 'no-metrics-server' }}.yml"
+  include_tasks: "{{ 'metrics-server' if 'metrics-server' in addons_enabled else 'no-metrics-server' }}.yml"
 
 - name: run these and no others
   k8s_set:
     name: platform-addons
-    state: "{{ 'present' if addons_wanted else 'absent' }}"
+    state: "{{ 'present' if addons_enabled else 'absent' }}"
     namespace: kplay-addons
-    template: "{{ (['namespace'] + addons_wanted) | unique | map('regex_replace', '$', '.yaml.j2') | list }}"
+    template: "{{ (['namespace'] + addons_enabled) | unique | map('regex_replace', '$', '.yaml.j2') | list }}"
     wait_timeout: "{{ platform_timeout }}"
   delegate_to: "{{ cluster_master }}"
   run_once: true
@@ -31,4 +31,4 @@
     wait_condition: { type: Available }
   delegate_to: "{{ cluster_master }}"
   run_once: true
-  when: "'metrics-server' in addons_wanted and not ansible_check_mode"
+  when: "'metrics-server' in addons_enabled and not ansible_check_mode"

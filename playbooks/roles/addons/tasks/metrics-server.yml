@@ -3,7 +3,7 @@
     name: platform
     tasks_from: check-memory
   vars:
-    platform_needs: { what: metrics-server, memory: "{{ addons_metrics_server_memory }}", nodes: 1 }
+    platform_memory_request: { what: metrics-server, memory: "{{ addons_metrics_server_memory }}", nodes: 1 }
 
 - name: have the platform's authority
   include_role:

@@ -1,5 +1,5 @@
 addons_known: [metrics-server, node-problem-detector, dashboard]
-addons_wanted: "{{ addons if 'addons' in platform_parts else [] }}"
+addons_enabled: "{{ addons if 'addons' in platform_parts else [] }}"
 addons_pki: "{{ pki_dir }}/metrics-server"
 
 # The oldest Kubernetes for each minor version, from "Compatibility" in their READMEs. Neither names a newest one, and node-problem-detector no oldest.

@@ -10,7 +10,7 @@
     - name: make a folder for it
       tempfile:
         state: directory
-      register: build_folder
+      register: build_workspace
 
     - name: pack the commit
       command:
@@ -21,29 +21,29 @@
     - name: unpack it
       unarchive:
         src: "{{ build_archive.path }}"
-        dest: "{{ build_folder.path }}"
+        dest: "{{ build_workspace.path }}"
 
     - name: write the stack's Dockerfile
       template:
         src: Dockerfile.j2
-        dest: "{{ build_folder.path }}/Dockerfile"
+        dest: "{{ build_workspace.path }}/Dockerfile"
         mode: '0644'
-      when: app_said.stack != ''
+      when: app_resolved.stack != ''
 
     - name: build the image
       shell: |
         set -e
-        build() { docker build --force-rm --file {{ 'Dockerfile' if app_said.stack else 'source/Dockerfile' }} "$@" source; }
-        build --iidfile tested {{ '--target app' if app_said.stack else '' }}
+        build() { docker build --force-rm --file {{ 'Dockerfile' if app_resolved.stack else 'source/Dockerfile' }} "$@" source; }
+        build --iidfile tested {{ '--target app' if app_resolved.stack else '' }}
         build --tag {{ build_image | quote }} --label {{ build_label }}={{ build_commit.stdout }}
       args:
-        chdir: "{{ build_folder.path }}"
+        chdir: "{{ build_workspace.path }}"
       timeout: "{{ build_timeout }}"
 
     - name: run its tests
       shell: docker run --cidfile container --entrypoint sh "$(cat tested)" -ec {{ build_test | quote }}
       args:
-        chdir: "{{ build_folder.path }}"
+        chdir: "{{ build_workspace.path }}"
       timeout: "{{ build_timeout }}"
       when: build_test != ''
 
@@ -67,7 +67,7 @@
         set -e
         [ ! -s container ] || docker rm --force --volumes "$(cat container)"
         [ -z "$(docker images --quiet {{ build_image | quote }})" ] || docker rmi --no-prune {{ build_image | quote }}
-        rm -rf {{ build_folder.path | quote }}
+        rm -rf {{ build_workspace.path | quote }}
       args:
-        chdir: "{{ build_folder.path }}"
-      when: build_folder.path is defined
+        chdir: "{{ build_workspace.path }}"
+      when: build_workspace.path is defined

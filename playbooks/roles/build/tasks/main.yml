@@ -23,22 +23,22 @@
     fi
   args:
     stdin: "{{ build_password if build_user else omit }}"
-  register: build_there
+  register: build_existing
   changed_when: false
   check_mode: false
 
 # Nodes that have pulled it would run the one, all others the other.
 - name: refuse to give a version to two commits
   assert:
-    that: build_there.stdout in ['', 'of ' ~ build_commit.stdout]
+    that: build_existing.stdout in ['', 'of ' ~ build_commit.stdout]
     fail_msg: "{{ build_image }} is in the registry, and of another commit: give this one another version"
     quiet: true
 
 - name: build it
   include_tasks: image.yml
-  when: build_there.stdout == '' and not ansible_check_mode
+  when: build_existing.stdout == '' and not ansible_check_mode
 
 - name: say what there is to deploy
   debug:
     msg: "{{ build_image }}"
-  changed_when: build_there.stdout == '' and ansible_check_mode
+  changed_when: build_existing.stdout == '' and ansible_check_mode

@@ -1,5 +1,5 @@
-build_image: "{{ app_said.repository }}:{{ version | default(build_commit.stdout[:12]) }}"
-build_test: "{{ app_said.test or app_stack.test }}"
+build_image: "{{ app_resolved.repository }}:{{ version | default(build_commit.stdout[:12]) }}"
+build_test: "{{ app_resolved.test or app_stack.test }}"
 build_label: org.opencontainers.image.revision
 # Begins a script that speaks to the registry. The password comes on stdin, and Docker keeps it in memory (/dev/shm) until the script ends.
 build_login: |
@@ -7,5 +7,5 @@ build_login: |
   {% if build_user %}
   export DOCKER_CONFIG="$(mktemp -d -p /dev/shm)"
   trap 'rm -r "$DOCKER_CONFIG"' EXIT
-  docker login --username {{ build_user | quote }} --password-stdin {{ app_said.repository.split('/')[0] | quote }} >&2
+  docker login --username {{ build_user | quote }} --password-stdin {{ app_resolved.repository.split('/')[0] | quote }} >&2
   {% endif %}

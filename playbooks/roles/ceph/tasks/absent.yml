@@ -3,12 +3,12 @@
     content: ''
     dest: "{{ ceph_data }}/leaving"
     mode: '0600'
-  when: ceph_here.made != []
+  when: ceph_local.made != []
 
 # The monitors last: the others take leave of them.
 - name: stop the daemons
   include_tasks: stop.yml
-  loop: "{{ ceph_here.made | difference(['mon']) }}"
+  loop: "{{ ceph_local.made | difference(['mon']) }}"
   loop_control:
     loop_var: ceph_daemon
 

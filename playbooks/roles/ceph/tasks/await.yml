@@ -10,9 +10,9 @@
 
 - name: stop where they are not {{ ceph_state }}
   fail:
-    msg: "{{ ceph_words[ceph_state] }}: {{ (ceph_waited.stdout_lines + ceph_waited.stderr_lines) | join('; ') }}. Look there: kplay-ceph ceph health detail"
+    msg: "{{ ceph_timeout_messages[ceph_state] }}: {{ (ceph_waited.stdout_lines + ceph_waited.stderr_lines) | join('; ') }}. Look there: kplay-ceph ceph health detail"
   vars:
-    ceph_words:
+    ceph_timeout_messages:
       up: Ceph does not work on {{ inventory_hostname }} ({{ 'docker logs' if ceph_pattern == 'docker' else 'journalctl -u' }} NAME says why)
       spare: Ceph cannot spare {{ ceph_awaited | join(', ') }} of {{ inventory_hostname }} (-e ceph_outage=true consents to volumes that stand still)
       recovered: Ceph has not recovered {{ ceph_timeout }} s (ceph_timeout) after the turn of {{ inventory_hostname }}, so nobody else gets one

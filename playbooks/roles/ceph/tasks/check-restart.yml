@@ -6,5 +6,5 @@
 
 - name: remember it for its turn
   set_fact:
-    ceph_stale: "{{ ceph_stale + [ceph_daemon] }}"
+    ceph_outdated_daemons: "{{ ceph_outdated_daemons + [ceph_daemon] }}"
   when: component_run is changed

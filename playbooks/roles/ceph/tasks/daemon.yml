@@ -2,7 +2,7 @@
   include_role:
     name: component
   vars:
-    ceph_folder: "{{ ceph_data }}/{{ ceph_daemon }}"
+    ceph_daemon_dir: "{{ ceph_data }}/{{ ceph_daemon }}"
     ceph_disk: "{{ ceph_osds[ceph_daemon] | default('') }}"
     component_name: ceph-{{ ceph_daemon }}
     component_pattern: "{{ ceph_pattern }}"
@@ -10,7 +10,7 @@
     component_image: "{{ ceph_image }}"
     component_privileged: "{{ ceph_disk in ceph_devices }}"
     component_reads: ["{{ ceph_dir }}"]
-    component_writes: "{{ [ceph_folder, '/dev' if ceph_disk in ceph_devices else ceph_disk] | select | list }}"
+    component_writes: "{{ [ceph_daemon_dir, '/dev' if ceph_disk in ceph_devices else ceph_disk] | select | list }}"
     component_stop_seconds: 60
     # Without the monitors' addresses: a daemon that runs hears of new ones.
     component_config: "{{ ceph_settings | dictsort | map('join', '=') | join(' ') }}"
@@ -23,9 +23,9 @@
       - --foreground
       - --id={{ ceph_daemon[4:] or ceph_name }}
       - --conf={{ ceph_dir }}/ceph.conf
-      - --{{ ceph_kind }}-data={{ ceph_folder }}
-      - --keyring={{ ceph_folder }}/keyring
-      - --run-dir={{ ceph_folder }}
-      - --admin-socket={{ ceph_folder }}/socket
+      - --{{ ceph_kind }}-data={{ ceph_daemon_dir }}
+      - --keyring={{ ceph_daemon_dir }}/keyring
+      - --run-dir={{ ceph_daemon_dir }}
+      - --admin-socket={{ ceph_daemon_dir }}/socket
       - --public-addr={{ node_address }}
       - --crush-location=root=default host={{ ceph_name }}

@@ -1,18 +1,18 @@
-# ceph_seen: what each host has of Ceph, whatever --limit says; those that do not answer are left out. Masters know which Ceph they mount.
+# ceph_host_states: what each host has of Ceph, whatever --limit says; those that do not answer are left out. Masters know which Ceph they mount.
 - name: see what hosts have of Ceph
   guard: none
   script: look.sh {{ ceph_data }} {{ ceph_dir }}/ceph.conf {{ kube_cephfs_dir }}/ceph.conf
   delegate_to: "{{ item }}"
-  loop: "{{ (ceph_hosts + groups['masters']) | unique | difference(ceph_unasked | default([])) }}"
+  loop: "{{ (ceph_hosts + groups['masters']) | unique | difference(ceph_skipped_hosts | default([])) }}"
   run_once: true
-  register: ceph_looks
+  register: ceph_probes
   changed_when: false
   ignore_unreachable: true
   check_mode: false
 
 - name: know it
   set_fact:
-    ceph_seen: "{{ dict(ceph_answers | map(attribute='item') | zip(ceph_answers | map(attribute='stdout') | map('from_yaml'))) }}"
+    ceph_host_states: "{{ dict(ceph_reachable_probes | map(attribute='item') | zip(ceph_reachable_probes | map(attribute='stdout') | map('from_yaml'))) }}"
   vars:
-    ceph_answers: "{{ ceph_looks.results | selectattr('rc', 'defined') }}"
+    ceph_reachable_probes: "{{ ceph_probes.results | selectattr('rc', 'defined') }}"
   run_once: true

@@ -23,7 +23,7 @@
   file:
     path: "{{ ceph_data }}/leaving"
     state: absent
-  when: ceph_here.is_leaving
+  when: ceph_local.is_leaving
 
 - name: have the programs of Ceph at hand
   template:
@@ -32,7 +32,7 @@
     mode: '0755'
 
 - name: begin with one monitor
-  when: ceph_founded == []
+  when: ceph_existing_monitors == []
   block:
     - name: found Ceph
       command:
@@ -51,13 +51,13 @@
     mode: '0644'
 
 - name: hand the administrator's key on
-  when: ceph_speaker != ''
+  when: ceph_admin_host != ''
   no_log: true
   block:
     - name: read the administrator's key
       slurp:
         src: "{{ ceph_data }}/admin.keyring"
-      delegate_to: "{{ ceph_speaker }}"
+      delegate_to: "{{ ceph_admin_host }}"
       run_once: true
       register: ceph_admin
 
@@ -79,10 +79,10 @@
   include_tasks: await.yml
   vars:
     ceph_state: up
-    ceph_awaited: "{{ ceph_here.made | reject('match', 'osd') | list + ceph_osds | list }}"
+    ceph_awaited: "{{ ceph_local.made | reject('match', 'osd') | list + ceph_osds | list }}"
 
 - name: give up OSDs whose disks are gone, or no longer named
   include_tasks: remove-osd.yml
-  loop: "{{ ceph_here.made | select('match', 'osd') | reject('in', ceph_osds) | list }}"
+  loop: "{{ ceph_local.made | select('match', 'osd') | reject('in', ceph_osds) | list }}"
   loop_control:
     loop_var: ceph_daemon

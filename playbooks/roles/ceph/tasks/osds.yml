@@ -6,13 +6,13 @@
 - name: claim the disks
   script: disks.sh claim {{ ceph_data }} {{ ceph_fsids | first | default('none') }} {{ item | quote }} {{ ceph_files[item] | default('') }}
   loop: "{{ ceph_paths | difference(ceph_osds.values() | list) }}"
-  register: ceph_claims
+  register: ceph_reserved_disks
 
 - name: make an OSD on each
   command:
     cmd: env DISK={{ item.item | quote }} {{ ceph_shell }} osd {{ item.stdout | trim | quote }}
     stdin: "{{ lookup('file', 'make.sh') }}"
-  loop: "{{ ceph_claims.results }}"
+  loop: "{{ ceph_reserved_disks.results }}"
   loop_control:
     label: "{{ item.item }}"
   when: not ansible_check_mode
@@ -22,4 +22,4 @@
 
 - name: know which are new
   set_fact:
-    ceph_new: "{{ ceph_osds | list | difference(ceph_had) }}"
+    ceph_new_daemons: "{{ ceph_osds | list | difference(ceph_existing_daemons) }}"

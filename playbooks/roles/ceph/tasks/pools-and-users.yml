@@ -1,6 +1,6 @@
-# Pools, the file system and users: the inventory's, and ceph_own_pools and ceph_own_users. ceph_has tells of all of them afterwards, with keys.
+# Pools, the file system and users: the inventory's, and ceph_storage_pools and ceph_storage_users. ceph_current tells of all of them afterwards, with keys.
 - name: keep what is in Ceph
-  delegate_to: "{{ ceph_speaker }}"
+  delegate_to: "{{ ceph_admin_host }}"
   run_once: true
   block:
     - name: ask Ceph what it has

@@ -1,16 +1,16 @@
 - name: ask whether Ceph needs {{ ceph_daemon }}
   guard: none
   command: "{{ ceph_tool }} timeout 60 ceph osd safe-to-destroy {{ ceph_daemon[4:] }}"
-  register: ceph_needed
+  register: ceph_safe_to_destroy
   changed_when: false
   failed_when: false
   check_mode: false
 
 - name: refuse to give up an OSD that holds data
   assert:
-    that: ceph_needed.rc == 0
+    that: ceph_safe_to_destroy.rc == 0
     fail_msg: >-
-      {{ ceph_daemon }} is on no disk that the inventory names for {{ inventory_hostname }}, and Ceph needs it: {{ ceph_needed.stderr | trim }}
+      {{ ceph_daemon }} is on no disk that the inventory names for {{ inventory_hostname }}, and Ceph needs it: {{ ceph_safe_to_destroy.stderr | trim }}
       Name its disk again, or have its data moved (kplay-ceph ceph osd out {{ ceph_daemon[4:] }}) and run again when they are
     quiet: true
 

@@ -19,21 +19,21 @@
 
 - name: refuse what the host has too little memory for
   assert:
-    that: ceph_needs | int <= ceph_here.memory_kib * 1024
+    that: ceph_required_bytes | int <= ceph_local.memory_kib * 1024
     fail_msg: >-
       too little memory: {{ ceph_paths | length }} OSDs of {{ ceph_osd_memory }} (ceph_osd_memory) and 1G for the other daemons are more than the
-      {{ ceph_here.memory_kib // 1024 }}M of {{ inventory_hostname }}. Nothing was changed
+      {{ ceph_local.memory_kib // 1024 }}M of {{ inventory_hostname }}. Nothing was changed
     quiet: true
   vars:
-    ceph_needs: "{{ ceph_paths | length * (ceph_osd_memory | human_to_bytes) + '1G' | human_to_bytes }}"
+    ceph_required_bytes: "{{ ceph_paths | length * (ceph_osd_memory | human_to_bytes) + '1G' | human_to_bytes }}"
 
 - name: look at the disks
   import_tasks: inspect-disks.yml
 
 - name: refuse disks that have anything on them
   assert:
-    that: ceph_taken == []
-    fail_msg: "{{ ceph_taken | join(', ') }}. Only empty devices and new files become OSDs. Nothing was changed"
+    that: ceph_unusable_disks == []
+    fail_msg: "{{ ceph_unusable_disks | join(', ') }}. Only empty devices and new files become OSDs. Nothing was changed"
     quiet: true
   vars:
-    ceph_taken: "{{ ceph_disks | selectattr('objection', 'defined') | map(attribute='objection') | list }}"
+    ceph_unusable_disks: "{{ ceph_disks | selectattr('objection', 'defined') | map(attribute='objection') | list }}"

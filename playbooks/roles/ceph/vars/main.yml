@@ -11,23 +11,23 @@ ceph_pattern: "{{ kube_pattern if kube_pattern in ['docker', 'systemd-docker'] e
 ceph_name: "{{ node_name | regex_replace('^(?=[0-9])', 'host-') }}"
 
 # Of discover.yml.
-ceph_here: "{{ ceph_seen[inventory_hostname] }}"
-ceph_fsids: "{{ ceph_seen.values() | map(attribute='fsids') | flatten | unique | list }}"
-ceph_founded: "{{ ceph_seen | dict2items | selectattr('value.made', 'contains', 'mon') | map(attribute='key') | list }}"
-ceph_speaker: "{{ ceph_seen | dict2items | selectattr('value.has_key') | selectattr('value.made') | map(attribute='key') | first | default('') }}"
-ceph_release: "{{ ceph_seen.values() | map(attribute='release') | max }}"
+ceph_local: "{{ ceph_host_states[inventory_hostname] }}"
+ceph_fsids: "{{ ceph_host_states.values() | map(attribute='fsids') | flatten | unique | list }}"
+ceph_existing_monitors: "{{ ceph_host_states | dict2items | selectattr('value.made', 'contains', 'mon') | map(attribute='key') | list }}"
+ceph_admin_host: "{{ ceph_host_states | dict2items | selectattr('value.has_key') | selectattr('value.made') | map(attribute='key') | first | default('') }}"
+ceph_release: "{{ ceph_host_states.values() | map(attribute='release') | max }}"
 ceph_addresses: >-
-  {% for host in ceph_hosts if host in ceph_monitors + ceph_founded -%}
+  {% for host in ceph_hosts if host in ceph_monitors + ceph_existing_monitors -%}
   {{ '' if loop.first else ',' }}{{ hostvars[host].node_address | default(hostvars[host].ansible_host | default(host)) }}
   {%- endfor %}
 
 # Of disks.sh: what is on each disk of this host.
 ceph_paths: "{{ ceph_devices + ceph_files | list }}"
-ceph_disks: "{{ ceph_disks_seen.stdout_lines | map('from_yaml') | list }}"
+ceph_disks: "{{ ceph_disk_probe.stdout_lines | map('from_yaml') | list }}"
 ceph_osds: "{{ ceph_disks | selectattr('osd', 'defined') | items2dict(key_name='osd', value_name='path') }}"
 
-ceph_settings: "{{ ceph_usual | combine(ceph_config) }}"
-ceph_usual:
+ceph_settings: "{{ ceph_default_settings | combine(ceph_config) }}"
+ceph_default_settings:
   auth_allow_insecure_global_id_reclaim: false
   log_to_file: false
   mon_cluster_log_to_file: false

@@ -26,7 +26,7 @@ converge_user: root
 converge_command: /usr/local/bin/kplay
 # What is started, by cron, by systemd or by hand.
 converge_script: /usr/local/sbin/kplay-converge
-converge_words: >-
+converge_argv: >-
   {{ [converge_command, 'converge', converge_playbook] | flatten
      + (['--inventory', converge_inventory] if converge_inventory else [])
      + (['--limit', converge_limit] if converge_limit else [])

@@ -6,9 +6,9 @@
       {% for name, key in delivery_keys.items() %}
       restrict,command="{{ delivery_dir }}/kplay/serve {{ name }}" {{ key | trim }}
       {% endfor %}
-    state: "{{ 'present' if delivery_lets_in else 'absent' }}"
+    state: "{{ 'present' if delivery_has_keys else 'absent' }}"
     create: true
-    mode: "{{ '0600' if delivery_lets_in else omit }}"
+    mode: "{{ '0600' if delivery_has_keys else omit }}"
   vars:
-    delivery_lets_in: "{{ delivery_keys | length > 0 and 'delivery' in platform_parts }}"
-  when: delivery_lets_in or delivery_authorized_keys is file
+    delivery_has_keys: "{{ delivery_keys | length > 0 and 'delivery' in platform_parts }}"
+  when: delivery_has_keys or delivery_authorized_keys is file

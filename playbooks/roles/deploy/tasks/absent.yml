@@ -6,7 +6,7 @@
   check_mode: true
   changed_when: false
   diff: false
-  register: deploy_going
+  register: deploy_removal_preview
 
 - name: refuse to delete data unasked
   assert:
@@ -14,7 +14,7 @@
     fail_msg: "{{ deploy_data | join(', ') }} would be deleted with all that is in it; -e with_data=true consents. Nothing was changed"
     quiet: true
   vars:
-    deploy_data: "{{ deploy_going.results | map(attribute='deleted') | flatten | select('match', 'PersistentVolume|Namespace |CustomResourceDefinition ') | list }}"
+    deploy_data: "{{ deploy_removal_preview.results | map(attribute='deleted') | flatten | select('match', 'PersistentVolume|Namespace |CustomResourceDefinition ') | list }}"
 
 - name: take it away
   k8s_set:

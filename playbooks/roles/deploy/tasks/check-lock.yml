@@ -3,13 +3,13 @@
     kind: ConfigMap
     name: "{{ app }}.kplay-turn"
     namespace: "{{ app_namespace }}"
-  register: deploy_turn_now
+  register: deploy_lock_now
 
 - name: leave it to a later run
   assert:
-    that: deploy_holder == deploy_turn.result.data.turn
-    fail_msg: "another run has taken {{ app }} over: {{ deploy_holder }}"
+    that: deploy_lock_holder == deploy_lock.result.data.turn
+    fail_msg: "another run has taken {{ app }} over: {{ deploy_lock_holder }}"
     quiet: true
   vars:
-    deploy_holder: "{{ deploy_turn_now.resources[0].data.turn | default('it has ended already') }}"
+    deploy_lock_holder: "{{ deploy_lock_now.resources[0].data.turn | default('it has ended already') }}"
   when: not ansible_check_mode

@@ -1,5 +1,5 @@
 - name: ask it as its users do
-  when: app_own | length == 0 and deploy_replicas | int > 0
+  when: app_manifest_sources | length == 0 and deploy_replicas | int > 0
   block:
     - name: find its Service
       k8s_info:
@@ -9,17 +9,17 @@
       register: deploy_service
 
     - name: every answer is a good one
-      script: gate.sh {{ (deploy_url ~ (app_said.gate or app_said.health)) | quote }} {{ deploy_seconds | int }}
+      script: gate.sh {{ (deploy_url ~ (app_resolved.gate or app_resolved.health)) | quote }} {{ deploy_seconds | int }}
       changed_when: false
 
 - name: give it time to fail
   wait_for:
     timeout: "{{ deploy_seconds }}"
-  when: app_own | length > 0
+  when: app_manifest_sources | length > 0
 
 - name: still have the turn
   import_tasks: check-lock.yml
-  when: app_own | length > 0
+  when: app_manifest_sources | length > 0
 
 - name: all copies are still ready
   k8s_set:
@@ -27,8 +27,8 @@
     namespace: "{{ app_namespace }}"
     template: objects.yaml.j2
     wait_timeout: 5
-  when: app_own | length > 0
+  when: app_manifest_sources | length > 0
 
 - name: the application's own gate
-  include_tasks: "{{ [inventory_dir, app_said.gate_tasks] | path_join }}"
-  when: app_said.gate_tasks != ''
+  include_tasks: "{{ [inventory_dir, app_resolved.gate_tasks] | path_join }}"
+  when: app_resolved.gate_tasks != ''

@@ -27,18 +27,18 @@
     kind: HTTPProxy
   delegate_to: "{{ cluster_master }}"
   run_once: true
-  register: deploy_sites
-  when: deploy_has_site
+  register: deploy_proxies
+  when: deploy_has_proxy
 
 # Of two that want the same name, Contour serves neither.
 - name: refuse the name of another site
   assert:
-    that: deploy_rivals == ''
-    fail_msg: "{{ app_said.host }} is the name of{{ deploy_rivals }}: give {{ app }} another host. Nothing was changed"
+    that: deploy_host_conflicts == ''
+    fail_msg: "{{ app_resolved.host }} is the name of{{ deploy_host_conflicts }}: give {{ app }} another host. Nothing was changed"
     quiet: true
   vars:
-    deploy_rivals: >-
-      {% set host = app_said.host | lower %}{% for site in deploy_sites.resources if site.spec.virtualhost.fqdn | default('') | lower == host and
+    deploy_host_conflicts: >-
+      {% set host = app_resolved.host | lower %}{% for site in deploy_proxies.resources if site.spec.virtualhost.fqdn | default('') | lower == host and
       [site.metadata.namespace, site.metadata.name] != [app_namespace, app] %} {{ site.metadata.namespace }}/{{ site.metadata.name }}{% endfor %}
   run_once: true
-  when: deploy_has_site
+  when: deploy_has_proxy

@@ -7,7 +7,7 @@
     definition:
       metadata: { labels: { kplay.dev/record: "{{ app }}" } }
       data: { turn: "{{ deploy_by }} began with {{ deploy_version }} at {{ now(true, '%H:%M:%S.%f') }} UTC" }
-  register: deploy_turn
+  register: deploy_lock
   changed_when: false
 
 - name: see what is on record by now
@@ -19,6 +19,6 @@
 
 - name: refuse to go by an old record
   assert:
-    that: deploy_record_now.resources[0].data | default(deploy_was) == deploy_was
+    that: deploy_record_now.resources[0].data | default(deploy_current) == deploy_current
     fail_msg: "somebody has deployed {{ app }} since this run began: see kplay status --apps, and run again"
     quiet: true

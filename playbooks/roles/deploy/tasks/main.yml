@@ -19,7 +19,7 @@
 
 - name: have the image on the nodes
   include_tasks: pull.yml
-  when: state == 'present' and app_said.prepull | bool and not ansible_check_mode
+  when: state == 'present' and app_resolved.prepull | bool and not ansible_check_mode
 
 - name: deploy it, or take it away
   include_tasks:

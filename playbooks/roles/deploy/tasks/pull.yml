@@ -1,7 +1,7 @@
 - name: see which nodes may run it
   k8s_info:
     kind: Node
-    label_selectors: "{{ app_said.nodes.items() | map('join', '=') | list }}"
+    label_selectors: "{{ app_resolved.nodes.items() | map('join', '=') | list }}"
   delegate_to: "{{ cluster_master }}"
   run_once: true
   any_errors_fatal: true
@@ -15,7 +15,7 @@
 # A node that is down or full holds no deployment up: its kubelet pulls when it must.
 - name: pull the image
   shell: |
-    for image in {{ ([deploy_image] + ([app_stack.image] if app_said.source == 'mounted' else [])) | map('quote') | join(' ') }}; do
+    for image in {{ ([deploy_image] + ([app_stack.image] if app_resolved.source == 'mounted' else [])) | map('quote') | join(' ') }}; do
       [ -z "$(ctr --namespace k8s.io images ls -q name=="$image")" ] || continue
       ctr --namespace k8s.io images pull --hosts-dir /etc/containerd/certs.d "$image" >/dev/null || exit
       echo "$image"
@@ -30,7 +30,7 @@
   assert:
     that: 0 in ansible_play_hosts | map('extract', hostvars, 'deploy_pull') | map(attribute='rc', default=1)
     fail_msg: >-
-      {{ 'no node can pull ' ~ deploy_image ~ ': was it built?' if deploy_node_names else 'no node has the labels ' ~ app_said.nodes | to_json ~ '.' }} Nothing was changed
+      {{ 'no node can pull ' ~ deploy_image ~ ': was it built?' if deploy_node_names else 'no node has the labels ' ~ app_resolved.nodes | to_json ~ '.' }} Nothing was changed
     quiet: true
   run_once: true
   any_errors_fatal: true

@@ -6,27 +6,27 @@
     namespace: "{{ app_namespace }}"
     label_selectors: ["app.kubernetes.io/name={{ app }}"]
   register: deploy_running
-  when: app_said.autoscale | length > 0
+  when: app_resolved.autoscale | length > 0
 
 - name: have its objects made
   command:
-    argv: "{{ deploy_kustomize + [deploy_path] if app_said.kustomize else deploy_helm + deploy_template }}"
-    stdin: "{{ {'image': {'repository': app_said.repository, 'tag': deploy_version}} | combine(app_said.chart_values, recursive=true) | to_json }}"
+    argv: "{{ deploy_kustomize + [deploy_path] if app_resolved.kustomize else deploy_helm + deploy_template }}"
+    stdin: "{{ {'image': {'repository': app_resolved.repository, 'tag': deploy_version}} | combine(app_resolved.chart_values, recursive=true) | to_json }}"
   vars:
     deploy_template: [template, "{{ app }}", "{{ deploy_path }}", "--namespace={{ app_namespace }}", "--kube-version={{ kube_version }}", --values=-, --include-crds, --skip-tests]
   delegate_to: localhost
   become: false
-  register: deploy_made
+  register: deploy_rendered
   changed_when: false
   failed_when: false
   check_mode: false
   no_log: true
-  when: app_said.kustomize != '' or app_said.chart != ''
+  when: app_resolved.kustomize != '' or app_resolved.chart != ''
 
 - name: say why they were not
   fail:
-    msg: "{{ deploy_path }}: {{ deploy_made.stderr or deploy_made.msg }}"
-  when: deploy_made.rc | default(0) != 0
+    msg: "{{ deploy_path }}: {{ deploy_rendered.stderr or deploy_rendered.msg }}"
+  when: deploy_rendered.rc | default(0) != 0
 
 - name: refuse objects that cannot be deployed
   assert:
@@ -39,4 +39,4 @@
       {%- elif deploy_objects is search('helm[.]sh/hook\W*:') -%} has hooks, which only helm itself runs
       {%- elif deploy_objects | length > 1000000 -%} gives more than the 1 MB that can be kept for the way back
       {%- endif -%}
-  when: app_own | length > 0
+  when: app_manifest_sources | length > 0

@@ -1,14 +1,14 @@
 - name: give all requests to the version of before
   import_tasks: route.yml
   vars:
-    deploy_front: "{{ deploy_was | combine({'weight': '0'}) }}"
+    deploy_routing: "{{ deploy_current | combine({'weight': '0'}) }}"
 
 - name: see what last worked
   k8s_info:
     kind: Secret
     name: "{{ app }}.kplay"
     namespace: "{{ app_namespace }}"
-  register: deploy_kept
+  register: deploy_last_good_secret
   no_log: true
 
 # Its objects as they were, not as the inventory has them now: what does not work may be a setting.
@@ -32,5 +32,5 @@
 
 - name: give up the other side
   k8s_set:
-    name: "{{ deploy_set }}.{{ deploy_idle }}"
+    name: "{{ deploy_set }}.{{ deploy_idle_side }}"
     state: absent

@@ -6,7 +6,7 @@
 - name: have its front, and send nothing to copies that are yet to be tried
   import_tasks: route.yml
   vars:
-    deploy_front: "{{ deploy_was if deploy_version == deploy_was.beside else deploy_was | combine({'weight': '0'}) }}"
+    deploy_routing: "{{ deploy_current if deploy_version == deploy_current.beside else deploy_current | combine({'weight': '0'}) }}"
 
 - name: make sure that the ingress serves it
   k8s_info:
@@ -17,7 +17,7 @@
     wait: true
     wait_sleep: 1
     wait_condition: { type: Valid }
-  when: deploy_has_site and not ansible_check_mode
+  when: deploy_has_proxy and not ansible_check_mode
 
 - name: try it
   block:
@@ -38,12 +38,12 @@
     - name: give it the requests
       import_tasks: route.yml
       vars:
-        deploy_front: "{{ deploy_will }}"
+        deploy_routing: "{{ deploy_target }}"
 
     - name: gate, while it has them
       include_tasks: gate.yml
       vars:
-        deploy_seconds: "{{ app_said.soak }}"
+        deploy_seconds: "{{ app_resolved.soak }}"
       when: deploy_is_new and not ansible_check_mode
   rescue:
     - name: still have the turn
@@ -51,7 +51,7 @@
 
     - name: go back
       import_tasks: rollback.yml
-      when: deploy_was.version != '' and not ansible_check_mode
+      when: deploy_current.version != '' and not ansible_check_mode
 
     - name: end the turn
       import_tasks: unlock.yml
@@ -60,7 +60,7 @@
       fail:
         msg: >-
           {{ app }} {{ deploy_version }} failed at "{{ ansible_failed_task.name }}": {{ ansible_failed_result.stderr | default(ansible_failed_result.msg, true) | default('see above') | trim }}.
-          {{ deploy_was.version ~ ' has all requests' if deploy_was.version else 'There is no version to go back to, so it stays as it is' }}
+          {{ deploy_current.version ~ ' has all requests' if deploy_current.version else 'There is no version to go back to, so it stays as it is' }}
 
 - name: still have the turn
   import_tasks: check-lock.yml
@@ -74,9 +74,9 @@
 
 - name: give up the side that has nothing to do
   k8s_set:
-    name: "{{ deploy_set }}.{{ 'green' if deploy_will.live == 'blue' else 'blue' }}"
+    name: "{{ deploy_set }}.{{ 'green' if deploy_target.live == 'blue' else 'blue' }}"
     state: absent
-  when: deploy_will.beside == ''
+  when: deploy_target.beside == ''
 
 - name: end the turn
   import_tasks: unlock.yml

@@ -6,4 +6,4 @@
     name: "{{ deploy_set }}"
     namespace: "{{ app_namespace }}"
     template: routing.yaml.j2
-  when: app_own | length == 0
+  when: app_manifest_sources | length == 0

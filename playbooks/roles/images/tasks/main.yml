@@ -1,9 +1,9 @@
 - name: refuse what is no way from one place to another
   assert:
     that:
-      - images_from != images_to and not (images_packs and images_unpacks)
+      - images_from != images_to and not (images_to_bundle and images_from_bundle)
       - "[images_from, images_to] | reject('match', '/.|(https?://)?(localhost|\\w[\\w-]*[.:])[\\w.:/-]*$') | list == []"
-      - images_asked | reject('match', '[a-z0-9][\\w./:@-]*$') | list == []
+      - images_requested | reject('match', '[a-z0-9][\\w./:@-]*$') | list == []
     fail_msg: >-
       say -e from=… or -e to=… or both: two registries (HOST[:PORT][/PATH]), or a registry and a bundle (an absolute path). What is not said is the
       platform's registry. -e images=NAME[:TAG],… names some images only
@@ -23,7 +23,7 @@
     apply: { check_mode: false }
   vars:
     registry_needed: ["{{ images_crane_image }}"]
-    registry_source: "{{ images_from if images_unpacks else registry_bundle }}"
+    registry_source: "{{ images_from if images_from_bundle else registry_bundle }}"
   when: images_crane.stdout == ''
 
 - name: make a folder to work in
@@ -47,19 +47,19 @@
 
     - name: see which images are missing or differ
       command:
-        argv: "{{ images_command + ['due'] + images_asked }}"
-        stdin: "logins {{ images_config | to_json }}\n{{ images_bundled if images_packs or images_unpacks else '' }}"
-      register: images_due
-      changed_when: images_due.stdout != ''
+        argv: "{{ images_command + ['due'] + images_requested }}"
+        stdin: "logins {{ images_config | to_json }}\n{{ images_bundled if images_to_bundle or images_from_bundle else '' }}"
+      register: images_pending
+      changed_when: images_pending.stdout != ''
       check_mode: false
 
     - name: say which
       debug:
-        msg: "{{ images_due.stdout_lines | map('split') | map('first') | list }}"
+        msg: "{{ images_pending.stdout_lines | map('split') | map('first') | list }}"
 
     - name: copy each
       include_tasks: image.yml
-      loop: "{{ [] if ansible_check_mode else images_due.stdout_lines }}"
+      loop: "{{ [] if ansible_check_mode else images_pending.stdout_lines }}"
       vars:
         images_name: "{{ item.split()[0] }}"
         images_digest: "{{ item.split()[1] }}"

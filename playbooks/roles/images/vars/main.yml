@@ -1,11 +1,11 @@
 images_from: "{{ (from | default(registry_endpoint)).rstrip('/') }}"
 images_to: "{{ (to | default(registry_endpoint)).rstrip('/') }}"
-images_asked: "{{ images | default('') | split(',') | select | list if images | default('') is string else images }}"
-images_unpacks: "{{ images_from.startswith('/') }}"
-images_packs: "{{ images_to.startswith('/') }}"
+images_requested: "{{ images | default('') | split(',') | select | list if images | default('') is string else images }}"
+images_from_bundle: "{{ images_from.startswith('/') }}"
+images_to_bundle: "{{ images_to.startswith('/') }}"
 
 # A bundle has two files for shop/cart:7: shop+cart=7.tar and, written after it, shop+cart=7.digest.
-images_bundle: "{{ images_from if images_unpacks else images_to }}"
+images_bundle: "{{ images_from if images_from_bundle else images_to }}"
 images_file: "{{ images_bundle }}/{{ images_name | replace('/', '+') | replace(':', '=') }}"
 images_bundled: |
   {% for file in query('fileglob', images_bundle ~ '/*.digest') | sort if (file[:-7] ~ '.tar') is file %}

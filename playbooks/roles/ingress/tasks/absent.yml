@@ -5,14 +5,14 @@
     label_selectors: [kplay.dev/set!=platform-ingress]
   delegate_to: "{{ cluster_master }}"
   run_once: true
-  register: ingress_sites
+  register: ingress_proxies
 
 # They would be deleted with the definition of their kind.
 - name: refuse to take sites with it
   assert:
-    that: ingress_sites.resources | length == 0
+    that: ingress_proxies.resources | length == 0
     fail_msg: >-
-      the ingress still serves {{ ingress_sites.resources | map(attribute='spec.virtualhost.fqdn', default='a part of a site') | unique | join(', ') }}: take them
+      the ingress still serves {{ ingress_proxies.resources | map(attribute='spec.virtualhost.fqdn', default='a part of a site') | unique | join(', ') }}: take them
       away first (kubectl get httpproxies -A)
     quiet: true
   run_once: true

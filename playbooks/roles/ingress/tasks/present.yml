@@ -3,7 +3,7 @@
     name: platform
     tasks_from: check-memory
   vars:
-    platform_needs: { what: Envoy, memory: "{{ ingress_memory }}", nodes: "{{ ingress_hosts | length }}" }
+    platform_memory_request: { what: Envoy, memory: "{{ ingress_memory }}", nodes: "{{ ingress_hosts | length }}" }
 
 - name: have the platform's authority
   include_role:
@@ -53,7 +53,7 @@
         ca_key: "{{ item.authority }}.key"
         days: "{{ ingress_days }}"
         renew_days: "{{ ingress_renew_days }}"
-      loop: "{{ ingress_leaves }}"
+      loop: "{{ ingress_leaf_certificates }}"
       loop_control:
         label: "{{ item.file }}"
 

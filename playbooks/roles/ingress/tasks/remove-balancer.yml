@@ -1,10 +1,10 @@
 - name: see whether the host has balanced
   stat:
     path: "{{ ingress_dir }}"
-  register: ingress_here
+  register: ingress_dir_stat
 
 - name: balance no more
   include_tasks: balancer.yml
   vars:
     ingress_balancer_tasks: absent
-  when: ingress_here.stat.exists and ('ingress' in platform_leaving or inventory_hostname not in ingress_hosts)
+  when: ingress_dir_stat.stat.exists and ('ingress' in platform_removed_parts or inventory_hostname not in ingress_hosts)

@@ -15,7 +15,7 @@ ingress_refusal: >-
   {%- endif -%}
 
 # Whoever Contour trusts gets the keys of all sites. So it has an authority of its own, which signs for nobody else.
-ingress_leaves:
+ingress_leaf_certificates:
   - { file: site, authority: "{{ platform_ca }}", names: ["*.{{ ingress_domain }}", "{{ ingress_domain }}"], usage: serverAuth }
   - { file: contour, authority: "{{ ingress_pki }}/ca", names: [contour], usage: serverAuth }
   - { file: envoy, authority: "{{ ingress_pki }}/ca", names: [envoy], usage: clientAuth }

@@ -6,7 +6,7 @@
     - { what: Kafka, memory: "{{ logs_broker_memory }}", nodes: "{{ logs_brokers | length }}" }
     - { what: OpenSearch, memory: "{{ logs_store_memory }}", nodes: "{{ logs_stores | length }}" }
   loop_control:
-    loop_var: platform_needs
+    loop_var: platform_memory_request
 
 - name: see which hosts have data
   k8s_info:
@@ -20,15 +20,15 @@
 - name: refuse to leave data behind
   assert:
     that: >-
-      not item.value or not logs_have or logs_have is subset(item.value)
-      and (item.key == 'store' or logs_notes[0]['kplay.dev/of'] | int == item.value | length)
+      not item.value or not logs_volume_hosts or logs_volume_hosts is subset(item.value)
+      and (item.key == 'store' or logs_volume_annotations[0]['kplay.dev/of'] | int == item.value | length)
     fail_msg: >-
-      the {{ item.key }}s' data is on {{ logs_have | join(', ') }}, and [log_{{ item.key }}s] has {{ item.value | join(', ') }}. Nothing was changed.
+      the {{ item.key }}s' data is on {{ logs_volume_hosts | join(', ') }}, and [log_{{ item.key }}s] has {{ item.value | join(', ') }}. Nothing was changed.
       See "Other hosts" in docs/guides/platform/logs.md
     quiet: true
   vars:
-    logs_notes: "{{ logs_volumes.resources | selectattr('spec.storageClassName', 'eq', 'logs-' ~ item.key) | map(attribute='metadata.annotations') | list }}"
-    logs_have: "{{ logs_notes | map('dict2items') | flatten | selectattr('key', 'eq', 'kplay.dev/host') | map(attribute='value') | list }}"
-  loop: "{{ logs_holders | dict2items }}"
+    logs_volume_annotations: "{{ logs_volumes.resources | selectattr('spec.storageClassName', 'eq', 'logs-' ~ item.key) | map(attribute='metadata.annotations') | list }}"
+    logs_volume_hosts: "{{ logs_volume_annotations | map('dict2items') | flatten | selectattr('key', 'eq', 'kplay.dev/host') | map(attribute='value') | list }}"
+  loop: "{{ logs_data_hosts | dict2items }}"
   run_once: true
   any_errors_fatal: true

@@ -19,8 +19,8 @@
     path: "{{ logs_pki }}{{ item }}.crt"
     key_path: "{{ logs_pki }}{{ item }}.key"
     common_name: logs-{{ item }}
-    subject_alt_names: "{{ logs_names[item] | default([]) }}"
-    usages: "{{ ['clientAuth', 'serverAuth'] if item in logs_names else ['clientAuth'] }}"
+    subject_alt_names: "{{ logs_sans[item] | default([]) }}"
+    usages: "{{ ['clientAuth', 'serverAuth'] if item in logs_sans else ['clientAuth'] }}"
     ca_cert: "{{ platform_ca }}.crt"
     ca_key: "{{ platform_ca }}.key"
   loop: "{{ logs_identities }}"

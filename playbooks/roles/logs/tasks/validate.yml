@@ -10,10 +10,10 @@
   loop:
     - rule: "[log_brokers] has one host or three; or none, and logs_kafka has bootstrap.servers"
       holds: "{{ ('bootstrap.servers' in logs_kafka and not logs_brokers) if logs_kafka else logs_brokers | length in [1, 3] }}"
-    - rule: "[log_stores] has 1 to {{ logs_most_stores }} hosts; or none, and logs_opensearch has a url without a password in it"
+    - rule: "[log_stores] has 1 to {{ logs_max_stores }} hosts; or none, and logs_opensearch has a url without a password in it"
       holds: >-
         {{ (logs_opensearch.url | default('') is match('https?://[^@]+$') and not logs_stores) if logs_opensearch
-        else 0 < logs_stores | length <= logs_most_stores }}
+        else 0 < logs_stores | length <= logs_max_stores }}
     - rule: hosts of [log_brokers] and [log_stores] are in [masters] or [nodes]
       holds: "{{ (logs_brokers + logs_stores) is subset(logs_hosts) }}"
     - rule: logs_days, logs_broker_hours and logs_indexers are whole numbers, 1 or more

@@ -2,8 +2,8 @@ logs_namespace: kplay-logs
 logs_domain: "{{ logs_namespace }}.svc.{{ kube_domain }}"
 logs_dir: "{{ [logs_under, 'kplay-logs'] | path_join }}"
 logs_hosts: "{{ (groups['masters'] + groups['nodes'] | default([])) | unique }}"
-logs_holders: { broker: "{{ logs_brokers }}", store: "{{ logs_stores }}" }
-logs_most_stores: 9
+logs_data_hosts: { broker: "{{ logs_brokers }}", store: "{{ logs_stores }}" }
+logs_max_stores: 9
 # Of the makers' images.
 logs_uid: 1000
 
@@ -11,6 +11,6 @@ logs_uid: 1000
 logs_identities: [broker, store, collector, indexer, reader]
 # With NAME.crt and NAME.key, on the controller.
 logs_pki: "{{ pki_dir }}/logs-"
-logs_names:
+logs_sans:
   broker: ["DNS:brokers.{{ logs_domain }}", "DNS:*.brokers.{{ logs_domain }}"]
   store: ["DNS:store.{{ logs_domain }}"]

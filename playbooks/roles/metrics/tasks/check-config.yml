@@ -38,7 +38,7 @@
     - { name: own-rules, of: prometheus, tool: promtool check rules }
     - { name: prometheus, of: prometheus, tool: promtool check config --syntax-only }
     - { name: alertmanager, of: alertmanager, tool: amtool check-config }
-  register: metrics_tried
+  register: metrics_config_checks
   changed_when: false
   failed_when: false
   check_mode: false
@@ -47,8 +47,8 @@
 # The URL of a receiver is often its secret.
 - name: refuse what they would not take
   assert:
-    that: metrics_faults == []
-    fail_msg: "{{ metrics_faults | join(' ') | regex_replace('://[^\"]+', '://…') | regex_replace('\\s+', ' ') }}. Rules and configuration stay as they were"
+    that: metrics_config_errors == []
+    fail_msg: "{{ metrics_config_errors | join(' ') | regex_replace('://[^\"]+', '://…') | regex_replace('\\s+', ' ') }}. Rules and configuration stay as they were"
     quiet: true
   vars:
-    metrics_faults: "{{ metrics_tried.results | rejectattr('rc', 'eq', 0) | map(attribute='stdout') | list }}"
+    metrics_config_errors: "{{ metrics_config_checks.results | rejectattr('rc', 'eq', 0) | map(attribute='stdout') | list }}"

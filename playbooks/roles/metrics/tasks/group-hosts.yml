@@ -6,6 +6,6 @@
 - name: know what it is for
   group_by:
     key: metrics_{{ item }}
-  loop: "{{ ['leaving'] if 'metrics' in platform_leaving else ['watched', 'serving'] if metrics_is_server else ['watched'] }}"
+  loop: "{{ ['leaving'] if 'metrics' in platform_removed_parts else ['watched', 'serving'] if metrics_is_server else ['watched'] }}"
   changed_when: false
   when: inventory_hostname in metrics_hosts

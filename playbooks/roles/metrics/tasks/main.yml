@@ -4,7 +4,7 @@
 
 # Only when all that take its place were seen to work. Its history stays.
 - name: retire a former server
-  when: not metrics_is_server and metrics_servers is subset(ansible_play_hosts) and 'was server' in metrics_found.stdout_lines
+  when: not metrics_is_server and metrics_servers is subset(ansible_play_hosts) and 'was server' in metrics_probe.stdout_lines
   include_tasks: remove-units.yml
   vars:
     metrics_units: [alertmanager, prometheus]

@@ -6,7 +6,7 @@
 - name: keep kube-state-metrics, and what Prometheus may read
   k8s_set:
     name: platform-metrics
-    state: "{{ 'absent' if 'metrics' in platform_leaving else 'present' }}"
+    state: "{{ 'absent' if 'metrics' in platform_removed_parts else 'present' }}"
     template: objects.yaml.j2
     wait_timeout: "{{ platform_timeout }}"
   delegate_to: "{{ cluster_master }}"

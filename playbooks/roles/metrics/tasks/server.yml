@@ -27,7 +27,7 @@
   vars:
     metrics_name: alertmanager
     metrics_memory_max: 512M
-    metrics_texts: {}
+    metrics_files: {}
 
 # Of the cluster's authority, which etcd does not trust. Unlike a token it is worth nothing to those whom it is shown to.
 - name: certificate of Prometheus
@@ -44,11 +44,11 @@
 - name: see whom the host trusts
   slurp:
     src: "{{ kube_pki }}/ca.crt"
-  register: metrics_trusted
+  register: metrics_cluster_ca
 
 - name: keep Prometheus
   include_tasks: service.yml
   vars:
     metrics_name: prometheus
     metrics_memory_max: "{{ metrics_prometheus_bytes }}"
-    metrics_texts: "{{ metrics_rule_texts | combine({'ca.crt': metrics_trusted.content | b64decode}) }}"
+    metrics_files: "{{ metrics_rule_texts | combine({'ca.crt': metrics_cluster_ca.content | b64decode}) }}"

@@ -1,10 +1,10 @@
 # Prometheus or Alertmanager. Other files are no restart, which would forget what alerts are waiting.
 - name: write what {{ metrics_name }} reads
   copy:
-    content: "{{ metrics_texts[item] }}"
+    content: "{{ metrics_files[item] }}"
     dest: "{{ metrics_own_dir }}/{{ item }}"
     mode: '0644'
-  loop: "{{ metrics_texts | list }}"
+  loop: "{{ metrics_files | list }}"
   register: metrics_written
 
 - name: write the configuration of {{ metrics_name }}, which has secrets
@@ -28,14 +28,14 @@
 
 - name: see whether {{ metrics_name }} has taken these files
   command: diff -rq {{ metrics_own_dir }} {{ metrics_own_dir }}.taken
-  register: metrics_taken
-  changed_when: metrics_taken.rc != 0
+  register: metrics_loaded_diff
+  changed_when: metrics_loaded_diff.rc != 0
   failed_when: false
   check_mode: false
 
 - name: wait until {{ metrics_name }} works with them
   script: take.sh {{ metrics_name }} {{ metrics_listen | quote }} {{ platform_timeout | int }} {{ 'new' if metrics_differs else 'same' }}
   vars:
-    metrics_differs: "{{ metrics_written is changed or metrics_configured is changed or metrics_taken is changed }}"
+    metrics_differs: "{{ metrics_written is changed or metrics_configured is changed or metrics_loaded_diff is changed }}"
   changed_when: metrics_differs
   when: not ansible_check_mode

@@ -7,4 +7,4 @@
     component_image: "{{ metrics_programs[metrics_name].image }}"
     component_pattern: systemd
     component_unpacked: "{{ metrics_unpacked }}"
-    component_force_restart: "{{ 'silent ' ~ metrics_name in metrics_found.stdout_lines }}"
+    component_force_restart: "{{ 'silent ' ~ metrics_name in metrics_probe.stdout_lines }}"

@@ -32,18 +32,18 @@
     quiet: true
 
 - name: see what the host has
-  script: look.sh {{ node_address | quote }} {% for name in metrics_here %}{{ name }}:{{ metrics_programs[name].port }} {% endfor %}
-  register: metrics_found
+  script: look.sh {{ node_address | quote }} {% for name in metrics_local_programs %}{{ name }}:{{ metrics_programs[name].port }} {% endfor %}
+  register: metrics_probe
   changed_when: false
   check_mode: false
 
 - name: refuse a host that cannot run them
   assert:
-    that: metrics_hindrances == []
-    fail_msg: "{{ inventory_hostname }} {{ metrics_hindrances | join(', and ') }}. Nothing was changed"
+    that: metrics_host_problems == []
+    fail_msg: "{{ inventory_hostname }} {{ metrics_host_problems | join(', and ') }}. Nothing was changed"
     quiet: true
   vars:
-    metrics_hindrances: "{{ metrics_found.stdout_lines | select('match', 'lacks |has ') | list }}"
+    metrics_host_problems: "{{ metrics_probe.stdout_lines | select('match', 'lacks |has ') | list }}"
 
 - name: refuse a server with too little memory
   assert:
@@ -53,7 +53,7 @@
       Lower metrics_prometheus_memory, or name other metrics_servers
     quiet: true
   vars:
-    metrics_kib: "{{ metrics_found.stdout | regex_findall('MemTotal: *([0-9]+)') | first }}"
+    metrics_kib: "{{ metrics_probe.stdout | regex_findall('MemTotal: *([0-9]+)') | first }}"
   when: metrics_is_server
 
 - name: know what the cluster is called
@@ -64,7 +64,7 @@
 
 - name: know whether this is the first time
   set_fact:
-    metrics_is_new: "{{ 'unit prometheus' not in groups['metrics_serving'] | default([]) | map('extract', hostvars, ['metrics_found', 'stdout_lines']) | flatten }}"
+    metrics_is_new: "{{ 'unit prometheus' not in groups['metrics_serving'] | default([]) | map('extract', hostvars, ['metrics_probe', 'stdout_lines']) | flatten }}"
   run_once: true
 
 - name: try rules and configuration

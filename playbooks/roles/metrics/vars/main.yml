@@ -7,8 +7,8 @@ metrics_user: kplay-metrics
 metrics_nodes: "{{ (groups['nodes'] | default([]) + groups['masters'] | default([])) | unique }}"
 metrics_is_node: "{{ 'masters' in group_names or 'nodes' in group_names }}"
 metrics_is_server: "{{ inventory_hostname in metrics_servers }}"
-metrics_server_addresses: "{{ metrics_server_words.split() }}"
-metrics_server_words: >-
+metrics_server_addresses: "{{ metrics_server_address_text.split() }}"
+metrics_server_address_text: >-
   {% for host in metrics_servers %}{{ hostvars[host].node_address | default(hostvars[host].ansible_host | default(host)) }} {% endfor %}
 metrics_prometheus_bytes: "{{ metrics_prometheus_memory | regex_replace('i$', '') | human_to_bytes }}"
 
@@ -17,7 +17,7 @@ metrics_programs:
   node-exporter: { image: "{{ metrics_exporter_image }}", port: "{{ metrics_exporter_port }}" }
   alertmanager: { image: "{{ metrics_alertmanager_image }}", port: "{{ metrics_alertmanager_port }}" }
   prometheus: { image: "{{ metrics_prometheus_image }}", port: "{{ metrics_prometheus_port }}" }
-metrics_here: "{{ metrics_programs | list if metrics_is_server else ['node-exporter'] }}"
+metrics_local_programs: "{{ metrics_programs | list if metrics_is_server else ['node-exporter'] }}"
 metrics_listen: "{{ node_address }}:{{ metrics_programs[metrics_name].port }}"
 metrics_own_dir: "{{ metrics_dir }}/{{ metrics_name }}"
 

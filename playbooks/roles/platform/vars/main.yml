@@ -1,10 +1,10 @@
 platform_known: [registry, storage, ingress, addons, metrics, logs, delivery]
-platform_leaving: "{{ (remove | default('')).split(',') | select | list }}"
+platform_removed_parts: "{{ (remove | default('')).split(',') | select | list }}"
 # Parts that this run keeps or removes.
-platform_touched: "{{ platform_parts + platform_leaving }}"
+platform_managed_parts: "{{ platform_parts + platform_removed_parts }}"
 
 # securityContext of a container that needs no rights.
-platform_confined:
+platform_security_context:
   runAsNonRoot: true
   runAsUser: 65534
   runAsGroup: 65534

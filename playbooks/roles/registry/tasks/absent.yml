@@ -5,12 +5,12 @@
   import_tasks: inspect.yml
 
 - name: make sure that nobody needs it
-  when: registry_stores_before | length > 0
+  when: registry_existing_stores | length > 0
   block:
     - name: refuse to remove what the inventory does not describe
       assert:
-        that: registry_stores_before == [registry_store] and registry_seen_by_all | select('match', 'endpoint ') | unique | list == ['endpoint ' ~ registry_endpoint]
-        fail_msg: the inventory must say the registry's address and its store, {{ registry_stores_before | join(', ') }}, until it is removed. Nothing was changed
+        that: registry_existing_stores == [registry_store] and registry_facts_all | select('match', 'endpoint ') | unique | list == ['endpoint ' ~ registry_endpoint]
+        fail_msg: the inventory must say the registry's address and its store, {{ registry_existing_stores | join(', ') }}, until it is removed. Nothing was changed
         quiet: true
       run_once: true
 
@@ -19,19 +19,19 @@
 
     - name: refuse to remove the only copy of an image that runs
       assert:
-        that: registry_only | length == 0
+        that: registry_sole_copies | length == 0
         fail_msg: >-
-          the registry holds the only copy that these can be pulled from: {{ registry_only | join(', ') }}. Copy them elsewhere (images.yaml) and run
+          the registry holds the only copy that these can be pulled from: {{ registry_sole_copies | join(', ') }}. Copy them elsewhere (images.yaml) and run
           them from there first. Nothing was changed
         quiet: true
       vars:
         registry_names: "{{ ([registry_name, registry_address] + registry_addresses.values() | list) | map('regex_escape') | join('|') }}"
-        registry_only: "{{ (registry_running + ([kube_images['kube-apiserver']] if registry_has_cluster else [])) | select('match', '(' ~ registry_names ~ '):' ~ registry_port ~ '/') | unique | list }}"
+        registry_sole_copies: "{{ (registry_running + ([kube_images['kube-apiserver']] if registry_has_cluster else [])) | select('match', '(' ~ registry_names ~ '):' ~ registry_port ~ '/') | unique | list }}"
       run_once: true
 
 # Before the hosts forget that it is theirs.
 - name: empty the store
-  when: registry_stores_before | length > 0 and inventory_hostname == registry_keepers | first
+  when: registry_existing_stores | length > 0 and inventory_hostname == registry_store_hosts | first
   block:
     - name: empty the volume
       file:
@@ -47,7 +47,7 @@
     - name: empty the bucket
       include_tasks: bucket.yml
       vars:
-        registry_act: empty
+        registry_bucket_action: empty
       when: registry_volume == ''
 
 - name: stop

@@ -12,7 +12,7 @@
     [ $? = 7 ] || [ "$(echo "$said" | grep -c '^+OK')" = 3 ]
 
 - name: take pushes again
-  shell: "! {{ registry_is_mine }} || : >{{ registry_dir }}/refused"
+  shell: "! {{ registry_gc_holds_lock }} || : >{{ registry_dir }}/refused"
 
 - name: have haproxy read it
   import_tasks: reload-haproxy.yml

@@ -29,13 +29,13 @@
 
 - name: sum up what haproxy is to have read
   shell: cat {{ registry_dir }}/*.cfg {{ registry_dir }}/*.crt {{ registry_dir ~ '/given.pem' if registry_tls else '' }} 2>/dev/null | sha256sum | cut -c 1-16
-  register: registry_sum
+  register: registry_config_checksum
   changed_when: false
   check_mode: false
 
 - name: let haproxy tell it
   copy:
-    content: "{{ registry_sum.stdout }}"
+    content: "{{ registry_config_checksum.stdout }}"
     dest: "{{ registry_dir }}/mark"
     mode: '0644'
 
@@ -49,7 +49,7 @@
 
 - name: have haproxy read it
   include_tasks: reload-haproxy.yml
-  when: not ansible_check_mode or 'works haproxy-registry' in registry_seen
+  when: not ansible_check_mode or 'works haproxy-registry' in registry_facts
 
 - name: forget a certificate that clients see no more
   file:
@@ -81,7 +81,7 @@
     validate_certs: false
     use_proxy: false
     timeout: 3
-  register: registry_answer
-  until: registry_answer is succeeded
+  register: registry_response
+  until: registry_response is succeeded
   retries: 30
   delay: 1

@@ -1,6 +1,6 @@
 - name: refuse pushes
   copy:
-    content: "{{ registry_claim }}\nPOST\nPUT\nPATCH\nDELETE\n"
+    content: "{{ registry_gc_lock }}\nPOST\nPUT\nPATCH\nDELETE\n"
     dest: "{{ registry_dir }}/refused"
     mode: '0644'
 
@@ -12,6 +12,6 @@
   shell: |
     count() { for pid in $(pidof haproxy); do grep -lsF {{ registry_dir }}/ "/proc/$pid/cmdline"; done | wc -l; }
     while [ "$(count)" -gt 2 ]; do sleep 1; done
-    {{ registry_is_mine }} || { echo 'another run of registry-gc.yaml has taken over' >&2; exit 1; }
+    {{ registry_gc_holds_lock }} || { echo 'another run of registry-gc.yaml has taken over' >&2; exit 1; }
   timeout: 660
   changed_when: false

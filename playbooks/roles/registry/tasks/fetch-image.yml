@@ -1,4 +1,4 @@
-- name: load {{ registry_lacked }} from the bundle
+- name: load {{ registry_missing_image }} from the bundle
   when: registry_source != '' and registry_archive is file
   block:
     - name: bring its archive
@@ -11,10 +11,10 @@
     - name: load it
       shell: |
         trap 'rm {{ registry_state }}.tar' EXIT
-        loaded=$(docker load --quiet --input {{ registry_state }}.tar) && docker tag "${loaded##* }" {{ registry_lacked | quote }}
+        loaded=$(docker load --quiet --input {{ registry_state }}.tar) && docker tag "${loaded##* }" {{ registry_missing_image | quote }}
 
-- name: pull {{ registry_lacked }}, which no registry_bundle has
+- name: pull {{ registry_missing_image }}, which no registry_bundle has
   docker_image:
-    name: "{{ registry_lacked }}"
+    name: "{{ registry_missing_image }}"
     source: pull
   when: registry_source == '' or registry_archive is not file

@@ -9,6 +9,6 @@
   include_tasks: fetch-image.yml
   loop: "{{ registry_missing.stdout_lines }}"
   loop_control:
-    loop_var: registry_lacked
+    loop_var: registry_missing_image
   vars:
-    registry_archive: "{{ registry_source }}/{{ registry_lacked | regex_replace('^[^/]*[.:][^/]*/', '') | replace('/', '+') | replace(':', '=') }}.tar"
+    registry_archive: "{{ registry_source }}/{{ registry_missing_image | regex_replace('^[^/]*[.:][^/]*/', '') | replace('/', '+') | replace(':', '=') }}.tar"

@@ -10,7 +10,7 @@
 
 - name: refuse registries that are not as the inventory says
   assert:
-    that: ('store ' ~ registry_store in registry_seen) == (inventory_hostname in registry_hosts)
+    that: ('store ' ~ registry_store in registry_facts) == (inventory_hostname in registry_hosts)
     fail_msg: "[registries] or the store has changed: run platform.yaml first. Nothing was changed"
     quiet: true
 
@@ -21,7 +21,7 @@
 # Of two runs the later one takes over, and only that one opens the registries again.
 - name: name this run
   set_fact:
-    registry_claim: "# {{ now(utc=true).isoformat() }} {{ 1000000 | random }}"
+    registry_gc_lock: "# {{ now(utc=true).isoformat() }} {{ 1000000 | random }}"
   run_once: true
 
 - name: collect

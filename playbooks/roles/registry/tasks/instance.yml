@@ -20,6 +20,6 @@
 
 - name: give up mirrors that are wanted no more
   include_tasks: remove.yml
-  loop: "{{ registry_seen | select('match', 'mirror-') | difference(registry_mirror_components) }}"
+  loop: "{{ registry_facts | select('match', 'mirror-') | difference(registry_mirror_components) }}"
   loop_control:
-    loop_var: registry_leaves
+    loop_var: registry_removed_component

@@ -23,7 +23,7 @@
 - name: refuse keys that do not open the bucket
   include_tasks: bucket.yml
   vars:
-    registry_act: try
+    registry_bucket_action: try
   when: registry_volume == ''
 
 - name: make folders for the registry
@@ -47,9 +47,9 @@
 
 - name: know whether it serves
   set_fact:
-    registry_served: "{{ ['works kplay-registry', 'works haproxy-registry'] is subset(registry_seen) }}"
-    registry_shares_address: "{{ 'holds the address' in registry_seen and registry_seen_by_all.count('holds the address') > 1 }}"
+    registry_is_serving: "{{ ['works kplay-registry', 'works haproxy-registry'] is subset(registry_facts) }}"
+    registry_shares_address: "{{ 'holds the address' in registry_facts and registry_facts_all.count('holds the address') > 1 }}"
 
 - name: start what serves nobody
   include_tasks: instance.yml
-  when: not registry_served
+  when: not registry_is_serving

@@ -30,7 +30,7 @@
     url: http://registry/
     unix_socket: "{{ registry_sockets }}/{{ registry_component }}"
     use_proxy: false
-  register: registry_answer
-  until: registry_answer is succeeded
+  register: registry_response
+  until: registry_response is succeeded
   retries: 30
   delay: 1

@@ -14,4 +14,4 @@
     component_reads: ["{{ registry_dir }}/redis.conf"]
     component_command: [redis-server, "{{ registry_dir }}/redis.conf"]
     component_config: "{{ registry_written.checksum }}"
-    registry_anew: "{{ registry_moved | default(false) | bool }}"
+    registry_force_restart: "{{ registry_moved | default(false) | bool }}"

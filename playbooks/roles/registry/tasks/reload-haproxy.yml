@@ -4,12 +4,12 @@
     read=$(curl --silent --show-error --noproxy '*' --max-time 10 --retry 20 --retry-delay 1 --retry-connrefused {{ registry_status }}/read) || exit
     if [ -s {{ registry_dir }}/refused ]; then due=closed; else due=$(cat {{ registry_dir }}/mark); fi
     [ "$read" = "$due" ] || echo unread
-  register: registry_unread
-  changed_when: registry_unread.stdout != ''
+  register: registry_reload_check
+  changed_when: registry_reload_check.stdout != ''
   check_mode: false
 
 - name: reload it
-  when: registry_unread is changed and not ansible_check_mode
+  when: registry_reload_check is changed and not ansible_check_mode
   block:
     - name: tell haproxy
       include_role:
@@ -20,8 +20,8 @@
 
     - name: wait until it has read them
       shell: *unread
-      register: registry_answer
-      until: registry_answer is succeeded and registry_answer.stdout == ''
+      register: registry_response
+      until: registry_response is succeeded and registry_response.stdout == ''
       retries: 20
       delay: 1
       changed_when: false

@@ -1,5 +1,5 @@
-- name: take {{ registry_leaves | default('the registry') }} off the host
-  script: leave.sh {{ 'look' if ansible_check_mode else 'remove' }} {{ registry_leaves | default('') }}
-  register: registry_left
-  changed_when: registry_left.stdout != ''
+- name: take {{ registry_removed_component | default('the registry') }} off the host
+  script: leave.sh {{ 'look' if ansible_check_mode else 'remove' }} {{ registry_removed_component | default('') }}
+  register: registry_removal
+  changed_when: registry_removal.stdout != ''
   check_mode: false

@@ -7,13 +7,13 @@
     registry_component: kplay-registry
   check_mode: true
   diff: false
-  register: registry_due
+  register: registry_new_config
   changed_when: false
 
 - name: see what it has read
   stat:
     path: "{{ registry_dir }}/kplay-registry.yml"
-  register: registry_had
+  register: registry_old_config
 
 - name: refuse to restart the last one that serves
   shell: |
@@ -21,7 +21,7 @@
       { echo 'no other registry serves: bring one back first' >&2; exit 1; }
   changed_when: false
   check_mode: false
-  when: registry_served and registry_hosts | length > 1 and registry_due.checksum != registry_had.stat.checksum | default('')
+  when: registry_is_serving and registry_hosts | length > 1 and registry_new_config.checksum != registry_old_config.stat.checksum | default('')
 
 - name: write what the registry reads
   template: *config
@@ -44,7 +44,7 @@
     component_env: "{{ registry_env }}"
     component_command: "{{ ['/bin/sh', registry_dir ~ '/serve.sh', registry_dir ~ '/kplay-registry.yml'] + ([registry_volume_mark] if registry_volume else []) }}"
     component_stop_seconds: "{{ registry_drain_seconds | int + 5 }}"
-    component_config: "{{ registry_due.checksum }}"
+    component_config: "{{ registry_new_config.checksum }}"
 
 # Only the store can tell that there is no such image.
 - name: wait until it reads its store
@@ -54,8 +54,8 @@
     use_proxy: false
     status_code: [404]
     timeout: 10
-  register: registry_answer
-  until: registry_answer is succeeded
+  register: registry_response
+  until: registry_response is succeeded
   retries: 30
   delay: 1
 

@@ -8,8 +8,8 @@
 - name: trust the registry, once it has an authority
   when: (platform_ca ~ '.crt') is file
   vars:
-    registry_known: "{{ [registry_endpoint] + registry_mirrors | list }}"
-    registry_trust: "{{ [registry_ca_file] + registry_known | map('regex_replace', '^(.+)$', '/etc/containerd/certs.d/\\1/hosts.toml') | list }}"
+    registry_trusted_hosts: "{{ [registry_endpoint] + registry_mirrors | list }}"
+    registry_trust: "{{ [registry_ca_file] + registry_trusted_hosts | map('regex_replace', '^(.+)$', '/etc/containerd/certs.d/\\1/hosts.toml') | list }}"
   block:
     - name: make folders for what is known of registries
       file:
@@ -29,7 +29,7 @@
         src: hosts.toml.j2
         dest: /etc/containerd/certs.d/{{ item }}/hosts.toml
         mode: '0644'
-      loop: "{{ registry_known }}"
+      loop: "{{ registry_trusted_hosts }}"
 
     - name: forget addresses and mirrors of before
       import_tasks: remove-trust.yml

@@ -7,8 +7,8 @@ registry_sockets: "{{ registry_state }}/sockets"
 registry_status: http://127.0.0.1:{{ registry_status_port }}
 
 registry_hosts: "{{ groups['registries'] | default([]) }}"
-registry_addresses: "{{ dict(registry_hosts | zip(registry_address_words.split())) }}"
-registry_address_words: "{% for host in registry_hosts %}{{ hostvars[host].node_address | default(hostvars[host].ansible_host | default(host)) }} {% endfor %}"
+registry_addresses: "{{ dict(registry_hosts | zip(registry_address_text.split())) }}"
+registry_address_text: "{% for host in registry_hosts %}{{ hostvars[host].node_address | default(hostvars[host].ansible_host | default(host)) }} {% endfor %}"
 registry_pattern: "{{ kube_pattern if kube_pattern in ['docker', 'systemd-docker'] else 'systemd' }}"
 # Docker gives up a container whose volume is not there when it starts; a unit tries again.
 registry_server_pattern: "{{ 'systemd-docker' if registry_pattern == 'docker' and registry_volume else registry_pattern }}"
@@ -28,11 +28,11 @@ registry_owns_docker: "{{ kube_pattern != 'adopted' or group_names | intersect([
 registry_source: "{{ registry_bundle }}"
 
 # The lines of look.sh: of this host, and of all that were asked.
-registry_seen: "{{ registry_look.stdout_lines }}"
-registry_seen_by_all: "{{ ansible_play_hosts | map('extract', hostvars, ['registry_look', 'stdout_lines']) | flatten + registry_seen_elsewhere }}"
-registry_seen_elsewhere: "{{ registry_look_elsewhere.results | map(attribute='stdout_lines', default=[]) | flatten }}"
-registry_stores_before: "{{ registry_seen_by_all | select('match', 'store ') | map('regex_replace', '^store ', '') | unique | list }}"
-registry_keepers: "{{ ansible_play_hosts | map('extract', hostvars) | selectattr('registry_look.stdout', 'search', '(?m)^store ') | map(attribute='inventory_hostname') | list }}"
+registry_facts: "{{ registry_probe.stdout_lines }}"
+registry_facts_all: "{{ ansible_play_hosts | map('extract', hostvars, ['registry_probe', 'stdout_lines']) | flatten + registry_facts_others }}"
+registry_facts_others: "{{ registry_probe_others.results | map(attribute='stdout_lines', default=[]) | flatten }}"
+registry_existing_stores: "{{ registry_facts_all | select('match', 'store ') | map('regex_replace', '^store ', '') | unique | list }}"
+registry_store_hosts: "{{ ansible_play_hosts | map('extract', hostvars) | selectattr('registry_probe.stdout', 'search', '(?m)^store ') | map(attribute='inventory_hostname') | list }}"
 
 # Who uses images (images-in-use.yml).
 registry_on_hosts: "{{ ansible_play_hosts | map('extract', hostvars, ['registry_host_uses', 'stdout_lines']) | flatten }}"
@@ -41,5 +41,5 @@ registry_workloads: [v1/Pod, v1/ReplicationController, apps/v1/Deployment, apps/
 registry_revisions: [apps/v1/ReplicaSet, apps/v1/ControllerRevision]
 
 # Shell text of gc.yml. A collector outlives the run that started it.
-registry_is_mine: grep -qxF {{ registry_claim | quote }} {{ registry_dir }}/refused
+registry_gc_holds_lock: grep -qxF {{ registry_gc_lock | quote }} {{ registry_dir }}/refused
 registry_await_collector: while running=$(docker ps --quiet --filter 'name=^collector-registry$') || exit; [ -n "$running" ]; do sleep 1; done

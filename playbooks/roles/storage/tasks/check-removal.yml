@@ -18,11 +18,11 @@
 - name: refuse to take volumes from their claims
   include_tasks: check-no-claims.yml
   vars:
-    storage_classes: "{{ storage_served | union(['cephfs']) }}"
+    storage_classes: "{{ storage_existing_classes | union(['cephfs']) }}"
 
 # Somebody else's Ceph keeps what is on it.
 - name: refuse to erase data that nobody named
-  when: ceph_seen.values() | map(attribute='made') | flatten | select('match', 'osd') | list != []
+  when: ceph_host_states.values() | map(attribute='made') | flatten | select('match', 'osd') | list != []
   block:
     - name: know what the cluster is called
       include_role:
@@ -34,7 +34,7 @@
       command:
         cmd: env DISK=/dev/fuse {{ ceph_shell }}
         stdin: "{{ lookup('file', 'data.sh') }}"
-      delegate_to: "{{ ceph_speaker or ceph_hosts[0] }}"
+      delegate_to: "{{ ceph_admin_host or ceph_hosts[0] }}"
       run_once: true
       register: storage_data
       changed_when: false
@@ -46,7 +46,7 @@
       assert:
         that: >-
           erase | default('') == kube_cluster
-          or storage_data.stdout == '' and (storage_data.rc == 0 or ceph_seen.values() | selectattr('is_leaving') | list != [])
+          or storage_data.stdout == '' and (storage_data.rc == 0 or ceph_host_states.values() | selectattr('is_leaving') | list != [])
         fail_msg: >-
           {{ 'data lie on Ceph: ' ~ storage_data.stdout_lines | join(', ') if storage_data.stdout else 'Ceph does not say what lies on it' }}.
           If all of it is to be gone: -e erase={{ kube_cluster }}. Nothing was changed

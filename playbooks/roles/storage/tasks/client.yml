@@ -20,5 +20,5 @@
       - "{{ kube_cephfs }}"
       - --conf={{ kube_cephfs_dir }}/ceph.conf
       - --id={{ storage_user }}
-      - --client-fs={{ 'cephfs' if storage_is_own else storage_filesystem }}
-      - --client-mountpoint={{ '/' if storage_is_own else storage_path }}
+      - --client-fs={{ 'cephfs' if storage_is_managed else storage_filesystem }}
+      - --client-mountpoint={{ '/' if storage_is_managed else storage_path }}

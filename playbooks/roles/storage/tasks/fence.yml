@@ -5,13 +5,13 @@
     tasks_from: discover
     public: true
   vars:
-    ceph_unasked: ["{{ storage_lost }}"]
+    ceph_skipped_hosts: ["{{ storage_lost }}"]
 
 - name: refuse where nobody can shut it out
   assert:
-    that: ceph_speaker != '' or powered_off | default('') == storage_lost
+    that: ceph_admin_host != '' or powered_off | default('') == storage_lost
     fail_msg: >-
-      {{ 'no other host of [cephs] answers' if storage_is_own else 'this Ceph is not run by kplay' }}, so {{ storage_lost }} cannot be shut out of it and may
+      {{ 'no other host of [cephs] answers' if storage_is_managed else 'this Ceph is not run by kplay' }}, so {{ storage_lost }} cannot be shut out of it and may
       still write. Switch it off, and say so: -e powered_off={{ storage_lost }}
     quiet: true
 
@@ -19,8 +19,8 @@
   command:
     cmd: "{{ ceph_shell }} {{ ceph_timeout | int }} {{ ('node.' ~ storage_lost_node) | quote }}"
     stdin: "{{ lookup('file', 'fence.sh') }}"
-  delegate_to: "{{ ceph_speaker or inventory_hostname }}"
+  delegate_to: "{{ ceph_admin_host or inventory_hostname }}"
   register: storage_fenced
   changed_when: storage_fenced.stdout != ''
-  when: ceph_speaker != ''
+  when: ceph_admin_host != ''
   guard: none

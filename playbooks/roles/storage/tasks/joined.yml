@@ -4,7 +4,7 @@
 
 - name: have CephFS
   guard: none
-  when: storage_served != []
+  when: storage_existing_classes != []
   block:
     - name: look first
       include_tasks: validate.yml

@@ -6,7 +6,7 @@
 
 - name: refuse to begin between versions
   assert:
-    that: node_running_version == kube_version or storage_served != [] or not kube_storage
+    that: node_running_version == kube_version or storage_existing_classes != [] or not kube_storage
     fail_msg: "the kubelet of {{ inventory_hostname }} is {{ node_running_version or 'not there' }}, and kube_version {{ kube_version }}: site.yaml or upgrade.yaml first"
     quiet: true
 

@@ -10,7 +10,7 @@
   include_tasks: check-no-claims.yml
   vars:
     storage_classes: [rbd]
-  when: not storage_rbd_images and 'rbd' in storage_served
+  when: not storage_rbd_images and 'rbd' in storage_existing_classes
 
 - name: have CephFS on the nodes
   import_tasks: node.yml
@@ -22,7 +22,7 @@
 # On a node that was never prepared, a volume would be a folder on its own disk.
 - name: refuse to begin with a part of the nodes
   assert:
-    that: storage_served != [] or storage_missing == []
+    that: storage_existing_classes != [] or storage_missing == []
     fail_msg: claims are served once all nodes have CephFS, and this run lacks {{ storage_missing | join(', ') }}
     quiet: true
   vars:

@@ -53,11 +53,11 @@
   include_tasks: remount.yml
   loop: ["{{ inventory_hostname }}"]
   loop_control:
-    loop_var: storage_turn
-  when: not ansible_check_mode and (storage_mounted.rc == 0 and component_run is changed or storage_cordoner == 'platform-storage.yaml')
+    loop_var: storage_remount_host
+  when: not ansible_check_mode and (storage_mounted.rc == 0 and component_run is changed or storage_cordon_owner == 'platform-storage.yaml')
   vars:
     cordon_owner: platform-storage.yaml
-    storage_cordoner: "{{ storage_node.resources[0].metadata.annotations['kplay.dev/cordon-owner'] | default('') }}"
+    storage_cordon_owner: "{{ storage_node.resources[0].metadata.annotations['kplay.dev/cordon-owner'] | default('') }}"
 
 - name: see that it answers
   import_tasks: wait-for-mount.yml

@@ -3,14 +3,14 @@
   shell: |
     for program in docker chattr; do command -v $program >/dev/null || echo $program; done
     [ -c /dev/fuse ] || echo /dev/fuse
-  register: storage_lacks
+  register: storage_missing_tools
   changed_when: false
   check_mode: false
 
 - name: refuse a host that lacks it
   assert:
-    that: storage_lacks.stdout == ''
-    fail_msg: "{{ inventory_hostname }} cannot mount CephFS without {{ storage_lacks.stdout_lines | join(', ') }}"
+    that: storage_missing_tools.stdout == ''
+    fail_msg: "{{ inventory_hostname }} cannot mount CephFS without {{ storage_missing_tools.stdout_lines | join(', ') }}"
     quiet: true
 
 - name: let the nodes in

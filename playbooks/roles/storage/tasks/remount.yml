@@ -22,4 +22,4 @@
   include_role:
     name: cordon
     tasks_from: uncordon
-  when: storage_cordoner == cordon_owner or storage_used.rc == 0 and not storage_node.resources[0].spec.unschedulable | default(false)
+  when: storage_cordon_owner == cordon_owner or storage_used.rc == 0 and not storage_node.resources[0].spec.unschedulable | default(false)

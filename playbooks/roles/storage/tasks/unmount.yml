@@ -8,8 +8,8 @@
 
 - name: remove its place
   script: place.sh remove {{ kube_cephfs }}
-  register: storage_place
-  changed_when: storage_place.stdout | default('') != ''
+  register: storage_mountpoint
+  changed_when: storage_mountpoint.stdout | default('') != ''
 
 - name: remove what it read
   file:

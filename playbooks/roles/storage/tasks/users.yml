@@ -16,7 +16,7 @@
 
 - name: refuse to mount what is not there
   assert:
-    that: not storage_is_own or ceph_speaker != '' or ansible_check_mode
+    that: not storage_is_managed or ceph_admin_host != '' or ansible_check_mode
     fail_msg: no host of [cephs] that answers has Ceph. Run platform.yaml with all of them
     quiet: true
   run_once: true
@@ -27,6 +27,6 @@
     tasks_from: pools-and-users
   vars:
     storage_logins: "{{ ansible_play_hosts | map('extract', hostvars, 'storage_login') | select('defined') | select | list }}"
-    ceph_own_pools: "{{ {storage_rbd_pool: {} } if storage_rbd_images else {} }}"
-    ceph_own_users: "{{ dict(storage_logins | product([storage_node_caps])) | combine({'csi': storage_rbd_caps} if storage_rbd_images else {}) }}"
-  when: storage_is_own and ceph_speaker != ''
+    ceph_storage_pools: "{{ {storage_rbd_pool: {} } if storage_rbd_images else {} }}"
+    ceph_storage_users: "{{ dict(storage_logins | product([storage_node_caps])) | combine({'csi': storage_rbd_caps} if storage_rbd_images else {}) }}"
+  when: storage_is_managed and ceph_admin_host != ''

@@ -9,7 +9,7 @@
   block:
     - name: refuse to guess which Ceph
       assert:
-        that: storage_is_own != (storage_monitors | length > 0)
+        that: storage_is_managed != (storage_monitors | length > 0)
         fail_msg: storage needs either hosts in [cephs], or storage_monitors and storage_keyring of a Ceph that is there. Nothing was changed
         quiet: true
 
@@ -18,7 +18,7 @@
         that: storage_monitors is not string and storage_given_users | length == 1 and storage_given_keys | length == 1
         fail_msg: storage_monitors is a list of addresses, and storage_keyring the text that `ceph auth get client.NAME` prints. Nothing was changed
         quiet: true
-      when: kube_storage and not storage_is_own
+      when: kube_storage and not storage_is_managed
 
     - name: refuse a part of ceph-csi
       assert:
@@ -28,7 +28,7 @@
 
 - name: refuse to put another Ceph under the volumes
   assert:
-    that: storage_is_own or ceph_fsids == []
+    that: storage_is_managed or ceph_fsids == []
     fail_msg: the cluster's volumes are on its own Ceph, and [cephs] is empty. Put its hosts back, and remove it first (-e remove=storage). Nothing was changed
     quiet: true
   run_once: true

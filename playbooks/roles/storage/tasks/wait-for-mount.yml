@@ -12,11 +12,11 @@
     done
     journalctl --unit cephfs --identifier docker --lines 5 --output cat
     exit 1
-  register: storage_answers
+  register: storage_mount_check
   changed_when: false
   failed_when: false
 
 - name: stop where it does not
   fail:
-    msg: "CephFS does not answer at {{ kube_cephfs }} (journalctl -u cephfs there): {{ storage_answers.stdout_lines | join('; ') }}"
-  when: storage_answers is not skipped and storage_answers.rc != 0
+    msg: "CephFS does not answer at {{ kube_cephfs }} (journalctl -u cephfs there): {{ storage_mount_check.stdout_lines | join('; ') }}"
+  when: storage_mount_check is not skipped and storage_mount_check.rc != 0

@@ -1,15 +1,15 @@
-storage_is_own: "{{ ceph_hosts != [] }}"
-storage_addresses: "{{ ceph_addresses.split(',') if storage_is_own else storage_monitors }}"
+storage_is_managed: "{{ ceph_hosts != [] }}"
+storage_addresses: "{{ ceph_addresses.split(',') if storage_is_managed else storage_monitors }}"
 storage_rbd_parts: [plugin, provisioner, attacher, resizer, registrar]
 
 storage_given_users: "{{ storage_keyring | regex_findall('(?m)^\\s*\\[client[.]([\\w.-]+)\\]') }}"
 storage_given_keys: "{{ storage_keyring | regex_findall('(?m)^\\s*key\\s*=\\s*(\\S+)') }}"
 # Each node is a user of its own, so that it can be shut out alone.
-storage_user: "{{ 'node.' ~ node_name if storage_is_own else storage_given_users[0] }}"
-storage_rbd_user: "{{ 'csi' if storage_is_own else storage_given_users[0] }}"
+storage_user: "{{ 'node.' ~ node_name if storage_is_managed else storage_given_users[0] }}"
+storage_rbd_user: "{{ 'csi' if storage_is_managed else storage_given_users[0] }}"
 # By user. With --check those of new users are not there.
 storage_keys: >-
-  {{ ceph_has.auth.auth_dump | default([]) | items2dict(key_name='entity', value_name='key') if storage_is_own
+  {{ ceph_current.auth.auth_dump | default([]) | items2dict(key_name='entity', value_name='key') if storage_is_managed
   else {'client.' ~ storage_given_users[0]: storage_given_keys[0]} }}
 storage_key: "{{ storage_keys['client.' ~ storage_user] | default('') }}"
 # p: may set quotas.
@@ -20,6 +20,6 @@ storage_rbd_caps: { mon: profile rbd, mgr: "profile rbd pool={{ storage_rbd_pool
 storage_taint: { key: node.kubernetes.io/out-of-service, value: fenced, effect: NoExecute }
 
 # Of storage-classes.yml.
-storage_served: "{{ storage_classes_found.resources | map(attribute='metadata.name') | list }}"
+storage_existing_classes: "{{ storage_classes_found.resources | map(attribute='metadata.name') | list }}"
 # Of fence.yml. The inventory may not have the host any more.
 storage_lost_node: "{{ hostvars[storage_lost].node_name | default(storage_lost) }}"

@@ -14,7 +14,7 @@
     kind: Namespace
     name: "{{ cluster }}"
     kubeconfig: "{{ testcluster_host_config }}"
-  delegate_to: "{{ testcluster_by }}"
+  delegate_to: "{{ testcluster_delegate }}"
   register: testcluster_namespace
 
 - name: refuse a namespace of somebody else's
@@ -24,7 +24,7 @@
 
 - name: refuse a file of somebody else's
   assert:
-    that: testcluster_config is not exists or lookup('file', testcluster_config).startswith(testcluster_mark)
+    that: testcluster_config is not exists or lookup('file', testcluster_config).startswith(testcluster_kubeconfig_header)
     fail_msg: "{{ testcluster_config }} is there, and is not this cluster's: say where its kubeconfig may be, -e kubeconfig_to=FILE. Nothing was changed"
 
 - name: refuse a version that it cannot go to

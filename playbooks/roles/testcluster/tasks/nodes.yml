@@ -7,7 +7,7 @@
     wait: true
     wait_sleep: 1
     wait_timeout: "{{ testcluster_timeout }}"
-  delegate_to: "{{ testcluster_by }}"
+  delegate_to: "{{ testcluster_delegate }}"
 
 - name: on the controller
   become: false

@@ -4,7 +4,7 @@
     name: certificates
     namespace: "{{ cluster }}"
     kubeconfig: "{{ testcluster_host_config }}"
-  delegate_to: "{{ testcluster_by }}"
+  delegate_to: "{{ testcluster_delegate }}"
   register: testcluster_secret
   no_log: true
 
@@ -20,7 +20,7 @@
     wait: true
     wait_sleep: 1
     wait_timeout: "{{ testcluster_timeout }}"
-  delegate_to: "{{ testcluster_by }}"
+  delegate_to: "{{ testcluster_delegate }}"
   register: testcluster_run
 
 - name: use it from here

@@ -11,16 +11,16 @@ testcluster_refusal: >-
   or your own with -e registry=registry:5000 -e kube_version=1.34.3 -e etcd_version=3.5.35
   {%- endif %}
 
-testcluster_by: "{{ 'localhost' if testcluster_kubeconfig else cluster_master }}"
+testcluster_delegate: "{{ 'localhost' if testcluster_kubeconfig else cluster_master }}"
 testcluster_host_config: "{{ testcluster_kubeconfig | default('/etc/kubernetes/admin.conf', true) }}"
 
 # What is issued once, when it begins; the authority's key is thrown away then. `name` is whom the API server takes a client for.
-testcluster_leaves:
+testcluster_leaf_certificates:
   - { file: apiserver, name: kube-apiserver, names: [kubernetes, localhost, kube-apiserver, "kube-apiserver.{{ cluster }}", "kube-apiserver.{{ cluster }}.svc"] }
   - { file: admin, name: kubernetes-admin, organization: 'system:masters' }
   - { file: controller-manager, name: 'system:kube-controller-manager' }
   - { file: scheduler, name: 'system:kube-scheduler' }
-testcluster_files: "{{ ['ca.crt', 'sa.key', 'sa.pub'] + (testcluster_leaves | map(attribute='file') | product(['.crt', '.key']) | map('join') | list) }}"
+testcluster_files: "{{ ['ca.crt', 'sa.key', 'sa.pub'] + (testcluster_leaf_certificates | map(attribute='file') | product(['.crt', '.key']) | map('join') | list) }}"
 # In base64: just issued, or kept by the cluster.
 testcluster_certificates: >-
   {{ dict(testcluster_issued.results | map(attribute='item') | zip(testcluster_issued.results | map(attribute='content'))) if testcluster_issued is defined
@@ -32,7 +32,7 @@ testcluster_service: "{{ testcluster_objects | selectattr('kind', 'eq', 'Service
 testcluster_server: "https://{{ testcluster_address }}:{{ testcluster_service.spec.ports[0].nodePort }}"
 testcluster_config: "{{ kubeconfig_to if kubeconfig_to is match('[/~]') else lookup('env', 'PWD') ~ '/' ~ kubeconfig_to }}"
 # What tells its kubeconfig from others'.
-testcluster_mark: "# The test cluster {{ cluster }}, by test-cluster.yaml."
+testcluster_kubeconfig_header: "# The test cluster {{ cluster }}, by test-cluster.yaml."
 testcluster_names: "{{ range(1, nodes | int + 1) | map('string') | map('regex_replace', '^', 'node-') | list }}"
 
 # As the strictest of the Pod Security Standards wants pods and their containers.

@@ -2,7 +2,7 @@
 - name: stop
   include_tasks: remove-components.yml
   vars:
-    traffic_leaves: ["keepalived-{{ traffic_name }}", "haproxy-{{ traffic_name }}"]
+    traffic_removed_components: ["keepalived-{{ traffic_name }}", "haproxy-{{ traffic_name }}"]
 
 - name: forget it
   file:

@@ -6,7 +6,7 @@
 
 - name: write what haproxy reads
   copy:
-    content: "{{ traffic_config }}  http-request return status 200 content-type text/plain string {{ traffic_mark }} if { path /read }\n"
+    content: "{{ traffic_config }}  http-request return status 200 content-type text/plain string {{ traffic_config_hash }} if { path /read }\n"
     dest: "{{ traffic_dir }}/haproxy.cfg"
     mode: '0644'
 
@@ -15,7 +15,7 @@
     url: http://127.0.0.1:{{ traffic_status_port }}/read
     return_content: true
     timeout: 10
-  register: traffic_read
+  register: traffic_loaded
   failed_when: false
   check_mode: false
 
@@ -24,7 +24,7 @@
     name: component
   vars:
     component_name: haproxy-{{ traffic_name }}
-    component_force_restart: "{{ traffic_read.status != 200 }}"
+    component_force_restart: "{{ traffic_loaded.status != 200 }}"
     component_pattern: "{{ traffic_pattern }}"
     component_unpacked: "{{ traffic_unpacked }}"
     component_image: "{{ loadbalancer_haproxy_image }}"
@@ -55,5 +55,5 @@
 - name: hold no address
   include_tasks: remove-components.yml
   vars:
-    traffic_leaves: ["keepalived-{{ traffic_name }}"]
+    traffic_removed_components: ["keepalived-{{ traffic_name }}"]
   when: traffic_address == ''

@@ -5,13 +5,13 @@
     tasks_from: reload
   vars:
     component_file: "{{ traffic_dir }}/haproxy.cfg"
-  when: traffic_read.status | default(0) == 200 and traffic_read.content != traffic_mark
+  when: traffic_loaded.status | default(0) == 200 and traffic_loaded.content != traffic_config_hash
 
 - name: make sure that it has
   uri:
     url: http://127.0.0.1:{{ traffic_status_port }}/read
     return_content: true
-  register: traffic_read
-  until: traffic_read.content | default('') == traffic_mark
+  register: traffic_loaded
+  until: traffic_loaded.content | default('') == traffic_config_hash
   retries: 30
   delay: 1

@@ -2,7 +2,7 @@
   include_role:
     name: component
     tasks_from: remove
-  loop: "{{ traffic_leaves }}"
+  loop: "{{ traffic_removed_components }}"
   loop_control:
     loop_var: component_name
   vars:

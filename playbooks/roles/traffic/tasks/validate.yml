@@ -26,8 +26,8 @@
 
 - name: refuse a cluster that is not declared
   assert:
-    that: traffic_wanted.keys() | difference(traffic_clusters.keys()) | list == []
-    fail_msg: "traffic_clusters does not declare {{ traffic_wanted.keys() | difference(traffic_clusters.keys()) | join(', ') }}, but {{ traffic_clusters.keys() | join(', ') }}"
+    that: traffic_requested_weights.keys() | difference(traffic_clusters.keys()) | list == []
+    fail_msg: "traffic_clusters does not declare {{ traffic_requested_weights.keys() | difference(traffic_clusters.keys()) | join(', ') }}, but {{ traffic_clusters.keys() | join(', ') }}"
   run_once: true
 
 - name: refuse to send nobody anything
@@ -39,7 +39,7 @@
 - name: see what the balancer does
   slurp:
     src: "{{ traffic_dir }}/haproxy.cfg"
-  register: traffic_found
+  register: traffic_config_file
   failed_when: false
   check_mode: false
 
@@ -52,7 +52,7 @@
 - name: look at the host
   guard: none
   script: look.sh {{ traffic_address | default('127.0.0.1', true) }} {{ node_interface | quote }}
-  register: traffic_look
+  register: traffic_network
   changed_when: false
   check_mode: false
 
@@ -61,15 +61,15 @@
     that: traffic_taken == []
     fail_msg: "port {{ traffic_taken | join(', ') }} of {{ inventory_hostname }} is taken already: stop what listens there (ss -ltnp), or name another one"
   vars:
-    traffic_listens: "{{ dict(traffic_look.stdout_lines | map('split', '=')).ports.split(',') }}"
+    traffic_listens: "{{ dict(traffic_network.stdout_lines | map('split', '=')).ports.split(',') }}"
     traffic_binds: "{{ traffic_ports.keys() | map('string') | list + [traffic_status_port | string] }}"
-    traffic_own: "{{ traffic_before | regex_findall('(?m)^ +bind .*:([0-9]+)') }}"
+    traffic_own: "{{ traffic_previous_config | regex_findall('(?m)^ +bind .*:([0-9]+)') }}"
     traffic_taken: "{{ traffic_binds | intersect(traffic_listens) | difference(traffic_own) }}"
 
 - name: refuse an address that the balancers' network does not have, or that somebody has
   assert:
     that:
-      - "'route=link' in traffic_look.stdout_lines"
+      - "'route=link' in traffic_network.stdout_lines"
       - traffic_address not in [kube_vip] + ansible_play_hosts | map('extract', hostvars) | map(attribute='ansible_host', default='') | list
     fail_msg: >-
       traffic_address {{ traffic_address }} must be a free address in the network of {{ node_interface }} on {{ inventory_hostname }} (node_interface): it moves
@@ -79,6 +79,6 @@
 # One answer is enough: haproxy finds out by itself who else is there.
 - name: make sure that those who get more can take it
   include_tasks: probe.yml
-  loop: "{{ traffic_gainers | product(traffic_ports.values()) }}"
+  loop: "{{ traffic_growing_clusters | product(traffic_ports.values()) }}"
   loop_control:
-    loop_var: traffic_asked
+    loop_var: traffic_target
