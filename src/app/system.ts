@@ -1,4 +1,4 @@
-import type { AnswerEnd } from '../model/prompt.ts';
+import type { PromptOptions } from '../model/prompt.ts';
 import type { CreateDaemonClient } from '../hosts/transport/daemon-client.ts';
 import type { Signals } from './signals.ts';
 
@@ -26,7 +26,7 @@ export interface Terminal {
   readonly stdin: boolean;
   readonly stderr: boolean;
   /** By the next line of stdin where there is no terminal; fails with E_FILE where there is none either. */
-  ask(question: string, hidden: boolean, end?: AnswerEnd): Promise<string>;
+  ask(question: string, hidden: boolean, end?: PromptOptions): Promise<string>;
 }
 
 /** Since the command began. */

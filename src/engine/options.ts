@@ -1,4 +1,4 @@
-import type { AnswerEnd } from '../model/prompt.ts';
+import type { PromptOptions } from '../model/prompt.ts';
 import type { VarsPlugins } from '../ansible/vars/host.ts';
 import type { Clock } from '../model/clock.ts';
 import type { Emit, Origin } from '../model/event.ts';
@@ -101,7 +101,7 @@ export interface RunOptions extends FactRules {
   /** Answers to the plays' vars_prompt. */
   readonly answers?: ReadonlyMap<Prompt, Value>;
   /** Asks the user who started the run; left out where nobody can answer. */
-  readonly ask?: (question: string, isShown: boolean, end?: AnswerEnd) => Promise<string>;
+  readonly ask?: (question: string, isShown: boolean, end?: PromptOptions) => Promise<string>;
   /** `--step`: asks whether a task is to run, by Ansible's name for it. */
   readonly confirm?: (task: string) => Promise<boolean>;
   readonly clock: Clock;

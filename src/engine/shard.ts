@@ -15,26 +15,26 @@ export interface Shard {
   meet<Said extends object>(said: Said): Promise<readonly Said[]>;
 }
 
-export const needsOneProcess = (what: string, at?: Source): KplayError =>
+export const unsupportedInShards = (what: string, at?: Source): KplayError =>
   new KplayError('E_USAGE', `${what} cannot be done in shards`, { at, hint: 'run that part without --shards' });
 
-export const onController = (at?: Source): KplayError => needsOneProcess('a task on the controller', at);
+export const controllerTaskInShards = (at?: Source): KplayError => unsupportedInShards('a task on the controller', at);
 
 /** The facts and registers of other shards' hosts. Only their names are known, so to read one is an error, and never something undefined. */
-export class Elsewhere extends Map<string, Value> {
+export class OtherShardVariables extends Map<string, Value> {
   override get(name: string): undefined {
-    if (this.has(name)) throw needsOneProcess(`reading ${name} of another host`);
+    if (this.has(name)) throw unsupportedInShards(`reading ${name} of another host`);
     return undefined;
   }
 }
 
 const firstOf = (reasons: Readonly<Record<string, boolean>>, at: Source): KplayError | undefined => {
   const [what] = Object.entries(reasons).find(([, holds]) => holds) ?? [];
-  return what === undefined ? undefined : needsOneProcess(what, at);
+  return what === undefined ? undefined : unsupportedInShards(what, at);
 };
 
 /** What shards could not do as one process does, of the play itself. */
-export const whyNotInShards = ({ rolling, strategy, order, varsPrompt, at }: Play): KplayError | undefined =>
+export const shardErrorOfPlay = ({ rolling, strategy, order, varsPrompt, at }: Play): KplayError | undefined =>
   firstOf(
     {
       rolling: rolling !== undefined,
@@ -50,7 +50,7 @@ const FOR_ALL_HOSTS: ReadonlySet<string | undefined> = new Set(['add_host', 'gro
 const META_OF_ALL = /end_play|end_batch|clear_host_errors|clear_facts|refresh_inventory/;
 
 /** The same of a task. */
-export const whyNotTaskInShards = (task: Task, catalog: Catalog): KplayError | undefined => {
+export const shardErrorOfTask = (task: Task, catalog: Catalog): KplayError | undefined => {
   const { action, args, throttle, delegateFacts, at } = task;
   const name = moduleOf(task, catalog)?.name;
   const verb = String(args.get('_raw_params')?.value);

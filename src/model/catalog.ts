@@ -1,16 +1,16 @@
 import type { z } from 'zod';
-import type { ForeignAction, ForeignModule } from './third-party.ts';
+import type { ActionPlugin, ThirdPartyModule } from './third-party.ts';
 import type { Action, AnyPlan, ApiModule, Module } from './module.ts';
 
 /** The types that the registry and the engine use. A module's own types were checked where it was defined. */
 export type AnyModule = Module<z.ZodObject, unknown, unknown, AnyPlan>;
 export type AnyApiModule = ApiModule<z.ZodObject, Disposable, unknown, unknown, unknown>;
 /** Modules that may change something on a host, or behind an API. */
-export type HostModule = AnyModule | AnyApiModule | ForeignModule | ForeignAction;
+export type HostModule = AnyModule | AnyApiModule | ThirdPartyModule | ActionPlugin;
 export type ModuleDefinition = HostModule | Action;
 /** Whether others wrote it for Ansible. */
-export const isForeign = (definition: ModuleDefinition | undefined): definition is ForeignModule | ForeignAction =>
-  definition?.kind === 'foreign' || definition?.kind === 'foreign-action';
+export const isThirdParty = (definition: ModuleDefinition | undefined): definition is ThirdPartyModule | ActionPlugin =>
+  definition?.kind === 'third-party' || definition?.kind === 'action-plugin';
 
 /** Modules by short name and FQCN. */
 export interface Catalog {
@@ -18,17 +18,17 @@ export interface Catalog {
   /** Those of kplay's own. */
   names(): readonly string[];
   /** Where modules that others wrote are looked for. Left out: nowhere. */
-  readonly foreign?: ForeignPlaces;
+  readonly thirdParty?: ThirdPartyRegistry;
 }
 /** By name and alias, with the values that are listed, if any. */
 export type DocumentedOptions = ReadonlyMap<string, readonly string[] | undefined>;
-export interface ForeignPlaces {
+export interface ThirdPartyRegistry {
   /** Ansible's module of this name, whatever kplay has for it. Undefined where it is not installed. */
-  module?(name: string): ForeignModule | ForeignAction | undefined;
+  module?(name: string): ThirdPartyModule | ActionPlugin | undefined;
   /** What its documentation says that it takes. */
   optionsOf?(name: string): DocumentedOptions | undefined;
   /** Runs a module of this name as Ansible does, whatever kplay has for it. Undefined where Ansible is not installed. */
-  asAction(name: string): ForeignAction | undefined;
+  asAction(name: string): ActionPlugin | undefined;
 
   /** The folder of a playbook or role, with its `library`, `module_utils` and `collections`. */
   addProject(folder: string): void;

@@ -2,7 +2,7 @@ import type { z } from 'zod';
 import type { KplayError } from './errors.ts';
 import type { ExactNumber } from './exact-number.ts';
 import type { ApiTunnel } from './api-tunnel.ts';
-import type { AnswerEnd } from './prompt.ts';
+import type { PromptOptions } from './prompt.ts';
 import type { Probe, Probes } from './probe.ts';
 
 /** What a module returns is JSON: the engine turns it into template values when it is registered. */
@@ -131,11 +131,11 @@ export interface PredictedState<Seen = unknown> {
 }
 
 /** What probes see after an act. */
-export interface Foresight {
+export interface SimulatedState {
   /** Made of what the probe saw before. */
   guess(probe: Probe, before: unknown): unknown;
   /** Whether an act that has succeeded leaves no doubt of it. */
-  isSure?(probe: Probe): boolean;
+  isCertain?(probe: Probe): boolean;
 }
 
 /**
@@ -171,7 +171,7 @@ export interface Module<Args extends z.ZodObject, Seen, Ready = z.output<Args>, 
    * Lets the act travel in a chain (docs/concepts/look-ahead.md). Undefined for one that starts a program of the user's, or that depends on more than its probes
    * confirm: of a file that is its type, permissions, owner and content.
    */
-  foresee?(ready: Ready, seen: Seen, plan: Plan): Foresight | undefined;
+  simulate?(ready: Ready, seen: Seen, plan: Plan): SimulatedState | undefined;
   /** Defined where `act` takes the host down: the connection may break, and the task ends when the host is back. Not called after a failed `act`. */
   reconnection?(ready: Ready, seen: Seen): Reconnection;
   /** Ansible's return values. `outputs` is undefined if `act` did not run. May set `changed`, `failed`, `msg` and `skipped` itself. */
@@ -241,7 +241,7 @@ export interface ActionContext extends Controller {
   /** What headings call the task. */
   readonly title: string;
   /** What the user types; undefined where there is no terminal, with a warning if there is no limit. */
-  ask(question: string, isShown: boolean, end?: AnswerEnd): Promise<string | undefined>;
+  ask(question: string, isShown: boolean, end?: PromptOptions): Promise<string | undefined>;
 }
 /**
  * A module that runs on the controller (debug, set_fact, assert, fetch …). It sets facts by `ansible_facts` in its result, with the precedence of `facts`.

@@ -18,11 +18,11 @@ export interface PlannedTask {
   /** A digest of the task as it is written. */
   readonly written: string;
   /** Hosts with equal prospects share one. */
-  readonly prospects: readonly Prospect[];
+  readonly prospects: readonly Prediction[];
 }
 
 /** What a task comes to on some hosts. */
-export interface Prospect {
+export interface Prediction {
   readonly state: 'changes' | 'nothing' | 'unknown' | 'fails' | 'unreachable';
   /** Of `unknown`: what would change as the hosts are now. Of `nothing`: commands that run, and change nothing by their own word. */
   readonly changes: readonly PlannedChange[];
@@ -34,7 +34,7 @@ export interface Prospect {
   readonly message?: string | undefined;
   readonly hosts: readonly string[];
   /** By host, for those that have any. */
-  readonly proofs?: Readonly<Record<string, readonly Proof[]>> | undefined;
+  readonly proofs?: Readonly<Record<string, readonly Fingerprint[]>> | undefined;
 }
 
 /** A change, without values that may be secret. */
@@ -51,13 +51,13 @@ export interface PlannedChange {
 export type Until = { readonly task: string; readonly at: Source } | { readonly because: string };
 
 /** Digests for one execution of a task: of what it wants, and of what is there. `item`: its number in a loop, else 0. */
-export type Proof = readonly [item: number, wanted: string, there: string];
+export type Fingerprint = readonly [item: number, wanted: string, there: string];
 
 /** Where things are not as a plan has them. `planned` and `found` are of the first host; left out: it has no such task. */
 export interface Deviation {
   readonly task: Pick<PlannedTask, 'name' | 'at'>;
   readonly hosts: readonly string[];
   readonly of: 'playbook' | 'hosts' | 'wanted' | 'there' | 'state';
-  readonly planned?: Prospect | undefined;
-  readonly found?: Prospect | undefined;
+  readonly planned?: Prediction | undefined;
+  readonly found?: Prediction | undefined;
 }

@@ -1,5 +1,5 @@
 import type { Action } from '../model/module.ts';
-import type { AnyApiModule, AnyModule, Catalog, ForeignPlaces, ModuleDefinition } from '../model/catalog.ts';
+import type { AnyApiModule, AnyModule, Catalog, ThirdPartyRegistry, ModuleDefinition } from '../model/catalog.ts';
 import { addHost } from './flow/add_host.ts';
 import { age } from './certificates/age.ts';
 import { alternatives } from './system/alternatives.ts';
@@ -194,7 +194,7 @@ const modules: readonly (AnyModule | AnyApiModule | Action)[] = [
 
 /** Modules that others wrote. */
 interface ForeignCatalog {
-  readonly places: ForeignPlaces;
+  readonly places: ThirdPartyRegistry;
   /** The project's own, which hides one of ours. */
   own(name: string): ModuleDefinition | undefined;
   get(name: string): ModuleDefinition | undefined;
@@ -209,6 +209,6 @@ export const catalog = (tasks: readonly ModuleDefinition[] = modules, foreign?: 
   return {
     get: name => foreign?.own(name) ?? byName.get(name) ?? foreign?.get(name),
     names: () => tasks.map(task => task.name),
-    ...(foreign && { foreign: foreign.places }),
+    ...(foreign && { thirdParty: foreign.places }),
   };
 };

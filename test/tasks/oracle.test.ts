@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { KplayError } from '../../src/model/errors.ts';
 import type { Fields } from '../../src/model/module.ts';
-import { isForeign } from '../../src/model/catalog.ts';
+import { isThirdParty } from '../../src/model/catalog.ts';
 import { catalog } from '../../src/tasks/index.ts';
 import { type Case, cases, sources } from './_cases.ts';
 import { runAction, runOnce } from './_converge.ts';
@@ -138,7 +138,7 @@ const running = (module: string, orders: readonly Order[]): ReadonlyMap<string, 
 
 const kplay = async ({ module, args }: Case, i: number, run: Run): Promise<Told> => {
   const task = catalog().get(module);
-  if (task === undefined || task.kind === 'api' || isForeign(task)) throw new Error(`no module ${module}`);
+  if (task === undefined || task.kind === 'api' || isThirdParty(task)) throw new Error(`no module ${module}`);
   const raw = Object.fromEntries(
     Object.entries(filled(args, folderOf('kplay', i))).map(([key, value]) => [task.aliases?.[key] ?? key, value]),
   );

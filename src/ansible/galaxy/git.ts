@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import type { Writable } from 'node:stream';
 import { buffer, text } from 'node:stream/consumers';
 import { KplayError } from '../../model/errors.ts';
-import { reasonIn } from '../../model/text/reason.ts';
+import { failureReason } from '../../model/text/reason.ts';
 import { urlCredentials, withoutUrlCredentials } from './url-credentials.ts';
 import type { FetchContext } from './download.ts';
 
@@ -35,7 +35,9 @@ export const checkOut = async (
   const git = async (args: readonly string[]): Promise<Buffer> => {
     const { failure, stdout } = await runGit(args, loginLines(url), cwd, signal);
     if (failure === undefined) return stdout;
-    throw new KplayError('E_GALAXY', `git cannot get ${version ?? 'anything'} from ${address}: ${reasonIn(failure)}`, { detail: failure });
+    throw new KplayError('E_GALAXY', `git cannot get ${version ?? 'anything'} from ${address}: ${failureReason(failure)}`, {
+      detail: failure,
+    });
   };
   try {
     await git(['-c', 'http.lowSpeedLimit=1', '-c', `http.lowSpeedTime=${stallSeconds}`, 'clone', '--quiet', '--', address, folder]);

@@ -1,7 +1,7 @@
 import { extname, join } from 'node:path';
 import { LIMITS, limitError } from '../../model/limits/limits.ts';
 import type { Diagnostic } from '../../model/errors.ts';
-import { isForeign } from '../../model/catalog.ts';
+import { isThirdParty } from '../../model/catalog.ts';
 import type { Source } from '../../model/source.ts';
 import type { Value } from '../value/value.ts';
 import { parseYaml } from '../yaml/parse.ts';
@@ -50,23 +50,23 @@ export class Compilation {
     const { modulePath = [], library = [] } = options;
     for (const folder of [...modulePath, ...library]) {
       this.#addModules(folder);
-      if (folder.endsWith('/action_plugins')) options.catalog.foreign?.addActions(folder, 'first');
-      else options.catalog.foreign?.addLibrary(folder, modulePath.includes(folder) ? 'first' : 'last');
+      if (folder.endsWith('/action_plugins')) options.catalog.thirdParty?.addActions(folder, 'first');
+      else options.catalog.thirdParty?.addLibrary(folder, modulePath.includes(folder) ? 'first' : 'last');
     }
   }
 
   /** The collections that a play, role, block or task names for its modules. */
   searchCollections(fields: Fields): void {
-    for (const { value } of locatedList(fields.get('collections'))) this.options.catalog.foreign?.searchCollection(scalarText(value));
+    for (const { value } of locatedList(fields.get('collections'))) this.options.catalog.thirdParty?.searchCollection(scalarText(value));
   }
 
   /** Looks for the user's own modules, filters and so on in the directory of a playbook or role. */
   addPlugins(folder: string): void {
     this.options.inspector.addPlugins(folder);
     for (const sub of ['library', 'action_plugins']) this.#addModules(join(folder, sub));
-    this.options.catalog.foreign?.addProject(folder);
+    this.options.catalog.thirdParty?.addProject(folder);
     const collection = /ansible_collections\/([^/]+)\/([^/]+)(?:\/|$)/.exec(folder);
-    if (collection) this.options.catalog.foreign?.searchCollection(`${collection[1]}.${collection[2]}`);
+    if (collection) this.options.catalog.thirdParty?.searchCollection(`${collection[1]}.${collection[2]}`);
   }
   #addModules(folder: string): void {
     const { files } = this.options;
@@ -79,12 +79,12 @@ export class Compilation {
     const { catalog } = this.options;
     if (isKnownModule(name, catalog)) return false;
     // Then Ansible does not know it either.
-    if (/^(?!ansible\.(?:builtin|legacy)\.)\w+\.\w+\.\w/.test(name) && catalog.foreign?.hasModule?.(name) === false) return false;
+    if (/^(?!ansible\.(?:builtin|legacy)\.)\w+\.\w+\.\w/.test(name) && catalog.thirdParty?.hasModule?.(name) === false) return false;
     return mayBeAnsibleModule(name) || this.#userModules.has(name);
   }
   /** `ansible.builtin.copy` is `copy`. An unknown name stays as it is, and so does that of another's module. */
   shortName(name: string): string {
-    if (!isStatement(name) && isForeign(this.options.catalog.get(name))) return name;
+    if (!isStatement(name) && isThirdParty(this.options.catalog.get(name))) return name;
     return isKnownModule(name, this.options.catalog) || this.isAnsibleOnly(name) ? shortName(name) : name;
   }
 

@@ -1,7 +1,7 @@
 import * as z from 'zod';
 import { KplayError } from '../../model/errors.ts';
 import type { Plain } from '../../model/module.ts';
-import { type Catalog, isForeign, type ModuleDefinition as Definition } from '../../model/catalog.ts';
+import { type Catalog, isThirdParty, type ModuleDefinition as Definition } from '../../model/catalog.ts';
 import { toPlain } from '../value/plain.ts';
 import { str } from '../value/repr.ts';
 import type { Value } from '../value/value.ts';
@@ -11,7 +11,7 @@ import type { Task } from './types.ts';
 
 /** The module that does a task. */
 export const moduleOf = ({ action, actionAsWritten, isAnsibles }: Task, catalog: Catalog): Definition | undefined =>
-  isAnsibles === true ? catalog.foreign?.module?.(actionAsWritten) : catalog.get(action);
+  isAnsibles === true ? catalog.thirdParty?.module?.(actionAsWritten) : catalog.get(action);
 
 /** Whether Ansible's module has to do a task for which kplay has one: that lacks an argument or a value which Ansible's documents, or `native` says no. */
 export const isAnsibles = (
@@ -20,10 +20,10 @@ export const isAnsibles = (
   catalog: Catalog,
 ): boolean => {
   const own = catalog.get(asWritten);
-  if (own === undefined || isForeign(own) || own.open === true || own.standsFor !== undefined) return false;
+  if (own === undefined || isThirdParty(own) || own.open === true || own.standsFor !== undefined) return false;
   if (native === false && own.kind === 'module') return true;
   const lacking = [...args].filter(([name, { value }]) => lacks(own, name, value));
-  const documented = lacking.length === 0 ? undefined : catalog.foreign?.optionsOf?.(asWritten);
+  const documented = lacking.length === 0 ? undefined : catalog.thirdParty?.optionsOf?.(asWritten);
   return (
     lacking.every(([name, { value }]) => {
       const values = documented?.get(name);

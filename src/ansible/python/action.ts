@@ -4,7 +4,7 @@ import { createReadStream, existsSync, readFileSync, statSync } from '../../mode
 import { KplayError } from '../../model/errors.ts';
 import { parsePlain } from '../../model/json.ts';
 import type { Fields, Input, Output, Step } from '../../model/module.ts';
-import type { ForeignAction, ForeignModule, ForeignResult, ForeignTask } from '../../model/third-party.ts';
+import type { ActionPlugin, ThirdPartyModule, ThirdPartyResult, ActionPluginTask } from '../../model/third-party.ts';
 import { sh } from '../../hosts/shell/sh.ts';
 import { messageOf } from '../value/errors.ts';
 import { type Scope, ScopeDict } from '../value/scope.ts';
@@ -17,7 +17,7 @@ import { changesIn } from './module-output.ts';
 import { pack, unpack, type Wire } from './wire.ts';
 
 /** A module by its full name and file. */
-type FindModule = (name: string, file: string) => ForeignModule;
+type FindModule = (name: string, file: string) => ThirdPartyModule;
 
 /** What kplay_actions.py says while a plugin runs. */
 type Message =
@@ -31,7 +31,7 @@ type Message =
 interface Ending {
   /** JSON. */
   readonly result: string;
-  readonly how: NonNullable<ForeignResult['how']>;
+  readonly how: NonNullable<ThirdPartyResult['how']>;
 }
 interface ModuleCall {
   readonly module: { readonly name: string; readonly file: string };
@@ -50,11 +50,11 @@ export const foreignAction = (
   core: AnsibleCore,
   searched: () => readonly string[],
   findModule: FindModule,
-): ForeignAction => ({
-  kind: 'foreign-action',
+): ActionPlugin => ({
+  kind: 'action-plugin',
   ...foreignInfo(found.name),
   ...(existsSync(found.action) && /^\s*BYPASS_HOST_LOOP\s*=\s*True/m.test(readFileSync(found.action, 'utf8')) && { bypassHostLoop: true }),
-  async run(task): Promise<ForeignResult> {
+  async run(task): Promise<ThirdPartyResult> {
     const { signal, loopEnds } = task;
     signal.throwIfAborted();
     const worker = (loopEnds && core.workers.get(loopEnds)) ?? workerOn(await core.openWorker());
@@ -84,10 +84,10 @@ const workerOn = (socket: Socket): Worker => ({ socket, lines: linesOf(socket) }
 /** What a plugin asks for, and what it is answered. */
 class Conversation {
   readonly #worker: Worker;
-  readonly #task: ForeignTask;
+  readonly #task: ActionPluginTask;
   readonly #findModule: FindModule;
   readonly #held = new LazyMappings();
-  constructor(worker: Worker, task: ForeignTask, findModule: FindModule) {
+  constructor(worker: Worker, task: ActionPluginTask, findModule: FindModule) {
     this.#worker = worker;
     this.#task = task;
     this.#findModule = findModule;

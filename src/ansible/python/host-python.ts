@@ -1,4 +1,4 @@
-import type { ForeignContext } from '../../model/third-party.ts';
+import type { ThirdPartyContext } from '../../model/third-party.ts';
 
 /** Ansible's order (INTERPRETER_PYTHON_FALLBACK), where the inventory does not say which Python. */
 export const PYTHONS: readonly string[] = [
@@ -15,7 +15,7 @@ export const PYTHONS: readonly string[] = [
 ];
 
 /** What the inventory says of a language's interpreter; `auto` is to look for one. */
-export const givenInterpreter = (variable: ForeignContext['variable'], language: string): string | undefined => {
+export const givenInterpreter = (variable: ThirdPartyContext['variable'], language: string): string | undefined => {
   const given = variable(`ansible_${language}_interpreter`);
   return typeof given === 'string' && !/^auto(?:_|$)/.test(given) ? given : undefined;
 };

@@ -1,8 +1,8 @@
 import * as z from 'zod';
-import type { ForeignModule } from '../../model/third-party.ts';
+import type { ThirdPartyModule } from '../../model/third-party.ts';
 
 /** What is said of everything that others wrote, by its full name or the one that its file in the project has. */
-export const foreignInfo = (fullName: string): Omit<ForeignModule, 'kind' | 'run' | 'job'> => {
+export const foreignInfo = (fullName: string): Omit<ThirdPartyModule, 'kind' | 'run' | 'job'> => {
   const parts = fullName.split('.');
   const name = parts.at(-1)!;
   return {

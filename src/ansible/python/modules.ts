@@ -1,8 +1,8 @@
 import { readFileSync } from '../../model/files/reads.ts';
 import { KplayError } from '../../model/errors.ts';
 import type { Fields, Output } from '../../model/module.ts';
-import type { ForeignAction, ForeignContext, ForeignJob, ForeignModule } from '../../model/third-party.ts';
-import type { ForeignPlaces } from '../../model/catalog.ts';
+import type { ActionPlugin, ThirdPartyContext, ThirdPartyJob, ThirdPartyModule } from '../../model/third-party.ts';
+import type { ThirdPartyRegistry } from '../../model/catalog.ts';
 import type { AnsibleCore } from './ansible-core.ts';
 import { foreignAction } from './action.ts';
 import type { Archive } from './archive.ts';
@@ -41,7 +41,7 @@ export class ForeignModules {
   readonly #core: AnsibleCore;
   readonly #byFile = new Map<string, Foreign>();
   readonly #byName = new Map<string, Foreign | undefined>();
-  readonly places: ForeignPlaces;
+  readonly places: ThirdPartyRegistry;
   constructor(finder: ModuleFinder, core: AnsibleCore) {
     this.#shared = new Shared(finder);
     this.#core = core;
@@ -77,7 +77,7 @@ export class ForeignModules {
     if (!module) this.#byFile.set(file, (module = 'action' in found ? this.#action(found) : foreignModule(found, this.#shared)));
     return module;
   }
-  #action(found: FoundAction): ForeignAction {
+  #action(found: FoundAction): ActionPlugin {
     const { finder } = this.#shared;
     return foreignAction(
       found,
@@ -85,26 +85,26 @@ export class ForeignModules {
       () => finder.searched,
       (name, file) => {
         const module = this.#defined({ name, file, pythonName: pythonNameOf(name) });
-        if (module?.kind !== 'foreign') throw new KplayError('E_STATE', `${name} is no module`);
+        if (module?.kind !== 'third-party') throw new KplayError('E_STATE', `${name} is no module`);
         return module;
       },
     );
   }
 }
-type Foreign = ForeignModule | ForeignAction;
+type Foreign = ThirdPartyModule | ActionPlugin;
 
 /** How a module is run on a host that has what it needs. */
-interface Program extends ForeignJob {
+interface Program extends ThirdPartyJob {
   readonly needs?: Archives;
 }
 
-const foreignModule = (found: FoundModule, shared: Shared): ForeignModule => {
+const foreignModule = (found: FoundModule, shared: Shared): ThirdPartyModule => {
   const info = foreignInfo(found.name);
   const { name } = info;
   const source = readFileSync(found.file);
   const kind = scriptKind(source);
   let archive: Archive | undefined;
-  const program = (args: string, context: ForeignContext): Program => {
+  const program = (args: string, context: ThirdPartyContext): Program => {
     const concluding =
       (printed: (output: Output) => ModuleOutput): Program['conclude'] =>
       output =>
@@ -131,7 +131,7 @@ const foreignModule = (found: FoundModule, shared: Shared): ForeignModule => {
     return { step, needs, conclude: concluding(output => printedIn(output, found.name)) };
   };
   return {
-    kind: 'foreign',
+    kind: 'third-party',
     ...info,
     async run(args, context) {
       const { step, needs, conclude } = program(args, context);
@@ -147,12 +147,16 @@ const foreignModule = (found: FoundModule, shared: Shared): ForeignModule => {
 };
 
 /** Sends the archives that the host says it has not got; false if there are none. */
-const supply = async (needs: Archives | undefined, said: Output, { send }: ForeignContext): Promise<boolean> => {
+const supply = async (needs: Archives | undefined, said: Output, { send }: ThirdPartyContext): Promise<boolean> => {
   const missing = needs ? missingIn(said) : [];
   for (const archive of Object.values(needs ?? {})) if (missing.includes(archive.name)) await send(uploadStep(archive));
   return missing.length > 0;
 };
-const told = (name: string, printed: ModuleOutput, { isAsync = false }: ForeignContext): Awaited<ReturnType<ForeignModule['run']>> => {
+const told = (
+  name: string,
+  printed: ModuleOutput,
+  { isAsync = false }: ThirdPartyContext,
+): Awaited<ReturnType<ThirdPartyModule['run']>> => {
   const { stderr } = printed;
   const result = { ...fieldsIn(printed, name), ...(isAsync && stderr !== '' && { stderr, stderr_lines: splitLines(stderr) }) };
   return { changes: changesIn(name, result), result };
@@ -161,7 +165,7 @@ const told = (name: string, printed: ModuleOutput, { isAsync = false }: ForeignC
 const printedBy = ({ rc, stdout, stderr }: Output): ModuleOutput => ({ rc, stdout: stdout.toString(), stderr: stderr.toString() });
 
 /** What Ansible adds to all modules' arguments. Those that its version does not know are left out on the host. */
-const settings = (version: string, { check, diff }: ForeignContext): Fields => ({
+const settings = (version: string, { check, diff }: ThirdPartyContext): Fields => ({
   _ansible_check_mode: check,
   _ansible_diff: diff,
   _ansible_no_log: false,

@@ -1,6 +1,6 @@
 import { KplayError } from '../../model/errors.ts';
 import type { Step } from '../../model/module.ts';
-import type { ForeignContext } from '../../model/third-party.ts';
+import type { ThirdPartyContext } from '../../model/third-party.ts';
 import { sh } from '../../hosts/shell/sh.ts';
 import { makeTempDirectory } from '../../hosts/shell/temp-files.ts';
 import { fromJson } from '../value/json.ts';
@@ -46,7 +46,7 @@ done
 export const scriptStep = (
   { name, source, kind }: { readonly name: string; readonly source: Buffer; readonly kind: ScriptKind },
   args: string,
-  { variable }: ForeignContext,
+  { variable }: ThirdPartyContext,
 ): Step => {
   const isSubstituted = kind === 'substituted';
   const lines = [
@@ -72,7 +72,7 @@ const wordsOf = (args: string): string => {
 };
 
 /** From the script's first line; the inventory may put another in its place, as `ansible_perl_interpreter` does. */
-const interpretersOf = (name: string, source: Buffer, variable: ForeignContext['variable']): readonly string[] => {
+const interpretersOf = (name: string, source: Buffer, variable: ThirdPartyContext['variable']): readonly string[] => {
   const line = /^#!\s*(.*)/.exec(source.subarray(0, 1000).toString())?.[1];
   if (line === undefined) throw new KplayError('E_ARGS', `module (${name}) is missing interpreter line`);
   const words = shlexSplit(line);

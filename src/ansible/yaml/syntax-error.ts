@@ -1,7 +1,7 @@
 import type { YAMLError } from 'yaml';
 import { KplayError } from '../../model/errors.ts';
 import { place } from '../../model/source.ts';
-import { UNSEEN, codePoint } from '../../model/text/invisible.ts';
+import { INVISIBLE, codePoint } from '../../model/text/invisible.ts';
 import type { Locate } from './node.ts';
 
 /** What people usually meant, by the line the parser stumbled over; the first that fits. */
@@ -16,7 +16,7 @@ const HINTS: readonly (readonly [RegExp, string])[] = [
 ];
 
 /** What is not seen where YAML wants a blank or nothing: after an indentation or the sign of a key or item, and at the end of a line. */
-const MISSED = new RegExp(`(?:^ *|[:-] *)(${UNSEEN})|(${UNSEEN})$`, 'gmu');
+const MISSED = new RegExp(`(?:^ *|[:-] *)(${INVISIBLE})|(${INVISIBLE})$`, 'gmu');
 const missed = (text: string, file: string): string | undefined => {
   const found = [...text.matchAll(MISSED)].at(-1);
   if (!found) return undefined;

@@ -1,7 +1,7 @@
 import { EventEmitter } from 'node:events';
 import type { Socket } from 'node:net';
 import { Writable } from 'node:stream';
-import type { AnswerEnd } from '../../model/prompt.ts';
+import type { PromptOptions } from '../../model/prompt.ts';
 import { KplayError } from '../../model/errors.ts';
 import { frameHeader, onMessages } from './connections/protocol.ts';
 import { EXIT } from '../exit-codes.ts';
@@ -42,7 +42,7 @@ export class CommandClient extends EventEmitter implements Signals {
   }
 
   /** Asks the user on the client's terminal. */
-  ask(question: string, hidden: boolean, end?: AnswerEnd): Promise<string> {
+  ask(question: string, hidden: boolean, end?: PromptOptions): Promise<string> {
     this.#answer = Promise.withResolvers();
     this.send(COMMAND_FRAMES.question, Buffer.from(JSON.stringify({ question, hidden, end })));
     return this.#answer.promise;

@@ -1,4 +1,4 @@
-import type { AnswerEnd } from '../../model/prompt.ts';
+import type { PromptOptions } from '../../model/prompt.ts';
 import { readlinkSync, statSync } from 'node:fs';
 
 /**
@@ -34,7 +34,7 @@ export const COMMAND_FRAMES = { start: 4, question: 5, end: 6 } as const;
 export interface Question {
   readonly question: string;
   readonly hidden: boolean;
-  readonly end?: AnswerEnd | undefined;
+  readonly end?: PromptOptions | undefined;
 }
 /** Without a code, the daemon declined the command and has done nothing. */
 export interface CommandEnd {

@@ -1,11 +1,11 @@
 import { writeSync } from 'node:fs';
 import { ReadStream } from 'node:tty';
 import { KplayError } from '../../model/errors.ts';
-import { type AnswerEnd, CTRL_C } from '../../model/prompt.ts';
+import { type PromptOptions, CTRL_C } from '../../model/prompt.ts';
 import { LineEditor, openTerminal } from './password.ts';
 
 /** Asks on the terminal itself for what ends otherwise than a line does. Fails with E_USAGE without a terminal. */
-export const askKeys = async (question: string, hidden: boolean, { limitMs, keys }: AnswerEnd): Promise<string> => {
+export const askKeys = async (question: string, hidden: boolean, { limitMs, keys }: PromptOptions): Promise<string> => {
   const terminal = openTerminal();
   if (terminal === undefined) throw new KplayError('E_USAGE', `there is no terminal to ask "${question.trim()}" on`);
   const input = new ReadStream(terminal);

@@ -1,13 +1,13 @@
-import { isNotYetKnown, type OverseenOptions } from '../../engine/task/interceptor.ts';
+import { isUnknownValue, type InterceptedOptions } from '../../engine/task/interceptor.ts';
 import { withReadListener } from '../../model/files/reads.ts';
 import { KplayError } from '../../model/errors.ts';
 import type { Deviation, Plan } from '../../model/plan.ts';
 import { deviationsOf } from '../../engine/plan/deviations.ts';
 import type { PlanFile } from '../../engine/plan/file.ts';
-import { Follower } from '../../engine/plan/enforcer.ts';
+import { PlanEnforcer } from '../../engine/plan/enforcer.ts';
 import type { Inputs } from '../../engine/plan/inputs.ts';
 import { Planner, type PlannerOptions } from '../../engine/plan/planner.ts';
-import { showUnseen } from '../../model/text/invisible.ts';
+import { showInvisible } from '../../model/text/invisible.ts';
 import { deviationLines } from '../report/plan/text.ts';
 import { EXIT } from '../exit-codes.ts';
 import type { Io } from '../io.ts';
@@ -30,16 +30,16 @@ export const makePlan = async (
     if (event.type === 'recap') hosts = Object.keys(event.hosts);
     if (event.type === 'warning') io.emit({ ...event, message: hide(event.message) });
   };
-  const oversee = ({ ask: _ask, factCache, ...given }: OverseenOptions): OverseenOptions => ({
+  const oversee = ({ ask: _ask, factCache, ...given }: InterceptedOptions): InterceptedOptions => ({
     ...given,
-    overseer: planner,
+    interceptor: planner,
     // Facts that the plan kept would be there for the run, which then gathers none.
     ...(factCache && { factCache: { read: host => factCache.read(host), write: () => undefined, remove: () => undefined } }),
   });
   const checking = { ...settings, check: true, diff: options.diff, profile: false, oversee };
   const planning = options.inputs.record(() => runPlaybooks(checking, { ...io, emit, resultsUnread: true }));
   const exitCode = await planning.catch((error: unknown) => {
-    if (!isNotYetKnown(error)) throw error;
+    if (!isUnknownValue(error)) throw error;
     throw new KplayError('E_TEMPLATE', `a play's own keywords need what only a run knows: ${error.message}`, {
       hint: 'give the value with -e, or plan the playbooks one after the other',
     });
@@ -79,21 +79,21 @@ export const applyPlan = async (
     new KplayError('E_PLAN', hide(`not as planned: ${deviationLines(deviation, cwd).join('\n')}`), {
       hint: 'this was not done: see what is left with kplay plan',
     });
-  const overseer = new Follower(plan, { ...plan, inputs, explain });
+  const interceptor = new PlanEnforcer(plan, { ...plan, inputs, explain });
   const emit: Io['emit'] = event => {
-    overseer.notice(event);
+    interceptor.notice(event);
     io.emit(event);
   };
   const run = (): Promise<number> =>
     runPlaybooks(
-      { ...settings, oversee: options => ({ ...options, overseer }) },
+      { ...settings, oversee: options => ({ ...options, interceptor }) },
       { ...io, emit, terminal: { ...io.terminal, ask: repeating } },
     );
-  return await (plan.inputs ? withReadListener(inputs.refusingUnforeseen(plan.inputs, plan.madeAt), run) : run());
+  return await (plan.inputs ? withReadListener(inputs.rejectUnplannedChanges(plan.inputs, plan.madeAt), run) : run());
 };
 
 const refusal = (path: string, deviations: readonly Deviation[], changed: readonly string[], cwd: string): KplayError => {
-  const inputs = changed.slice(0, MOST_DEVIATIONS).map(name => `changed on the controller: ${showUnseen(name)}`);
+  const inputs = changed.slice(0, MOST_DEVIATIONS).map(name => `changed on the controller: ${showInvisible(name)}`);
   if (changed.length > inputs.length) inputs.push(`and ${changed.length - inputs.length} more inputs`);
   const left = deviations.slice(MOST_DEVIATIONS).flatMap(({ hosts }) => hosts).length;
   const lines = deviations.slice(0, MOST_DEVIATIONS).flatMap(deviation => deviationLines(deviation, cwd));

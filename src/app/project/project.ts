@@ -222,7 +222,7 @@ export class Project {
     files: Files = filesOf(this.vault),
   ): CompileOptions {
     this.#addPlugins(folder, rolesPath, files);
-    for (const actions of actionPlugins) this.catalog.foreign?.addActions(fromHome(actions), 'last');
+    for (const actions of actionPlugins) this.catalog.thirdParty?.addActions(fromHome(actions), 'last');
     return {
       catalog: this.catalog,
       inspector: this.templar,

@@ -1,6 +1,6 @@
 import type { Diagnostic } from '../../model/errors.ts';
 import { place } from '../../model/source.ts';
-import { showUnseen } from '../../model/text/invisible.ts';
+import { showInvisible } from '../../model/text/invisible.ts';
 import { painter } from './paint.ts';
 import { counted } from './event-text.ts';
 
@@ -37,11 +37,11 @@ const inReadingOrder = (diagnostics: readonly Diagnostic[]): readonly Diagnostic
 /** A line of a file with a caret below the column. Empty for a blank line, or without a text. */
 export const sourceExcerpt = (text: string | undefined, line: number, col: number): string[] => {
   const source = text?.split(/\r\n|[\n\r\x85]/)[line - 1];
-  const shown = showUnseen(source ?? '');
+  const shown = showInvisible(source ?? '');
   if (shown.trim() === '') return [];
   const gutter = `${line} | `.padStart(8);
   // Tabs are kept, so that the caret is below its column however wide they are.
-  const lead = showUnseen(source!.slice(0, col - 1)).replaceAll(/[^\t]/g, ' ');
+  const lead = showInvisible(source!.slice(0, col - 1)).replaceAll(/[^\t]/g, ' ');
   return [`${gutter}${shown}`, `${'| '.padStart(8)}${lead}^`];
 };
 

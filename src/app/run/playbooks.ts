@@ -12,7 +12,7 @@ import { type CompileOptions, type Files, filesOf } from '../../ansible/playbook
 import { compilePlaybook } from '../../ansible/playbook/playbook.ts';
 import { unknownTags } from '../../ansible/playbook/select.ts';
 import type { Play, Playbook } from '../../ansible/playbook/types.ts';
-import type { AnswerEnd } from '../../model/prompt.ts';
+import type { PromptOptions } from '../../model/prompt.ts';
 import { markUnsafe } from '../../ansible/value/unsafe.ts';
 import type { Value } from '../../ansible/value/value.ts';
 import { realClock } from '../clock.ts';
@@ -202,7 +202,7 @@ const runOptions = (
   catalog: project.catalog,
   templar: project.templar,
   connector: connectorOf(settings, { emit, terminal, ...(daemon && { daemon }) }),
-  ...(terminal.stdin && { ask: (question: string, isShown: boolean, end?: AnswerEnd) => terminal.ask(question, !isShown, end) }),
+  ...(terminal.stdin && { ask: (question: string, isShown: boolean, end?: PromptOptions) => terminal.ask(question, !isShown, end) }),
   clock: realClock,
   guards: new Map(Object.entries(settings.guards)),
   overrides: new Set(settings.overrides),

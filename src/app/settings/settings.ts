@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
-import type { OverseenOptions } from '../../engine/task/interceptor.ts';
+import type { InterceptedOptions } from '../../engine/task/interceptor.ts';
 import { Secrets } from '../../model/secrets.ts';
 import type { SemanticsVersion } from '../../model/semantics.ts';
 import { Vault } from '../../ansible/vault/vault.ts';
@@ -50,9 +50,9 @@ export interface RunSettings extends Settings {
   /** A check asks guards too. */
   readonly asksGuards?: boolean;
   /** Puts a plan between the run and its tasks. */
-  readonly oversee?: (options: OverseenOptions) => OverseenOptions;
+  readonly oversee?: (options: InterceptedOptions) => InterceptedOptions;
   /** Takes the place of the run in this process. */
-  readonly runElsewhere?: (options: OverseenOptions) => Promise<number>;
+  readonly runElsewhere?: (options: InterceptedOptions) => Promise<number>;
   /** Left out: it writes no journal. */
   readonly journaling?: JournalSettings;
 }

@@ -1,4 +1,4 @@
-import { listenForStats } from '../../engine/run/custom-stats.ts';
+import { collectStats } from '../../engine/run/custom-stats.ts';
 import type { RunOptions } from '../../engine/options.ts';
 import { KplayError } from '../../model/errors.ts';
 import type { Counts, Emit } from '../../model/event.ts';
@@ -25,7 +25,7 @@ export const coordinate = async (shards: readonly ShardHandle[], options: Coordi
   const { clock, signal, inventory } = options;
   const began = clock.tick();
   let hasBegun = false;
-  const stats = listenForStats(event => {
+  const stats = collectStats(event => {
     hasBegun ||= event.type === 'run-start';
     options.emit(event.type === 'run-start' ? { ...event, run: options.run, ...(options.origin && { origin: options.origin }) } : event);
   });
@@ -42,7 +42,7 @@ export const coordinate = async (shards: readonly ShardHandle[], options: Coordi
   );
   const exitCode = coordinator.failure?.exitCode ?? Math.max(...exitCodes);
   if (hasBegun) {
-    const custom = stats.told();
+    const custom = stats.totals();
     emit({ type: 'recap', hosts: inOrder(coordinator.events.counts), ...(Object.keys(custom).length > 0 && { custom }) });
     emit({ type: 'run-end', exitCode, durationMs: clock.tick() - began });
   }

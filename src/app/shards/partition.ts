@@ -1,5 +1,5 @@
 import type { RunOptions } from '../../engine/options.ts';
-import { needsOneProcess, onController, whyNotInShards, whyNotTaskInShards } from '../../engine/shard.ts';
+import { unsupportedInShards, controllerTaskInShards, shardErrorOfPlay, shardErrorOfTask } from '../../engine/shard.ts';
 import { everyTask, isSelected } from '../../ansible/playbook/select.ts';
 import type { Partition } from './controller-client.ts';
 
@@ -24,14 +24,14 @@ export const partitionHosts = (
 
 /** Throws E_USAGE for the first thing that shards could not do as one process does. What includes bring is seen only in its turn. */
 export const requireShardable = ({ playbooks, catalog, selection, factCache }: RunOptions): void => {
-  if (factCache) throw needsOneProcess('keeping facts in files (fact_caching)');
+  if (factCache) throw unsupportedInShards('keeping facts in files (fact_caching)');
   for (const play of playbooks.flatMap(({ plays }) => plays)) {
     const tasks = everyTask([play]).filter(task => isSelected(task, selection));
-    const refusal = whyNotInShards(play) ?? tasks.map(task => whyNotTaskInShards(task, catalog)).find(Boolean);
+    const refusal = shardErrorOfPlay(play) ?? tasks.map(task => shardErrorOfTask(task, catalog)).find(Boolean);
     if (refusal) throw refusal;
     const local = [play.hosts, ...tasks.flatMap(({ delegateTo, connection }) => [delegateTo, connection])].find(
       keyword => keyword && ['localhost', '127.0.0.1', 'local'].includes(String(keyword.value)),
     );
-    if (local) throw onController(local.at);
+    if (local) throw controllerTaskInShards(local.at);
   }
 };

@@ -1,5 +1,5 @@
-import { onController } from '../../engine/shard.ts';
-import type { OverseenOptions } from '../../engine/task/interceptor.ts';
+import { controllerTaskInShards } from '../../engine/shard.ts';
+import type { InterceptedOptions } from '../../engine/task/interceptor.ts';
 import { type Diagnostic, KplayError } from '../../model/errors.ts';
 import type { Address } from '../../model/session.ts';
 import { ControllerClient } from './controller-client.ts';
@@ -51,7 +51,7 @@ const runAssignment = (
   const emit: Io['emit'] = event => {
     if ((hasBegun ||= event.type === 'run-start')) channel.send({ type: 'event', event });
   };
-  const oversee = (options: OverseenOptions): OverseenOptions => {
+  const oversee = (options: InterceptedOptions): InterceptedOptions => {
     if (inventoryDigest(options.inventory) !== assignment.inventoryDigest)
       throw new KplayError('E_INVENTORY', `shard ${assignment.index} reads other hosts or groups in the inventory than the controller`, {
         hint: MISSING_FILE_HINT,
@@ -71,6 +71,6 @@ const diagnose = (diagnostics: readonly Diagnostic[]): void => {
 };
 
 const fence = (address: Address): Address => {
-  if (address.connection === 'local') throw onController();
+  if (address.connection === 'local') throw controllerTaskInShards();
   return address;
 };

@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { resolve } from 'node:path';
 import { KplayError } from '../../model/errors.ts';
 import { escapeControls } from '../../model/text/controls.ts';
-import { HEAD, keptOptions, type PlanFile, readPlan, refuseUnwritable } from '../../engine/plan/file.ts';
+import { PLAN_HEADER, storedOptions, type PlanFile, readPlan, assertPlanWritable } from '../../engine/plan/file.ts';
 import { Inputs } from '../../engine/plan/inputs.ts';
 import { isRefused, planText } from '../../app/report/plan/text.ts';
 import { EXIT } from '../../app/exit-codes.ts';
@@ -30,13 +30,13 @@ export const planPlaybooks = async (
   const config = await inputs.record(() => loadConfig(system.cwd, system.env));
   const settings = { ...(await runSettings(names, flags, config, system)), asksGuards: true };
   const { playbooks, inventory, extraVars, limit, diff, color, verbosity } = settings;
-  if (output !== undefined) refuseUnwritable(output);
+  if (output !== undefined) assertPlanWritable(output);
   return await withReports(settings, 'none', system, async io => {
     for (const message of config.warnings) io.emit({ type: 'warning', message });
     const { exitCode, plan, shown } = await makePlan({ ...settings, verbosity: 0 }, { ...how, diff, inputs }, io);
     if (!plan || !shown) return exitCode;
     const fromHere = (given: string): string => (isFile(given) ? `@${resolve(system.cwd, given.slice(1))}` : given);
-    const options = keptOptions({
+    const options = storedOptions({
       ...flags,
       inventory,
       extraVars: extraVars.filter(isFile).map(fromHere),
@@ -44,7 +44,7 @@ export const planPlaybooks = async (
     });
     const givenVars = extraVars.filter(one => !isFile(one)).length;
     const made = { madeAt: new Date().toISOString(), playbooks: [...playbooks], options, givenVars, diff, ...how };
-    const file: PlanFile = { ...HEAD, ...made, inputs: inputs.digests, ...plan };
+    const file: PlanFile = { ...PLAN_HEADER, ...made, inputs: inputs.digests, ...plan };
     const view = { color, columns: system.stdout.columns, cwd: system.cwd, showsAll: verbosity > 0 };
     io.write(asJson ? `${escapeControls(JSON.stringify(file))}\n` : planText(shown, view));
     if (output !== undefined) writePlan(output, file);

@@ -1,6 +1,6 @@
 import { extendError, KplayError } from '../../model/errors.ts';
 import type { Plain } from '../../model/module.ts';
-import { type ForeignPlaces, isForeign, type ModuleDefinition as Definition } from '../../model/catalog.ts';
+import { type ThirdPartyRegistry, isThirdParty, type ModuleDefinition as Definition } from '../../model/catalog.ts';
 import type { Source } from '../../model/source.ts';
 import { argumentMessage, WRONG_MODE } from '../../ansible/playbook/arguments/argument-message.ts';
 import type { Located, Task } from '../../ansible/playbook/types.ts';
@@ -30,7 +30,7 @@ const withoutOmitted = (value: Value, omit: Value | undefined): Value | undefine
 const defaultsFor = (
   task: Task,
   definition: Definition,
-  ...rest: readonly [Templating, Scope, Checks]
+  ...rest: readonly [Templating, Scope, ArgumentCache]
 ): readonly (readonly [string, Value])[] =>
   task.moduleDefaults.length === 0
     ? []
@@ -43,12 +43,12 @@ const defaultsOf = (
   definition: Definition,
   templar: Templating,
   scope: Scope,
-  { groups, currentName }: Checks,
+  { groups, currentName }: ArgumentCache,
 ): readonly (readonly [string, Value])[] => {
   const name = action.slice(action.lastIndexOf('.') + 1);
   const { collections = [] } = definition;
   // A module of the project may be called like one of ansible.builtin, and has neither its defaults nor its groups.
-  const isProjects = isForeign(definition) && collections.length === 0;
+  const isProjects = isThirdParty(definition) && collections.length === 0;
   const places = [...(isProjects ? [] : ['ansible.builtin']), 'ansible.legacy', ...collections];
   const names = new Set([name, action, ...places.map(of => `${of}.${name}`), ...collections.map(of => `${of}.${definition.name}`)]);
   const isNamed = (key: string): boolean => names.has(key) || (key.split('.').length > 2 && names.has(currentName(key)));
@@ -74,19 +74,19 @@ const MOST_CHECKED = 64;
 const MOST_KEY_CHARS = 4096;
 
 /** Validated arguments by task. Most hosts have the same ones, and each set is needed for prefetching and for running. */
-export class Checks {
+export class ArgumentCache {
   readonly #checked = new WeakMap<Task, Map<string, Arguments>>();
   /** The modules of a group that module_defaults names. */
   readonly groups: (name: string) => ReadonlySet<string>;
   readonly currentName: (name: string) => string;
-  constructor({ actionGroup = () => new Set(), currentName = name => name }: Pick<ForeignPlaces, 'actionGroup' | 'currentName'> = {}) {
+  constructor({ actionGroup = () => new Set(), currentName = name => name }: Pick<ThirdPartyRegistry, 'actionGroup' | 'currentName'> = {}) {
     this.groups = actionGroup;
     this.currentName = currentName;
   }
 
   of(task: Task, definition: Definition, given: Record<string, unknown>): Arguments {
     // Arguments may be values that JSON cannot tell apart.
-    if (definition.kind === 'action' || isForeign(definition)) return checked(task, definition, given);
+    if (definition.kind === 'action' || isThirdParty(definition)) return checked(task, definition, given);
     const key = JSON.stringify(given);
     // JSON makes null of NaN, too.
     if (key.length > MOST_KEY_CHARS || key.includes('null')) return checked(task, definition, given);
@@ -115,14 +115,14 @@ export const argumentsOf = (
   definition: Definition,
   templar: Templating,
   scope: Scope,
-  checks: Checks,
+  checks: ArgumentCache,
   without: readonly string[] = [],
 ): Arguments => {
   const omit = scope.lookup('omit');
   const given: Record<string, unknown> = {};
   const nameOf = (name: string): string => definition.aliases?.[name] ?? name;
   const staysValue = (name: string): boolean =>
-    isForeign(definition) || (definition.kind === 'action' && definition.values?.includes(name) === true);
+    isThirdParty(definition) || (definition.kind === 'action' && definition.values?.includes(name) === true);
   const put = (name: string, value: Value, at: Source): void => {
     const kept = withoutOmitted(value, omit);
     const canonical = name === '_raw_params' && definition.freeForm ? definition.freeForm : nameOf(name);

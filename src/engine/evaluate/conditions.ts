@@ -12,7 +12,7 @@ import { failure, isSkipped, isUnreachable, type Result } from '../result/result
 export type Condition = string | boolean;
 
 /** The first condition that does not hold; undefined when all hold. A list is AND. */
-export const unmet = (conditions: readonly Located[], scope: Scope, templar: Templating): Condition | undefined => {
+export const firstFalseCondition = (conditions: readonly Located[], scope: Scope, templar: Templating): Condition | undefined => {
   for (const { value, at } of conditions) {
     try {
       if (!templar.condition(value, scope, at)) return typeof value === 'boolean' ? value : String(value);
@@ -59,11 +59,11 @@ export const withResult = (task: Task, scope: LayeredScope, result: Result): Lay
   new ResultVariables().add(task, result).over(scope);
 
 /** changed_when and failed_when over what the module said, unless it skipped. One that cannot be evaluated fails the task. */
-export const judge = (task: Task, scope: LayeredScope, result: Result, templar: Templating): Result => {
+export const applyResultConditions = (task: Task, scope: LayeredScope, result: Result, templar: Templating): Result => {
   if (isUnreachable(result) || isSkipped(result)) return result;
   const fields: Record<string, Fields[string]> = { failed: false, ...result.fields };
   const holds = (conditions: readonly Located[]): boolean =>
-    unmet(conditions, withResult(task, scope, { ...result, fields }), templar) === undefined;
+    firstFalseCondition(conditions, withResult(task, scope, { ...result, fields }), templar) === undefined;
   let judging = 'changed_when_result';
   let refused: Result | undefined;
   try {

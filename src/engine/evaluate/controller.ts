@@ -5,7 +5,7 @@ import type { Files } from '../../ansible/playbook/options.ts';
 import { findFile } from '../../ansible/playbook/paths.ts';
 import type { Task } from '../../ansible/playbook/types.ts';
 import type { Vault } from '../../ansible/vault/vault.ts';
-import type { Contents } from '../remote/content-cache.ts';
+import type { ContentCache } from '../remote/content-cache.ts';
 import type { Templating } from './templating.ts';
 import type { Scope } from '../../ansible/value/scope.ts';
 
@@ -17,7 +17,7 @@ export interface ControllerServices {
   readonly folder: string;
   /** What modules make once for all hosts. */
   readonly madeOnce: Map<string, Promise<unknown>>;
-  readonly contents: Contents;
+  readonly contents: ContentCache;
 }
 
 /** The same error with a result as Ansible's template module has it: `msg` begins with the name of what Python raised. */

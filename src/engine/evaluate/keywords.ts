@@ -7,7 +7,7 @@ import { isTemplate } from '../../ansible/template/language/syntax.ts';
 import type { Scope } from '../../ansible/value/scope.ts';
 import { str } from '../../ansible/value/repr.ts';
 import type { Value } from '../../ansible/value/value.ts';
-import { isNotYetKnown } from '../task/interceptor.ts';
+import { isUnknownValue } from '../task/interceptor.ts';
 import type { Templating } from './templating.ts';
 import { type Keyword, truthy } from '../remote/address.ts';
 
@@ -61,7 +61,7 @@ export class Keywords {
     try {
       return this.text(name);
     } catch (error) {
-      if (error instanceof KplayError || isNotYetKnown(error)) return name.value;
+      if (error instanceof KplayError || isUnknownValue(error)) return name.value;
       throw error;
     }
   }

@@ -7,7 +7,7 @@ import { becomeKey, loginOf, type ExecutionContext, type Target } from '../remot
 import type { Measure } from '../profiling.ts';
 
 /** Where a task wants to run, before a connection is there. */
-export interface PlannedContext {
+export interface Placement {
   readonly address: Address;
   /** Over ssh, and without `become`, even to the same user. */
   readonly viaSftp: boolean;
@@ -23,7 +23,7 @@ export const plannedContext = (
   keywords: Keywords,
   hostScope: (host: string) => Scope,
   addresses: Addresses,
-): PlannedContext => {
+): Placement => {
   const { defaults } = addresses;
   const delegate = keywords.delegate();
   const where = delegate === undefined ? scope : hostScope(delegate);

@@ -12,7 +12,7 @@ import { factsIn } from './conditions.ts';
 const DESCRIPTIVE = /^(?:cmd|invocation|msg|path|dest|src|source|state|owner|group|mode|encoding|start|end|delta|stat|\w+_lines)$/;
 
 /** Learns the secrets of a result, which later tasks may pass on. Under no_log all that a playbook can read of it is one. */
-export const learnFromResult = (secrets: Secrets, host: string, task: Task, fields: Fields, isHidden: boolean): void => {
+export const registerResultSecrets = (secrets: Secrets, host: string, task: Task, fields: Fields, isHidden: boolean): void => {
   if (!isHidden) return secrets.addLikely(host, fields);
   secrets.add(`no_log of ${host}`, factsIn(fields) ?? null, 'met');
   if (task.register === undefined) return;
@@ -29,18 +29,18 @@ export const learnFromResult = (secrets: Secrets, host: string, task: Task, fiel
 };
 
 /** Under no_log all of an item is a secret, otherwise what looks like one. */
-export const learnFromItem = (secrets: Secrets, host: string, task: Task, item: Value, isHidden: boolean): void => {
+export const registerItemSecrets = (secrets: Secrets, host: string, task: Task, item: Value, isHidden: boolean): void => {
   const [name, plain] = [`item of ${host} ${placeOf(task)}`, newTextsIn(secrets, item, false)];
   if (isHidden) secrets.add(name, plain, 'guessed');
   secrets.addLikely(name, plain, 'met');
 };
 
 /** Variables as they are written. Those with templates are learned when they are read. */
-export const learnFromDefinitions = (secrets: Secrets, host: string, vars: Vars): void =>
+export const registerDefinedSecrets = (secrets: Secrets, host: string, vars: Vars): void =>
   secrets.addLikely(`variable of ${host}`, newTextsIn(secrets, vars as Value, true), 'met');
 
 /** `reader`: a host and a task, so that a resumed run gives the same name to the same secret. */
-export const learnFromVariable = (secrets: Secrets, reader: string, name: string, value: Value): void =>
+export const registerVariableSecrets = (secrets: Secrets, reader: string, name: string, value: Value): void =>
   secrets.addLikely(`variable of ${reader}`, { [name]: newTextsIn(secrets, value, false) }, 'met');
 
 export const placeOf = ({ at }: Task): string => `${at.file.slice(at.file.lastIndexOf('/') + 1)}:${at.line}`;

@@ -53,7 +53,7 @@ export class Batch {
   readonly isSelectedByTags: boolean;
   readonly label: string;
   /** A host's failure may end the play for the others. */
-  readonly hasSharedFate: boolean;
+  readonly failureStopsOthers: boolean;
   readonly lockstep: Lockstep;
   /** Tasks of includes that were compiled for prefetching. */
   readonly prefetchedIncludes = new Map<Task, Map<string, readonly Node[]>>();
@@ -84,7 +84,7 @@ export class Batch {
     this.forceHandlers = parts.forceHandlers;
     this.isSelectedByTags = parts.isSelectedByTags;
     this.label = parts.label;
-    this.hasSharedFate = parts.together || parts.maxFailPercentage !== undefined;
+    this.failureStopsOthers = parts.together || parts.maxFailPercentage !== undefined;
     this.ownHosts = parts.hosts.filter(({ name }) => parts.context.options.shard?.owns(name) !== false);
     this.lockstep = new Lockstep(this.ownHosts.map(({ name }) => name));
   }

@@ -1,7 +1,7 @@
 import { isSet } from '../../ansible/playbook/fields.ts';
 import type { Node, Task } from '../../ansible/playbook/types.ts';
 import type { Machine } from '../remote/targets.ts';
-import type { Company } from '../task/execution.ts';
+import type { ChainCandidates } from '../task/execution.ts';
 import type { HostState } from '../state/host-state.ts';
 import type { Batch } from './batch.ts';
 import type { Cursor } from './cursor.ts';
@@ -17,17 +17,18 @@ const MOST_LINKS = 200;
 const MOST_WAITING = 40_000;
 
 /** How many links may follow an act in this batch; 0: none. */
-export const linksAllowed = ({ context: { options }, hosts, hasSharedFate }: Batch): number => {
+export const linksAllowed = ({ context: { options }, hosts, failureStopsOthers }: Batch): number => {
   const isWatched =
-    options.confirm !== undefined || options.strict === true || (options.overseer ?? options.journal?.resumed) !== undefined;
-  if (hasSharedFate || isWatched || options.shard || options.anyErrorsFatal === true || (options.taskTimeoutSeconds ?? 0) > 0) return 0;
+    options.confirm !== undefined || options.strict === true || (options.interceptor ?? options.journal?.resumed) !== undefined;
+  if (failureStopsOthers || isWatched || options.shard || options.anyErrorsFatal === true || (options.taskTimeoutSeconds ?? 0) > 0)
+    return 0;
   return Math.min(options.window - 1, MOST_LINKS, Math.ceil(MOST_WAITING / hosts.length));
 };
 
 /** The tasks that may travel with this one's act; none if not even the rest of its own loop may. */
-export const companyOf = (batch: Batch, task: Task, round: Round, { handler, remaining }: Cursor): Company => {
+export const chainCandidatesOf = (batch: Batch, task: Task, round: Round, { handler, remaining }: Cursor): ChainCandidates => {
   if (!isPlain(batch, task) || !batch.permits.isIdle) return 'none';
-  const apart = round.shared('apart', () => new Apart(batch, task, round)).verdict();
+  const apart = round.shared('apart', () => new DistinctMachines(batch, task, round)).verdict();
   if (apart !== 'apart') return apart;
   // Other hosts may have other handlers in between, and behind the end of a list an include or a rescue of their own.
   const rest = handler || remaining === undefined ? [] : remaining.nodes.slice(remaining.from);
@@ -68,7 +69,7 @@ const isHandler = ({ handlers }: Batch, written: unknown): boolean =>
   handlers.flat().some(({ name, listen }) => name?.value === written || listen.includes(written));
 
 /** Whether the hosts of a round are as many machines, none of them the one whose files playbooks read. That is known once all are connected. */
-class Apart {
+class DistinctMachines {
   readonly #unknown: HostState[];
   readonly #machines = new Set<Machine>();
   readonly #machineOf: (host: HostState) => Machine | undefined;

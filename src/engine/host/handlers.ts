@@ -24,7 +24,7 @@ export const notify = (batch: Batch, host: HostState, task: Task, info: TaskInfo
 };
 
 /** Finds the handlers that a flush is to run. */
-export const answer = (batch: Batch, host: HostState): void => {
+export const resolveNotifications = (batch: Batch, host: HostState): void => {
   for (const name of host.notifications) for (const handler of handlersFor(batch, host, name)) host.notified.add(handler);
   host.notifications.clear();
 };

@@ -6,9 +6,9 @@ import { HostEnded, HostFailed } from './control-flow.ts';
 import type { HostState } from '../state/host-state.ts';
 import { include, prefetchInclude } from './include.ts';
 import type { Position, Round } from './lockstep.ts';
-import { requireTaskFitForShards } from './shard-barrier.ts';
+import { assertTaskSupportsShards } from './shard-barrier.ts';
 import { runMeta } from './meta.ts';
-import { answer, notify } from './handlers.ts';
+import { resolveNotifications, notify } from './handlers.ts';
 import { PendingHandlers } from './pending-handlers.ts';
 import { failure, type Result, isChanged, isFailed, outcomeOf, statusOf } from '../result/result.ts';
 import {
@@ -22,26 +22,26 @@ import {
   upcoming,
   type HostRun,
 } from './cursor.ts';
-import type { Company, TaskRun } from '../task/execution.ts';
+import type { ChainCandidates, TaskRun } from '../task/execution.ts';
 import { Chain } from '../remote/chain.ts';
-import { companyOf, linksAllowed } from './chaining.ts';
+import { chainCandidatesOf, linksAllowed } from './chaining.ts';
 import { syncDisks } from '../remote/disk-sync.ts';
 import { GATHERED, gathered, storeResult } from '../state/store-result.ts';
-import { type Stumble, Trail } from './resume-tracker.ts';
+import { type FailurePoint, ResumeTracker } from './resume-tracker.ts';
 
 /** Takes one host through one batch of a play, in step with the others. */
 export class HostRunner implements HostRun {
   readonly batch: Batch;
   readonly host: HostState;
   readonly pending: PendingHandlers | undefined;
-  readonly #trail: Trail;
+  readonly #resumeTracker: ResumeTracker;
   readonly #chain: Chain | undefined;
   constructor(batch: Batch, host: HostState) {
     this.batch = batch;
     this.host = host;
     const { journal } = batch.context.options;
     this.pending = journal && new PendingHandlers(batch, host, journal);
-    this.#trail = new Trail(journal, host);
+    this.#resumeTracker = new ResumeTracker(journal, host);
     const links = linksAllowed(batch);
     this.#chain = links > 0 ? new Chain(links) : undefined;
   }
@@ -61,7 +61,7 @@ export class HostRunner implements HostRun {
       if (!(error instanceof HostFailed || error instanceof HostEnded)) throw error;
       host.failed ||= error instanceof HostFailed;
       if (host.failed) batch.fail(host, undefined, { fields: { failed: true }, changes: [], message: error.message });
-      if (error instanceof HostFailed) this.#trail.end(error.setback);
+      if (error instanceof HostFailed) this.#resumeTracker.end(error.setback);
       batch.broken ||= error instanceof HostFailed && error.fatal;
       host.leave();
     } finally {
@@ -78,7 +78,7 @@ export class HostRunner implements HostRun {
       await this.nodes(nodes, cursor);
     } catch (error) {
       if (!(error instanceof HostFailed && this.batch.forceHandlers)) throw error;
-      error.setback ??= this.#trail.stumble().setback;
+      error.setback ??= this.#resumeTracker.failurePoint().setback;
       await this.flush([index, 1]);
       throw error;
     }
@@ -128,8 +128,8 @@ export class HostRunner implements HostRun {
   async #block(block: Block, cursor: Cursor): Promise<void> {
     const always: Remaining = { nodes: block.always, from: 0, ...followedBy(cursor.remaining) };
     let failure: HostFailed | undefined;
-    let stumble: Stumble | undefined;
-    const began = this.#trail.steps;
+    let failurePoint: FailurePoint | undefined;
+    const began = this.#resumeTracker.steps;
     let { clearings } = this.host;
     const part = async (nodes: readonly Node[], number: number, rescued: boolean, remaining: Remaining | undefined): Promise<void> => {
       try {
@@ -137,7 +137,7 @@ export class HostRunner implements HostRun {
       } catch (error) {
         if (!(error instanceof HostFailed)) throw error;
         failure = error;
-        stumble ??= this.#trail.stumble(error.setback);
+        failurePoint ??= this.#resumeTracker.failurePoint(error.setback);
         ({ clearings } = this.host);
         // Lists of the play's hosts leave it out from here on, in an `always` already.
         if (!rescued) this.host.leave();
@@ -147,7 +147,7 @@ export class HostRunner implements HostRun {
     if (failure && block.rescue.length > 0) {
       failure = undefined;
       await part(block.rescue, 1, cursor.rescued, always);
-      if (!failure) stumble = undefined;
+      if (!failure) failurePoint = undefined;
     }
     try {
       await part(block.always, 2, cursor.rescued, cursor.remaining);
@@ -157,14 +157,15 @@ export class HostRunner implements HostRun {
       throw ended;
     }
     // After `meta: clear_host_errors` in `always` the host goes on behind the block.
-    if (failure && this.host.clearings === clearings) throw Object.assign(failure, { setback: this.#trail.behindBlock(stumble!, began) });
+    if (failure && this.host.clearings === clearings)
+      throw Object.assign(failure, { setback: this.#resumeTracker.afterBlock(failurePoint!, began) });
     if (block.guard && block.guard !== cursor.guard) await this.#leave(block.guard);
   }
 
   /** Handlers that this host was notified of, in the order they are defined; one pass. */
   async flush(path: Position, isLast = false): Promise<void> {
     const { batch, host } = this;
-    answer(batch, host);
+    resolveNotifications(batch, host);
     this.pending?.beginFlush(isLast);
     // A service that a handler restarts may write to disk what it has read from new files: those must not be lost in a crash when that is not.
     if (host.notified.size > 0) await syncDisks(batch.context, host.name);
@@ -185,7 +186,7 @@ export class HostRunner implements HostRun {
     if (role && !task.implicit && !cursor.handler && !role.allowDuplicates && host.hasDoneRole(role.key)) return;
     const next = await this.together(cursor.path, round => {
       const take = (): Promise<Next | undefined> => this.#turn(task, round, cursor);
-      return batch.context.options.overseer?.turn({ batch, host, task, round, cursor }, take) ?? take();
+      return batch.context.options.interceptor?.turn({ batch, host, task, round, cursor }, take) ?? take();
     });
     await next?.();
   }
@@ -200,7 +201,7 @@ export class HostRunner implements HostRun {
       if (batch.failsWithOthers(host)) throw new HostFailed('another host failed under any_errors_fatal');
     };
     const round = await batch.arrive(host.name, position);
-    this.#trail.beginTask();
+    this.#resumeTracker.beginTask();
     let taken: T;
     try {
       if (batch.stops(host)) throw new HostEnded('another host of the batch failed');
@@ -218,7 +219,7 @@ export class HostRunner implements HostRun {
   /** One task; returns what it leads to: included tasks, handlers. */
   async #turn(task: Task, round: Round, cursor: Cursor): Promise<Next | undefined> {
     const { batch, host } = this;
-    requireTaskFitForShards(batch, task, round, cursor.handler);
+    assertTaskSupportsShards(batch, task, round, cursor.handler);
     if (task.action === 'meta') return runMeta(this, task, round, cursor);
     if (!(await round.shared('confirmed', () => batch.confirms(task, host, cursor.handler)))) return undefined;
     const info = round.shared('info', () => batch.start(task, round, host, cursor.handler));
@@ -235,7 +236,7 @@ export class HostRunner implements HostRun {
     const work = async (): Promise<Result> => {
       batch.context.options.emit({ type: 'host-start', task: info, host: host.name });
       const includedTasks: TaskRun['includedTasks'] = (...include) => tasksOf(prefetchInclude(batch, ...include));
-      const company = (): Company => companyOf(batch, task, round, cursor);
+      const chainCandidates = (): ChainCandidates => chainCandidatesOf(batch, task, round, cursor);
       const taskRun = {
         host,
         task,
@@ -244,9 +245,9 @@ export class HostRunner implements HostRun {
         upcoming: () => upcoming(cursor.remaining),
         includedTasks,
         chain: this.#chain,
-        company,
+        chainCandidates,
       };
-      return runDebugged(batch, taskRun, each => batch.context.options.overseer?.run(batch.runner, each) ?? batch.runner.run(each));
+      return runDebugged(batch, taskRun, each => batch.context.options.interceptor?.run(batch.runner, each) ?? batch.runner.run(each));
     };
     const forAll = batch.play.strategy === 'linear' && batch.runner.keywords(host, task).flag('runOnce');
     const once = forAll || (batch.play.strategy === 'linear' && batch.runner.bypassesHostLoop(task));

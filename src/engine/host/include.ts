@@ -12,11 +12,11 @@ import { withTaint, type Scope } from '../../ansible/value/scope.ts';
 import type { Value } from '../../ansible/value/value.ts';
 import { TaintedVars } from '../../ansible/vars/precedence.ts';
 import type { Batch } from './batch.ts';
-import { unmet } from '../evaluate/conditions.ts';
-import { learnFromItem } from '../evaluate/register-secrets.ts';
+import { firstFalseCondition } from '../evaluate/conditions.ts';
+import { registerItemSecrets } from '../evaluate/register-secrets.ts';
 import { HIDDEN_INCLUDED_ITEM, HIDDEN_ITEM, itemVars, labelOf, withNames } from '../evaluate/loop.ts';
 import type { Round } from './lockstep.ts';
-import { combine, failure, named, NOTHING_SAID, outcomeOf, type Result, skipped, statusOf } from '../result/result.ts';
+import { combine, failure, withItemVars, DEFAULT_KEYWORDS, outcomeOf, type Result, skipped, statusOf } from '../result/result.ts';
 import { followedBy, type Cursor, type HostRun, type Next } from './cursor.ts';
 import { storeResult } from '../state/store-result.ts';
 import type { Templating } from '../evaluate/templating.ts';
@@ -134,19 +134,19 @@ const ask = ({ batch, host }: HostRun, task: Task, info: TaskInfo): { readonly a
     for (const index of items.keys()) {
       const vars: RawVars = loop ? itemVars(loop, items as readonly Value[], index) : new Map();
       const inner = scope.withTopLayer(vars, () => tainted);
-      const condition = unmet(task.when, inner, context.templating);
+      const condition = firstFalseCondition(task.when, inner, context.templating);
       const noLog = runner.keywords(host, task, inner).flag('noLog', context.options.noLog);
-      const about = { ...NOTHING_SAID, noLog };
-      if (loop) learnFromItem(context.options.secrets, host.name, task, items[index]!, noLog);
+      const about = { ...DEFAULT_KEYWORDS, noLog };
+      if (loop) registerItemSecrets(context.options.secrets, host.name, task, items[index]!, noLog);
       const label = loop && labelOf(loop, items[index]!, inner, context.templating);
       if (condition === undefined) {
         const item = noLog && label !== undefined ? HIDDEN_INCLUDED_ITEM : label;
         const one = oneOf(task, inner, untouched(vars, tainted), batch);
         asked.push({ ...one, ...(item !== undefined && { item }) });
-        results.push(named({ fields: { ...(!loop && { changed: false }), ...returned(task, one) }, changes: [], about }, vars));
+        results.push(withItemVars({ fields: { ...(!loop && { changed: false }), ...returned(task, one) }, changes: [], about }, vars));
         continue;
       }
-      const result = named({ ...skipped(condition), about }, vars);
+      const result = withItemVars({ ...skipped(condition), about }, vars);
       results.push(result);
       if (label !== undefined)
         context.options.emit({ type: 'item', outcome: outcomeOf(info, host.name, result, 'skipped'), item: noLog ? HIDDEN_ITEM : label });
@@ -157,7 +157,11 @@ const ask = ({ batch, host }: HostRun, task: Task, info: TaskInfo): { readonly a
     // A file that is not there fails the host in any case.
     if (result.code === 'E_FILE') return { asked: [], result };
     const keywords = runner.keywords(host, task);
-    const about = { ...NOTHING_SAID, ignoreErrors: keywords.flag('ignoreErrors'), noLog: keywords.flag('noLog', context.options.noLog) };
+    const about = {
+      ...DEFAULT_KEYWORDS,
+      ignoreErrors: keywords.flag('ignoreErrors'),
+      noLog: keywords.flag('noLog', context.options.noLog),
+    };
     return { asked: [], result: { ...result, about } };
   }
 };

@@ -1,6 +1,6 @@
 import { KplayError } from '../../model/errors.ts';
 import type { Task } from '../../ansible/playbook/types.ts';
-import { unmet } from '../evaluate/conditions.ts';
+import { firstFalseCondition } from '../evaluate/conditions.ts';
 import { HostEnded, PlayEnded } from './control-flow.ts';
 import type { Round } from './lockstep.ts';
 import type { Cursor, HostRun, Next } from './cursor.ts';
@@ -12,7 +12,7 @@ export const runMeta = async (hostRun: HostRun, task: Task, round: Round, cursor
   const { runner } = batch;
   const verb = String(task.args.get('_raw_params')?.value ?? '').trim();
   const isUnmet = (): boolean =>
-    !task.implicit && unmet(task.when, runner.variables.scope(host, task), batch.context.templating) !== undefined;
+    !task.implicit && firstFalseCondition(task.when, runner.variables.scope(host, task), batch.context.templating) !== undefined;
   // What concerns all hosts, the first one decides.
   const skipped = OF_A_HOST.includes(verb) ? isUnmet() : round.shared('skipped', isUnmet);
   if (!task.implicit) tell(hostRun, task, cursor, round, verb, skipped);

@@ -3,13 +3,13 @@ import type { Journal } from '../journal/journal.ts';
 import type { HostState } from '../state/host-state.ts';
 
 /** A failure within a block, and how many changes the host had made by then. */
-export interface Stumble {
+export interface FailurePoint {
   readonly setback: FailureSpan;
   readonly changes: number;
 }
 
 /** Counts the steps of one host, to tell the journal where a resumed run is to go on when the host fails. */
-export class Trail {
+export class ResumeTracker {
   readonly #journal: Journal | undefined;
   readonly #host: HostState;
   #taskBegan: number;
@@ -26,14 +26,14 @@ export class Trail {
     this.#taskBegan = this.steps;
   }
   /** At the task that the host has come to, unless an inner block knows better. */
-  stumble(inner?: FailureSpan): Stumble {
+  failurePoint(inner?: FailureSpan): FailurePoint {
     return { setback: inner ?? { from: this.#taskBegan, to: this.steps }, changes: this.#host.counts.changed };
   }
   /** A rescue or an `always` that has changed something may have undone all of its block. */
-  behindBlock({ setback, changes }: Stumble, blockBegan: number): FailureSpan {
+  afterBlock({ setback, changes }: FailurePoint, blockBegan: number): FailureSpan {
     return this.#host.counts.changed > changes ? { ...setback, undone: blockBegan } : setback;
   }
-  end(setback = this.stumble().setback): void {
+  end(setback = this.failurePoint().setback): void {
     this.#journal?.recordFailure(this.#host.name, setback);
   }
 }

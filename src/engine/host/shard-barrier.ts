@@ -2,12 +2,12 @@ import { setImmediate } from 'node:timers/promises';
 import { isSet } from '../../ansible/playbook/fields.ts';
 import type { Task } from '../../ansible/playbook/types.ts';
 import { moduleOf } from '../../ansible/playbook/module-choice.ts';
-import { needsOneProcess, onController, type Shard, whyNotTaskInShards } from '../shard.ts';
+import { unsupportedInShards, controllerTaskInShards, type Shard, shardErrorOfTask } from '../shard.ts';
 import type { Result } from '../result/result.ts';
 import type { Batch } from './batch.ts';
 import { PlayEnded } from './control-flow.ts';
 import { comparePositions, type Front, Round } from './lockstep.ts';
-import { News, type Told } from './shard-state.ts';
+import { ShardStateSync, type ShardUpdate } from './shard-state.ts';
 
 /** Before a task: where the shard's foremost hosts wait; nowhere if all have left the batch. */
 interface Before {
@@ -24,23 +24,23 @@ interface After {
 }
 
 /** Keeps a shard's hosts in step with those of all others: shards meet before each task, to see whose turn it is, and after it. */
-export class Meetings {
+export class ShardBarrier {
   readonly #batch: Batch;
   readonly #shard: Shard;
-  readonly #news: News;
+  readonly #state: ShardStateSync;
   readonly #order: ReadonlyMap<string, number>;
 
   /** Throws E_USAGE for a localhost that no inventory names, and so no shard has. */
   constructor(batch: Batch, shard: Shard) {
-    if (batch.hosts.some(({ name }) => batch.context.options.inventory.host(name)?.implicit)) throw onController(batch.play.at);
+    if (batch.hosts.some(({ name }) => batch.context.options.inventory.host(name)?.implicit)) throw controllerTaskInShards(batch.play.at);
     this.#batch = batch;
     this.#shard = shard;
-    this.#news = new News(batch, shard);
+    this.#state = new ShardStateSync(batch, shard);
     this.#order = new Map(batch.hosts.map(({ name }, index) => [name, index]));
   }
 
   /** Until all hosts of all shards have left the batch. An error of the run ends it at once; the others learn of that from the shard's end. */
-  async hold(): Promise<void> {
+  async run(): Promise<void> {
     const { lockstep } = this.#batch;
     try {
       while (await this.#takeTask());
@@ -58,7 +58,7 @@ export class Meetings {
     if (lockstep.ended && !(lockstep.ended instanceof PlayEnded)) return false;
     const front = lockstep.front();
     if (front === undefined && !lockstep.isEmpty) return true;
-    const fronts = (await this.#meet<Before>({ front })).flatMap(said => said.front ?? []);
+    const fronts = (await this.#meet<Before>({ front })).flatMap(message => message.front ?? []);
     const [first] = fronts.map(({ position }) => position).toSorted(comparePositions);
     if (first === undefined) return false;
     const hosts = fronts.filter(({ position }) => comparePositions(position, first) === 0).flatMap(there => there.hosts);
@@ -66,11 +66,11 @@ export class Meetings {
     const own = lockstep.ended ? 0 : hosts.filter(host => this.#shard.owns(host)).length;
     const round = new SharedRound(hosts, own, this.#shard.owns(hosts[0]!));
     lockstep.resume(round);
-    await this.#seeOut(round);
+    await this.#finishRound(round);
     return true;
   }
 
-  async #seeOut(round: SharedRound): Promise<void> {
+  async #finishRound(round: SharedRound): Promise<void> {
     const meet = async (waits: boolean): Promise<readonly After[]> => {
       const { result, failed, isFatal, included } = round;
       return await this.#meet<After>({ waits, once: result && asJson(result), failed: [...failed], isFatal, included: [...included] });
@@ -94,9 +94,9 @@ export class Meetings {
     }
   }
 
-  async #meet<Said extends object>(said: Said): Promise<readonly Said[]> {
-    const all = await this.#shard.meet<Said & { readonly news: Told }>({ ...said, news: this.#news.tell() });
-    for (const { news } of all.toSpliced(this.#shard.index, 1)) this.#news.hear(news);
+  async #meet<Message extends object>(message: Message): Promise<readonly Message[]> {
+    const all = await this.#shard.meet<Message & { readonly state: ShardUpdate }>({ ...message, state: this.#state.collect() });
+    for (const { state } of all.toSpliced(this.#shard.index, 1)) this.#state.apply(state);
     return all;
   }
 }
@@ -128,7 +128,7 @@ class SharedRound extends Round {
     this.asked.resolve();
     return (await this.#answer.promise)();
   }
-  answer(result: Result | undefined, error: Error = needsOneProcess('run_once for some hosts only')): void {
+  answer(result: Result | undefined, error: Error = unsupportedInShards('run_once for some hosts only')): void {
     this.#answer.resolve(() => {
       if (result === undefined) throw error;
       return result;
@@ -140,18 +140,18 @@ class SharedRound extends Round {
 }
 
 /** Throws E_USAGE for a task that an include has brought, or that only some hosts take, and that shards cannot do. */
-export const requireTaskFitForShards = (batch: Batch, task: Task, round: Round, isHandler: boolean): void => {
+export const assertTaskSupportsShards = (batch: Batch, task: Task, round: Round, isHandler: boolean): void => {
   const { shard, catalog } = batch.context.options;
   if (shard === undefined || task.implicit) return;
   const refusal = round.shared('unfit', () => {
-    if (!isSet(task.runOnce)) return whyNotTaskInShards(task, catalog);
+    if (!isSet(task.runOnce)) return shardErrorOfTask(task, catalog);
     // Each shard has only those that its own hosts have included, so they do not meet at one.
-    if (isHandler && !batch.play.handlers.flat().includes(task)) return needsOneProcess('run_once of an included handler', task.at);
+    if (isHandler && !batch.play.handlers.flat().includes(task)) return unsupportedInShards('run_once of an included handler', task.at);
     const module = moduleOf(task, catalog);
     const stores = task.register !== undefined || (module?.kind === 'action' && module.facts !== undefined);
     const there = new Set(round.hosts);
     const isMissed = stores && batch.hosts.some(({ name, out }) => !out && !there.has(name));
-    return isMissed ? needsOneProcess('run_once with a result for hosts that are elsewhere', task.at) : whyNotTaskInShards(task, catalog);
+    return isMissed ? unsupportedInShards('run_once with a result for hosts that are elsewhere', task.at) : shardErrorOfTask(task, catalog);
   });
   if (refusal) throw refusal;
 };

@@ -1,4 +1,4 @@
-import type { Deviation, Plan, PlannedTask, Proof, Prospect } from '../../model/plan.ts';
+import type { Deviation, Plan, PlannedTask, Fingerprint, Prediction } from '../../model/plan.ts';
 
 /** Where a plan that was made just now is not the one from before: the first place for each host, as the later ones may only follow from it. */
 export const deviationsOf = (planned: Plan, now: Plan): readonly Deviation[] => {
@@ -22,17 +22,17 @@ export const deviationsOf = (planned: Plan, now: Plan): readonly Deviation[] => 
 };
 
 const byId = ({ tasks }: Plan): ReadonlyMap<string, PlannedTask> => new Map(tasks.map(task => [task.id, task]));
-export const byHost = (task: PlannedTask | undefined): ReadonlyMap<string, Prospect> =>
-  new Map(task?.prospects.flatMap(prospect => prospect.hosts.map(host => [host, prospect] as const)));
-export const proofsOf = (prospect: Prospect | undefined, host: string): readonly Proof[] =>
-  prospect?.proofs && Object.hasOwn(prospect.proofs, host) ? prospect.proofs[host]! : [];
+export const byHost = (task: PlannedTask | undefined): ReadonlyMap<string, Prediction> =>
+  new Map(task?.prospects.flatMap(prediction => prediction.hosts.map(host => [host, prediction] as const)));
+export const proofsOf = (prediction: Prediction | undefined, host: string): readonly Fingerprint[] =>
+  prediction?.proofs && Object.hasOwn(prediction.proofs, host) ? prediction.proofs[host]! : [];
 
-const difference = (host: string, planned: Prospect | undefined, found: Prospect | undefined): Deviation['of'] | undefined => {
+const difference = (host: string, planned: Prediction | undefined, found: Prediction | undefined): Deviation['of'] | undefined => {
   if (!planned || !found) return 'hosts';
   return planned.state === found.state ? differenceOf(proofsOf(planned, host), proofsOf(found, host)) : 'state';
 };
 /** What an edit wants follows from what is there, so that is asked first. */
-export const differenceOf = (planned: readonly Proof[], found: readonly Proof[]): Deviation['of'] | undefined => {
+export const differenceOf = (planned: readonly Fingerprint[], found: readonly Fingerprint[]): Deviation['of'] | undefined => {
   const differs = (part: number): boolean => planned.some((proof, index) => proof[part] !== found[index]?.[part]);
   if (planned.length !== found.length || differs(0)) return 'state';
   return differs(2) ? 'there' : differs(1) ? 'wanted' : undefined;

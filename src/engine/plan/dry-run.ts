@@ -20,17 +20,17 @@ export interface Execution {
   readonly isTainted: boolean;
 }
 /** `seen` is undefined, too, where the probe has failed. */
-export interface Sight extends Probe {
+export interface ProbeResult extends Probe {
   readonly seen?: unknown;
 }
 
 /** What an execution has found in check mode. */
-export interface Look {
+export interface DryRun {
   result: Result;
   changes: Changes;
-  sights: readonly Sight[];
+  probeResults: readonly ProbeResult[];
   /** The same before they were amended. */
-  there?: readonly Sight[];
+  there?: readonly ProbeResult[];
   /** Files of the controller that it has read. */
   readonly sources: string[];
   where?: ExecutionContext | undefined;
@@ -40,93 +40,93 @@ export interface Look {
   strictly?: () => void;
 }
 /** Puts what earlier tasks will have left in the place of what is there now. */
-export type Amend = (sights: readonly Sight[], where: ExecutionContext) => readonly Sight[];
+export type Amend = (probeResults: readonly ProbeResult[], where: ExecutionContext) => readonly ProbeResult[];
 
 /** Runs an execution in check mode, whatever its `check_mode` says. Known errors become its result. */
-export const lookAt = async (execution: Execution, diff: boolean, amend?: Amend): Promise<Look> => {
+export const dryRun = async (execution: Execution, diff: boolean, amend?: Amend): Promise<DryRun> => {
   const { taskRun, scope, module, args, isTainted } = execution;
-  const look: Look = { result: NO_RESULT, changes: [], sights: [], sources: [] };
-  const runner = new Looking(execution.runner, { check: true, diff }, look);
+  const trial: DryRun = { result: NO_RESULT, changes: [], probeResults: [], sources: [] };
+  const runner = new Looking(execution.runner, { check: true, diff }, trial);
   // For `async` a folder is made on the host, even in check mode.
   const { async: _async, ...task } = taskRun.task;
   const atOnce = taskRun.task.async ? { ...taskRun, task } : taskRun;
-  look.result = await execute(runner, atOnce, scope, watched(module, look, amend), args, isTainted).catch(failure);
-  if (module.kind === 'module' || module.kind === 'action') return look;
-  const { changes, fields } = look.result;
-  look.changes = changes.length === 0 && fields['changed'] === true ? [{ key: 'changed', before: null, after: true }] : changes;
-  return look;
+  trial.result = await execute(runner, atOnce, scope, watched(module, trial, amend), args, isTainted).catch(failure);
+  if (module.kind === 'module' || module.kind === 'action') return trial;
+  const { changes, fields } = trial.result;
+  trial.changes = changes.length === 0 && fields['changed'] === true ? [{ key: 'changed', before: null, after: true }] : changes;
+  return trial;
 };
 const NO_RESULT: Result = { fields: {}, changes: [] };
 
 /** Makes a look fail where the act would. */
-export const failStrictly = ({ module }: Execution, look: Look): void => {
+export const failStrictly = ({ module }: Execution, trial: DryRun): void => {
   try {
-    if (writesFiles(module)) look.strictly?.();
+    if (writesFiles(module)) trial.strictly?.();
   } catch (error) {
-    Object.assign(look, { result: failure(error), changes: [] });
+    Object.assign(trial, { result: failure(error), changes: [] });
   }
 };
 
 class Looking extends TaskRunner {
   readonly #mode: Mode;
-  readonly #look: Look;
-  constructor({ context, variables, permits, pacing }: TaskRunner, mode: Mode, look: Look) {
+  readonly #trial: DryRun;
+  constructor({ context, variables, permits, pacing }: TaskRunner, mode: Mode, trial: DryRun) {
     super(context, variables, permits, pacing);
     this.#mode = mode;
-    this.#look = look;
+    this.#trial = trial;
   }
   override mode(): Mode {
     return this.#mode;
   }
   override async where(...of: Parameters<TaskRunner['where']>): Promise<ExecutionContext> {
-    return (this.#look.where = await super.where(...of));
+    return (this.#trial.where = await super.where(...of));
   }
 }
 
-const watched = (module: ModuleDefinition, look: Look, amend: Amend | undefined): ModuleDefinition => {
-  if (module.kind === 'module') return watchedModule(module, look, amend);
+const watched = (module: ModuleDefinition, trial: DryRun, amend: Amend | undefined): ModuleDefinition => {
+  if (module.kind === 'module') return watchedModule(module, trial, amend);
   if (module.kind !== 'action') return module;
   return {
     ...module,
     run: (args: Arguments, context: ActionContext) =>
       module.run(args, {
         ...context,
-        find: noting(context.find, look),
+        find: noting(context.find, trial),
         observe: probes => {
-          look.sights = [...look.sights, ...probesIn(probes as ProbeTree)];
+          trial.probeResults = [...trial.probeResults, ...probesIn(probes as ProbeTree)];
           return context.observe(probes);
         },
       }),
   };
 };
 
-const watchedModule = (module: AnyModule, look: Look, amend: Amend | undefined): AnyModule => {
+const watchedModule = (module: AnyModule, trial: DryRun, amend: Amend | undefined): AnyModule => {
   let probes: ProbeTree;
   return {
     ...module,
-    prepare: (args, controller) => module.prepare(args, { ...controller, find: noting(controller.find, look) }),
+    prepare: (args, controller) => module.prepare(args, { ...controller, find: noting(controller.find, trial) }),
     observe(ready, mode) {
       const asked = module.observe(ready, mode);
-      look.sights = probesIn((probes = asked));
+      trial.probeResults = probesIn((probes = asked));
       return asked;
     },
     analyze(ready, there, mode) {
-      const sights = (look.there = sightsIn(probes, there));
-      look.sights = amend?.(sights, look.where!) ?? sights;
-      const seen = look.sights === sights ? there : shaped(probes, look.sights.values());
+      const probeResults = (trial.there = probeResultsIn(probes, there));
+      trial.probeResults = amend?.(probeResults, trial.where!) ?? probeResults;
+      const seen = trial.probeResults === probeResults ? there : shaped(probes, trial.probeResults.values());
       const plan = module.analyze(ready, seen, mode);
-      look.changes = changesOf(plan);
-      if (look.changes.length === 0) return plan;
+      trial.changes = changesOf(plan);
+      if (trial.changes.length === 0) return plan;
       const isEdit = 'after' in plan && Buffer.isBuffer(plan.after) && (module.predict?.(ready, seen, plan) ?? []).length > 0;
-      look.leaves = isEdit ? (plan.after as Buffer) : undefined;
-      look.strictly = () => void module.analyze(ready, seen, { ...mode, check: false });
+      trial.leaves = isEdit ? (plan.after as Buffer) : undefined;
+      trial.strictly = () => void module.analyze(ready, seen, { ...mode, check: false });
       return plan;
     },
   };
 };
 
 const noting =
-  <Of extends unknown[]>(find: (...of: Of) => string, { sources }: Look) =>
+  <Of extends unknown[]>(find: (...of: Of) => string, { sources }: DryRun) =>
   (...of: Of): string => {
     const path = find(...of);
     sources.push(path);
@@ -134,9 +134,10 @@ const noting =
   };
 
 /** Each probe with what it has seen; `seen` has the shape of `probes`. */
-export const sightsIn = (probes: ProbeTree, seen: unknown): readonly Sight[] => {
+export const probeResultsIn = (probes: ProbeTree, seen: unknown): readonly ProbeResult[] => {
   if (probes === undefined) return [];
   if (isProbe(probes)) return [{ kind: probes.kind, subject: probes.subject, seen }];
-  return Object.entries(probes).flatMap(([name, branch]) => sightsIn(branch, (seen as Record<string, unknown>)[name]));
+  return Object.entries(probes).flatMap(([name, branch]) => probeResultsIn(branch, (seen as Record<string, unknown>)[name]));
 };
-const shaped = (probes: ProbeTree, sights: Iterator<Sight, undefined>): unknown => mapProbes(probes, () => sights.next().value?.seen);
+const shaped = (probes: ProbeTree, probeResults: Iterator<ProbeResult, undefined>): unknown =>
+  mapProbes(probes, () => probeResults.next().value?.seen);

@@ -3,7 +3,7 @@ import type { Arguments } from '../evaluate/arguments.ts';
 import type { ModuleDefinition } from '../../model/catalog.ts';
 import type { Located, Task } from '../../ansible/playbook/types.ts';
 import { type Stat, stat } from '../../hosts/probes/stat.ts';
-import type { Look, Sight } from './dry-run.ts';
+import type { DryRun, ProbeResult } from './dry-run.ts';
 
 /** What tasks read and write, as paths. What is not known here reads and writes `/`: all of its machine. */
 
@@ -31,7 +31,7 @@ const OTHER_PATHS: Readonly<Record<string, (args: Arguments) => readonly unknown
   sysctl: args => ['/proc/sys', args['sysctl_file']],
   user: ({ name, home }) => [...ACCOUNTS, '/home', '/var/mail', name === 'root' && '/root', home],
 };
-const ONLY_LOOKS = /^(find|getent|ping|setup|slurp|stat|wait_for|\w+_facts|\w+_info)$/;
+const READ_ONLY = /^(find|getent|ping|setup|slurp|stat|wait_for|\w+_facts|\w+_info)$/;
 
 /** What probes read that have no path for a subject, by the name of their kind. */
 const KINDS: readonly (readonly [RegExp, readonly string[]])[] = [
@@ -55,10 +55,10 @@ export const literal = (conditions: readonly Located[] | undefined): boolean | u
   return typeof value === 'boolean' ? value : undefined;
 };
 /** A command with `changed_when: false` is taken at its word. */
-export const onlyLooks = (module: ModuleDefinition, task: Task, args?: Arguments): boolean => {
+export const isReadOnly = (module: ModuleDefinition, task: Task, args?: Arguments): boolean => {
   if (module.kind === 'action') return !['fetch', 'age'].includes(module.name);
   if (module.name === 'uri' && args && args['dest'] === undefined && /^(GET|HEAD)$/i.test(String(args['method']))) return true;
-  return ONLY_LOOKS.test(module.name) || (isCommand(module) && literal(task.changedWhen) === false);
+  return READ_ONLY.test(module.name) || (isCommand(module) && literal(task.changedWhen) === false);
 };
 export const isCommand = (module: ModuleDefinition): boolean =>
   module.kind === 'module' && module.checkMode === 'skip' && module.reach === 'world';
@@ -66,7 +66,7 @@ export const isCommand = (module: ModuleDefinition): boolean =>
 const plain = (subject: string): string => posix.normalize(subject.replaceAll('\0', '')).replace(/(?<=.)\/$/, '');
 /** Where a relative path or one with `~` or `$` leads is known on the host alone. */
 const absolute = (subject: string): string => (/^\/[^$]*$/.test(plain(subject)) ? plain(subject) : EVERYTHING);
-export const statOf = ({ kind, seen }: Sight): Stat | undefined => (kind === stat ? (seen as Stat | undefined) : undefined);
+export const statOf = ({ kind, seen }: ProbeResult): Stat | undefined => (kind === stat ? (seen as Stat | undefined) : undefined);
 export const pathsOf = ({ path, realPath = path }: Stat): readonly string[] => [...new Set([absolute(path), absolute(realPath)])];
 
 /** The path that a module is about, as the task has it. */
@@ -75,18 +75,22 @@ export const destinationOf = ({ dest, path = dest }: Arguments, { name }: Module
   return typeof named === 'string' ? plain(named) : undefined;
 };
 /** What was seen at that path, and below it. */
-export const destinationsIn = (sights: readonly Sight[], destination: string | undefined): readonly Stat[] =>
-  sights.flatMap(sight => (destination !== undefined && `${plain(sight.subject)}/`.startsWith(`${destination}/`) && statOf(sight)) || []);
+export const destinationsIn = (probeResults: readonly ProbeResult[], destination: string | undefined): readonly Stat[] =>
+  probeResults.flatMap(
+    probeResult =>
+      (destination !== undefined && `${plain(probeResult.subject)}/`.startsWith(`${destination}/`) && statOf(probeResult)) || [],
+  );
 
-export const readsOf = (module: ModuleDefinition, args: Arguments, { sights, result }: Look): readonly Read[] => {
+export const readsOf = (module: ModuleDefinition, args: Arguments, { probeResults, result }: DryRun): readonly Read[] => {
   if (module.kind !== 'module' && module.kind !== 'action') return module.kind === 'api' ? [] : [{ path: EVERYTHING, deep: true }];
   const deep = module.name === 'stat' || args['state'] === 'absent';
   // Check mode tries a command's folder. That it is there decides nothing.
-  const deciding = isCommand(module) && result.code === undefined ? sights.filter(({ subject }) => !subject.endsWith('/.')) : sights;
-  const hasStat = sights.some(({ kind }) => kind === stat);
-  return deciding.flatMap((sight): readonly Read[] => {
-    const { kind, subject } = sight;
-    const seen = statOf(sight);
+  const deciding =
+    isCommand(module) && result.code === undefined ? probeResults.filter(({ subject }) => !subject.endsWith('/.')) : probeResults;
+  const hasStat = probeResults.some(({ kind }) => kind === stat);
+  return deciding.flatMap((probeResult): readonly Read[] => {
+    const { kind, subject } = probeResult;
+    const seen = statOf(probeResult);
     // A folder comes to be with what is put into it.
     if (seen) return pathsOf(seen).map(path => ({ path, deep: deep || seen.target === undefined || path === EVERYTHING }));
     if (WITH_STAT.test(kind.name) && hasStat) return [];
@@ -100,23 +104,23 @@ const pathsRead = (kind: string, subject: string): readonly string[] => {
   return KINDS.find(([names]) => names.test(kind))?.[1] ?? [EVERYTHING];
 };
 
-const onlyFetchesLists = ({ state, upgrade = 'no' }: Arguments, { changes }: Look): boolean =>
+const onlyFetchesLists = ({ state, upgrade = 'no' }: Arguments, { changes }: DryRun): boolean =>
   changes.length === 1 && changes[0]!.key === 'update_cache' && state !== 'latest' && upgrade === 'no';
 
 /** What an execution writes if it acts. Without a look, `args` need hold no more than the destination. */
-export const writesOf = (module: ModuleDefinition, args: Arguments, look?: Look): readonly Write[] => {
+export const writesOf = (module: ModuleDefinition, args: Arguments, trial?: DryRun): readonly Write[] => {
   const destination = destinationOf(args, module);
-  if (look && onlyFetchesLists(args, look)) return [{ path: '/var/lib/apt' }];
-  const others = look && module.kind === 'module' ? OTHER_PATHS[module.name]?.(args) : undefined;
+  if (trial && onlyFetchesLists(args, trial)) return [{ path: '/var/lib/apt' }];
+  const others = trial && module.kind === 'module' ? OTHER_PATHS[module.name]?.(args) : undefined;
   if (others) return others.flatMap(path => (typeof path === 'string' ? { path: absolute(path) } : []));
   if (destination === undefined || !(writesFiles(module) || module.kind === 'action')) return [{ path: EVERYTHING }];
-  const seen = destinationsIn(look?.sights ?? [], destination);
+  const seen = destinationsIn(trial?.probeResults ?? [], destination);
   if (seen.length === 0) return [{ path: absolute(destination) }];
   const isInto = module.name === 'copy' || module.name === 'template';
   const isPlain = args['recurse'] !== true && (args['state'] ?? 'directory') === 'directory';
   return seen.flatMap(one => {
     const isFolder = one.target?.type === 'directory' || args['state'] === 'directory';
-    const leaves = isFolder && (isInto || (module.name === 'file' && isPlain)) ? 'folder' : look?.leaves;
+    const leaves = isFolder && (isInto || (module.name === 'file' && isPlain)) ? 'folder' : trial?.leaves;
     return pathsOf(one).map(path => ({ path, leaves }));
   });
 };

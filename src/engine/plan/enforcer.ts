@@ -1,6 +1,6 @@
 import { execute } from '../task/modules/execute.ts';
 import type { HostState } from '../state/host-state.ts';
-import type { Overseer, Turn } from '../task/interceptor.ts';
+import type { TaskInterceptor, Turn } from '../task/interceptor.ts';
 import { failure, isFailed, isUnreachable, type Result } from '../result/result.ts';
 import type { TaskRun } from '../task/execution.ts';
 import type { TaskRunner } from '../task/run-task.ts';
@@ -8,16 +8,16 @@ import type { AnyModule } from '../../model/catalog.ts';
 import { KplayError } from '../../model/errors.ts';
 import type { Emit } from '../../model/event.ts';
 import { changesOf } from '../../model/module.ts';
-import type { Deviation, Plan, Prospect } from '../../model/plan.ts';
+import type { Deviation, Plan, Prediction } from '../../model/plan.ts';
 import type { ProbeTree } from '../../model/probe.ts';
 import { byHost, differenceOf, proofsOf } from './deviations.ts';
 import type { Inputs } from './inputs.ts';
-import { type Execution, failStrictly, type Look, lookAt, sightsIn } from './dry-run.ts';
-import { filesIn, Proofs } from './fingerprints.ts';
+import { type Execution, failStrictly, type DryRun, dryRun, probeResultsIn } from './dry-run.ts';
+import { filesIn, Fingerprints } from './fingerprints.ts';
 import { shownChanges } from './shown-changes.ts';
 import { TaskIds } from './task-ids.ts';
 
-export interface FollowerOptions {
+export interface EnforcerOptions {
   readonly salt: string;
   readonly inputs: Inputs;
   /** As the plan was made: modules tell their changes otherwise with it. */
@@ -27,30 +27,30 @@ export interface FollowerOptions {
 }
 
 /** No KplayError, so that `failed_when`, `until` and further items do not pass over it. */
-class Deviated extends Error {
+class DeviationError extends Error {
   readonly how: Pick<Deviation, 'of' | 'found'>;
-  constructor(how: Deviated['how']) {
+  constructor(how: DeviationError['how']) {
     super('not as planned');
     this.how = how;
   }
 }
-const NOTHING: Prospect = { state: 'nothing', changes: [], hosts: [] };
+const NOTHING: Prediction = { state: 'nothing', changes: [], hosts: [] };
 
 /** Holds a run to a plan: a task that the plan knows is looked at first, and runs only if it would do just what is planned. */
-export class Follower implements Overseer {
+export class PlanEnforcer implements TaskInterceptor {
   readonly foresees = false;
   readonly #ids = new TaskIds();
-  readonly #prospects: ReadonlyMap<string, ReadonlyMap<string, Prospect>>;
-  readonly #proofs: Proofs;
-  readonly #options: FollowerOptions;
-  readonly #current = new Map<HostState, { readonly planned: Prospect | undefined; acts: number }>();
+  readonly #prospects: ReadonlyMap<string, ReadonlyMap<string, Prediction>>;
+  readonly #fingerprints: Fingerprints;
+  readonly #options: EnforcerOptions;
+  readonly #current = new Map<HostState, { readonly planned: Prediction | undefined; acts: number }>();
   /** Those that may come to tasks which the plan does not have. */
   readonly #open = new Set<HostState | 'all'>();
   readonly #stopped = new Set<HostState>();
 
-  constructor({ tasks }: Plan, options: FollowerOptions) {
+  constructor({ tasks }: Plan, options: EnforcerOptions) {
     this.#prospects = new Map(tasks.map(task => [task.id, byHost(task)]));
-    this.#proofs = new Proofs(options.salt);
+    this.#fingerprints = new Fingerprints(options.salt);
     this.#options = options;
   }
 
@@ -75,47 +75,47 @@ export class Follower implements Overseer {
     try {
       // A check has no gates.
       const isFree = this.#open.has(host) || this.#open.has('all') || runner.variables.play.rolling !== undefined;
-      if (!planned && (!isFree || this.#stopped.has(host))) throw new Deviated({ of: 'hosts' });
+      if (!planned && (!isFree || this.#stopped.has(host))) throw new DeviationError({ of: 'hosts' });
       const result = await runner.run(taskRun);
       const isMissed = planned?.state === 'changes' && current.acts === 0 && !isFailed(result) && !isUnreachable(result);
-      if (isMissed) throw new Deviated({ of: 'state', found: NOTHING });
+      if (isMissed) throw new DeviationError({ of: 'state', found: NOTHING });
       return result;
     } catch (error) {
-      if (!(error instanceof Deviated)) throw error;
+      if (!(error instanceof DeviationError)) throw error;
       this.#stopped.add(host);
       return failure(this.#options.explain({ task: info, hosts: [host.name], planned, ...error.how }));
     }
   }
 
-  readonly execute: Overseer['execute'] = async (runner, taskRun, scope, module, args, isTainted) => {
+  readonly execute: TaskInterceptor['execute'] = async (runner, taskRun, scope, module, args, isTainted) => {
     const current = this.#current.get(taskRun.host)!;
     const { planned } = current;
     if (!planned || planned.state === 'unknown' || module.kind === 'action' || args instanceof KplayError)
       return execute(runner, taskRun, scope, module, args, isTainted);
     const execution = { runner, taskRun, scope, module, args, isTainted };
-    const look = await lookAt(execution, this.#options.diff);
-    if (isUnreachable(look.result)) return look.result;
-    if (look.changes.length > 0) current.acts += 1;
-    this.#compare(execution, look, planned);
-    return execute(runner, taskRun, scope, module.kind === 'module' ? heldTo(look, module, execution) : module, args, isTainted);
+    const trial = await dryRun(execution, this.#options.diff);
+    if (isUnreachable(trial.result)) return trial.result;
+    if (trial.changes.length > 0) current.acts += 1;
+    this.#compare(execution, trial, planned);
+    return execute(runner, taskRun, scope, module.kind === 'module' ? enforcing(trial, module, execution) : module, args, isTainted);
   };
 
-  #compare(execution: Execution, look: Look, planned: Prospect): void {
+  #compare(execution: Execution, trial: DryRun, planned: Prediction): void {
     const { host, task, begun = 0 } = execution.taskRun;
     const expected = proofsOf(planned, host.name).filter(([item]) => item === begun);
-    if (!execution.runner.mode(host, task, execution.scope).check) failStrictly(execution, look);
-    const acts = look.changes.length > 0;
-    const isEdited = acts && look.sources.some(path => this.#options.inputs.hasChanged(path));
-    const of = isEdited ? 'wanted' : differenceOf(expected, acts ? [this.#proofs.ofLook(execution, look)] : []);
+    if (!execution.runner.mode(host, task, execution.scope).check) failStrictly(execution, trial);
+    const acts = trial.changes.length > 0;
+    const isEdited = acts && trial.sources.some(path => this.#options.inputs.hasChanged(path));
+    const of = isEdited ? 'wanted' : differenceOf(expected, acts ? [this.#fingerprints.ofDryRun(execution, trial)] : []);
     if (of === undefined) return;
-    const state = isFailed(look.result) ? 'fails' : acts ? 'changes' : 'nothing';
-    throw new Deviated({ of, found: { state, changes: shownChanges(execution, look, false), hosts: [] } });
+    const state = isFailed(trial.result) ? 'fails' : acts ? 'changes' : 'nothing';
+    throw new DeviationError({ of, found: { state, changes: shownChanges(execution, trial, false), hosts: [] } });
   }
 }
 
 /** The module looks again before it acts, after a guard perhaps much later: it must find what was found before. */
-const heldTo = (look: Look, module: AnyModule, execution: Execution): AnyModule => {
-  const files = filesIn(execution, look.sights);
+const enforcing = (trial: DryRun, module: AnyModule, execution: Execution): AnyModule => {
+  const files = filesIn(execution, trial.probeResults);
   let probes: ProbeTree;
   let first: string | undefined;
   return {
@@ -125,7 +125,8 @@ const heldTo = (look: Look, module: AnyModule, execution: Execution): AnyModule 
       const plan = module.analyze(ready, seen, mode);
       const keys = JSON.stringify(changesOf(plan).map(({ path, key }) => [path, key]));
       first ??= keys;
-      if (keys !== first || (keys !== '[]' && filesIn(execution, sightsIn(probes, seen)) !== files)) throw new Deviated({ of: 'there' });
+      if (keys !== first || (keys !== '[]' && filesIn(execution, probeResultsIn(probes, seen)) !== files))
+        throw new DeviationError({ of: 'there' });
       return plan;
     },
   };

@@ -12,7 +12,7 @@ const VERSION = 1;
 const text = z.string();
 const texts = z.array(text);
 const source = z.object({ file: text, line: z.number(), col: z.number() });
-const prospect = z.object({
+const prediction = z.object({
   state: z.enum(['changes', 'nothing', 'unknown', 'fails', 'unreachable']),
   changes: z.array(z.object({ path: text.optional(), key: text, before: z.json().optional(), after: z.json().optional() })),
   until: z.union([z.object({ task: text, at: source }), z.object({ because: text })]).optional(),
@@ -57,15 +57,15 @@ const planFile = z.object({
   inputs: z.record(text, text).optional(),
   hosts: texts,
   tasks: z.array(
-    z.object({ id: text, play: text, name: text, handler: z.boolean(), at: source, written: text, prospects: z.array(prospect) }),
+    z.object({ id: text, play: text, name: text, handler: z.boolean(), at: source, written: text, prospects: z.array(prediction) }),
   ),
 });
 
 /** A plan with how it was made. */
 export interface PlanFile extends Plan, Omit<z.output<typeof planFile>, keyof Plan> {}
-export const HEAD = { format: FORMAT, version: VERSION } as const;
+export const PLAN_HEADER = { format: FORMAT, version: VERSION } as const;
 /** Those of the options that a plan keeps. */
-export const keptOptions = (given: object): PlanFile['options'] => options.parse(given);
+export const storedOptions = (given: object): PlanFile['options'] => options.parse(given);
 
 /** E_FILE for what is no plan of this version. */
 export const readPlan = (path: string): PlanFile => {
@@ -90,7 +90,7 @@ const readText = (path: string): string => {
 };
 
 /** E_FILE before a plan is made that could not be kept, or would replace something else: `-o site.yml` is soon typed. */
-export const refuseUnwritable = (path: string): void => {
+export const assertPlanWritable = (path: string): void => {
   const found = fileAt(path);
   if (found && !(found.isFile() && (found.size === 0 || readText(path).includes(`"${FORMAT}"`))))
     throw new KplayError('E_FILE', `${path} is there, and is no plan`, { hint: 'give -o another name' });

@@ -1,10 +1,10 @@
 import { createHmac } from 'node:crypto';
 import { readFileSync } from 'node:fs';
-import { isNotYetKnown } from '../task/interceptor.ts';
+import { isUnknownValue } from '../task/interceptor.ts';
 import type { TaskRun } from '../task/execution.ts';
 import type { TaskRunner } from '../task/run-task.ts';
 import { fileAt } from '../../model/files/file-at.ts';
-import type { Proof } from '../../model/plan.ts';
+import type { Fingerprint } from '../../model/plan.ts';
 import { findFile } from '../../ansible/playbook/paths.ts';
 import type { Task } from '../../ansible/playbook/types.ts';
 import { content } from '../../hosts/probes/content.ts';
@@ -14,10 +14,10 @@ import { repr } from '../../ansible/value/repr.ts';
 import { PyObject } from '../../ansible/value/value.ts';
 import { VaultedText } from '../../ansible/value/vaulted.ts';
 import { destinationOf, destinationsIn, writesFiles } from './effects.ts';
-import type { Execution, Look, Sight } from './dry-run.ts';
+import type { Execution, DryRun, ProbeResult } from './dry-run.ts';
 
 /** Changes whose values are the time. */
-const OF_THE_MOMENT: ReadonlySet<string> = new Set(['update_cache', 'atime']);
+const TIMESTAMPS: ReadonlySet<string> = new Set(['update_cache', 'atime']);
 /** Of a task, these say where it is written and what hosts brought along. */
 const NOT_WRITTEN: ReadonlySet<string> = new Set(['at', 'role', 'outerKeywords', 'outerVars', 'includeParams', 'folders', 'includedFrom']);
 /** Variables that are another thing each time, or hold all others. */
@@ -25,7 +25,7 @@ const NOT_PINNED: ReadonlySet<string> = new Set(['omit', 'vars', 'hostvars', 'an
 const MOST_READ_BYTES = 1 << 20;
 
 /** Digests by which a run knows a plan's hosts and tasks again. A plan holds them instead of contents and arguments. */
-export class Proofs {
+export class Fingerprints {
   readonly #salt: string;
   constructor(salt: string) {
     this.#salt = salt;
@@ -35,28 +35,28 @@ export class Proofs {
     return this.#digest(writtenText(task));
   }
 
-  ofLook(execution: Execution, look: Look): Proof {
-    const { changes, sights } = look;
+  ofDryRun(execution: Execution, trial: DryRun): Fingerprint {
+    const { changes, probeResults } = trial;
     const { module, args, taskRun } = execution;
     // Others' modules tell their changes in words that may differ each time.
-    const lasting = module.kind === 'module' || module.kind === 'api' ? changes.filter(({ key }) => !OF_THE_MOMENT.has(key)) : [];
+    const stable = module.kind === 'module' || module.kind === 'api' ? changes.filter(({ key }) => !TIMESTAMPS.has(key)) : [];
     return [
       taskRun.begun ?? 0,
       this.#digest(
         textOf([
           module.name,
           args,
-          placeOf(execution, look),
+          placeOf(execution, trial),
           changes.length > 0,
-          lasting.map(({ path, key, after }) => [path, key, after]),
+          stable.map(({ path, key, after }) => [path, key, after]),
         ]),
       ),
-      this.#digest(textOf([lasting.map(({ before }) => before).filter(before => before !== null), filesIn(execution, sights)])),
+      this.#digest(textOf([stable.map(({ before }) => before).filter(before => before !== null), filesIn(execution, probeResults)])),
     ];
   }
 
   /** Of a task that cannot be evaluated yet: the files and variables that it names, and what is at its destination. */
-  ofUnknown(runner: TaskRunner, { host, task }: Pick<TaskRun, 'host' | 'task'>, there?: Stat): Proof {
+  ofUnknown(runner: TaskRunner, { host, task }: Pick<TaskRun, 'host' | 'task'>, there?: Stat): Fingerprint {
     const scope = runner.variables.scope(host, task).asWritten();
     const texts = [writtenText(task), ...filesNamedBy(runner, task)];
     const named = new Set(NOT_PINNED);
@@ -69,7 +69,7 @@ export class Proofs {
           const value = scope.lookup(name);
           if (value !== undefined) texts.push(textOf([name, value], key => key === 'atime'));
         } catch (error) {
-          if (!isNotYetKnown(error)) throw error;
+          if (!isUnknownValue(error)) throw error;
         }
       }
     return [-1, this.#digest(textOf(texts)), this.#digest(textOf(there ? stampOf(there, true) : null))];
@@ -81,16 +81,16 @@ export class Proofs {
 }
 
 /** All that tells the files which an execution writes from others, also what it does not change. */
-export const filesIn = ({ module, args }: Execution, sights: readonly Sight[]): string => {
+export const filesIn = ({ module, args }: Execution, probeResults: readonly ProbeResult[]): string => {
   if (!writesFiles(module)) return '';
-  const contents = sights.filter(({ kind }) => kind === content || kind === sha256).map(({ seen }) => seen);
+  const contents = probeResults.filter(({ kind }) => kind === content || kind === sha256).map(({ seen }) => seen);
   const isDated = (one: Stat): boolean => contents.length === 0 && (one.target?.type === 'file' || args['state'] === 'absent');
-  return textOf([contents, destinationsIn(sights, destinationOf(args, module)).map(one => stampOf(one, isDated(one)))]);
+  return textOf([contents, destinationsIn(probeResults, destinationOf(args, module)).map(one => stampOf(one, isDated(one)))]);
 };
 const stampOf = ({ node, target, linkTo }: Stat, isDated: boolean): unknown =>
   [node, target].map(one => one && [one.type, one.bits, one.uid, one.gid, linkTo, isDated && [one.sizeBytes, one.mtime]]);
 
-const placeOf = ({ runner, taskRun: { host, task }, scope, module }: Execution, { where }: Look): unknown => {
+const placeOf = ({ runner, taskRun: { host, task }, scope, module }: Execution, { where }: DryRun): unknown => {
   if (!where || module.kind === 'action') return null;
   // The connection may be one that another name of the machine has opened.
   const { host: address, port, user } = runner.plannedContext(host, task, scope).address;

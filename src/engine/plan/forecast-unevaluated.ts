@@ -1,25 +1,25 @@
-import { isNotYetKnown } from '../task/interceptor.ts';
+import { isUnknownValue } from '../task/interceptor.ts';
 import type { TaskRun } from '../task/execution.ts';
 import type { TaskRunner } from '../task/run-task.ts';
 import { KplayError } from '../../model/errors.ts';
 import { moduleOf } from '../../ansible/playbook/module-choice.ts';
 import { type Stat, stat } from '../../hosts/probes/stat.ts';
 import { str } from '../../ansible/value/repr.ts';
-import { destinationOf, EVERYTHING, literal, onlyLooks, writesFiles, writesOf } from './effects.ts';
+import { destinationOf, EVERYTHING, literal, isReadOnly, writesFiles, writesOf } from './effects.ts';
 import type { Forecast } from './forecast.ts';
-import type { Foresight } from './forecast-execution.ts';
+import type { ForecastContext } from './forecast-execution.ts';
 
 /** Notes what a task may write whose condition, loop or arguments are not known yet. Says whether it may count as changed. */
-export const unevaluated = async (
+export const forecastUnevaluated = async (
   forecast: Forecast,
   runner: TaskRunner,
   taskRun: TaskRun,
-  { machines, proofs }: Foresight,
+  { tracker, proofs }: ForecastContext,
 ): Promise<boolean> => {
   const { host, task } = taskRun;
   const { options, templating, observer } = runner.context;
   const module = moduleOf(task, options.catalog);
-  const writes = !module || !onlyLooks(module, task);
+  const writes = !module || !isReadOnly(module, task);
   let there: Stat | undefined;
   if (writes) {
     const scope = runner.variables.scope(host, task);
@@ -32,7 +32,7 @@ export const unevaluated = async (
     });
     const subject = module && named && writesFiles(module) ? destinationOf(named, module) : undefined;
     if (where && subject !== undefined) there = await ifKnown(() => observer.observe<Stat>(where, { kind: stat, subject }));
-    machines.write(forecast, module?.kind, where, module ? writesOf(module, named ?? {}) : [{ path: EVERYTHING }]);
+    tracker.write(forecast, module?.kind, where, module ? writesOf(module, named ?? {}) : [{ path: EVERYTHING }]);
   }
   forecast.proofs = [...forecast.proofs, proofs.ofUnknown(runner, taskRun, there?.target?.type === 'directory' ? undefined : there)];
   return literal(task.changedWhen) ?? (writes || task.changedWhen !== undefined);
@@ -43,7 +43,7 @@ const ifKnown = async <T>(find: () => T | Promise<T>): Promise<T | undefined> =>
   try {
     return await find();
   } catch (error) {
-    if (isNotYetKnown(error) || (error instanceof KplayError && error.code !== 'E_INTERRUPTED')) return undefined;
+    if (isUnknownValue(error) || (error instanceof KplayError && error.code !== 'E_INTERRUPTED')) return undefined;
     throw error;
   }
 };

@@ -1,16 +1,16 @@
 import type { Turn } from '../task/interceptor.ts';
-import type { PlannedChange, Proof, Prospect, Until } from '../../model/plan.ts';
+import type { PlannedChange, Fingerprint, Prediction, Until } from '../../model/plan.ts';
 import type { Source } from '../../model/source.ts';
 
 /** What several hosts' forecasts of one task share. */
-export interface Heading {
+export interface TaskHeading {
   name: string;
   readonly at: Source;
 }
 
 /** What one task comes to on one host, while the plan is made. */
 export class Forecast {
-  readonly heading: Heading;
+  readonly heading: TaskHeading;
   readonly host: string;
   /** The same for all forecasts of which it is open which comes first. */
   readonly moment: unknown;
@@ -24,12 +24,12 @@ export class Forecast {
   /** Nothing that can be looked at tells whether it will: so it is with commands. */
   mayFail = false;
   changes: readonly PlannedChange[] = NONE;
-  proofs: readonly Proof[] = NONE;
-  opens: Prospect['opens'];
-  guard: Prospect['guard'];
+  proofs: readonly Fingerprint[] = NONE;
+  opens: Prediction['opens'];
+  guard: Prediction['guard'];
   ends: { readonly state: 'fails' | 'unreachable'; readonly message: string } | undefined;
 
-  constructor(heading: Heading, { batch, host, round }: Turn) {
+  constructor(heading: TaskHeading, { batch, host, round }: Turn) {
     this.heading = heading;
     this.host = host.name;
     this.moment = batch.runner.variables.play.strategy === 'linear' ? round : batch;
@@ -43,7 +43,7 @@ export class Forecast {
     return other.moment === this.moment && other.host !== this.host;
   }
 
-  get prospect(): Omit<Prospect, 'hosts' | 'proofs'> {
+  get prediction(): Omit<Prediction, 'hosts' | 'proofs'> {
     const { ends, until, changes, opens, guard } = this;
     if (ends) return { ...ends, changes: NONE };
     const state = until ? 'unknown' : this.acts ? 'changes' : 'nothing';

@@ -63,7 +63,7 @@ export class Inputs {
   }
 
   /** For the run: refuses a file that the plan could not foresee and that changed between the plan and the run. Later changes may be the run's own. */
-  refusingUnforeseen(planned: InputDigests, madeAt: string): ReadListener {
+  rejectUnplannedChanges(planned: InputDigests, madeAt: string): ReadListener {
     const [fromMs, toMs] = [Date.parse(madeAt), Date.now()];
     return (kind, given) => {
       const path = resolve(given);

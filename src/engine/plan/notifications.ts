@@ -3,32 +3,32 @@ import type { Turn } from '../task/interceptor.ts';
 import type { Until } from '../../model/plan.ts';
 import type { Forecast } from './forecast.ts';
 
-interface Notice {
+interface Notification {
   readonly names: readonly string[];
   readonly by: Forecast;
 }
 
 /** A task that may change notifies as one that does. This tells the handlers that will run from those that may. */
-export class Notices {
-  readonly #notices = new Map<HostState, Notice[]>();
+export class Notifications {
+  readonly #notifications = new Map<HostState, Notification[]>();
   readonly #flushing = new Set<HostState>();
 
   add(host: HostState, names: readonly string[], by: Forecast): void {
-    this.#notices.set(host, [...(this.#notices.get(host) ?? []), { names, by }]);
+    this.#notifications.set(host, [...(this.#notifications.get(host) ?? []), { names, by }]);
   }
 
   /** To be called at each turn. For a handler that only may run: until when that is unknown. */
-  doubtOf({ batch, host, task, cursor }: Turn): Until | undefined {
+  untilOf({ batch, host, task, cursor }: Turn): Until | undefined {
     if (!cursor.handler) {
-      if (this.#flushing.delete(host)) this.#notices.delete(host);
+      if (this.#flushing.delete(host)) this.#notifications.delete(host);
       return undefined;
     }
     this.#flushing.add(host);
     const name = batch.runner.keywords(host, task).name();
     const own = [name, `${task.role?.name} : ${name}`, ...task.listen];
-    const all = this.#notices.get(host) ?? [];
-    const notices = all.filter(({ names }) => names.some(one => own.includes(one)));
-    const isSure = ({ by }: Notice): boolean => by.until === undefined && by.hides !== 'all';
-    return notices.some(isSure) ? undefined : notices[0]?.by.hasRun;
+    const all = this.#notifications.get(host) ?? [];
+    const notifications = all.filter(({ names }) => names.some(one => own.includes(one)));
+    const isCertain = ({ by }: Notification): boolean => by.until === undefined && by.hides !== 'all';
+    return notifications.some(isCertain) ? undefined : notifications[0]?.by.hasRun;
   }
 }

@@ -2,7 +2,7 @@ import { posix } from 'node:path';
 import { content } from '../../hosts/probes/content.ts';
 import { EVERYTHING, pathsOf, type Read, statOf, type Write } from './effects.ts';
 import type { Forecast } from './forecast.ts';
-import type { Sight } from './dry-run.ts';
+import type { ProbeResult } from './dry-run.ts';
 
 interface Written extends Write {
   readonly by: Forecast;
@@ -10,7 +10,7 @@ interface Written extends Write {
 const OPEN = { read: true, write: true, execute: true };
 
 /** What the tasks so far would have written on one machine, and has not been written. */
-export class Pending {
+export class PendingWrites {
   readonly #at = new Map<string, Written>();
   /** The last write below each folder. */
   readonly #below = new Map<string, Written>();
@@ -43,19 +43,19 @@ export class Pending {
   }
 
   /** The same sights with the folders that will have been made and, for an edit, the text that will have been written. */
-  amend(sights: readonly Sight[], editor: Forecast | undefined): readonly Sight[] {
+  amend(probeResults: readonly ProbeResult[], editor: Forecast | undefined): readonly ProbeResult[] {
     const pathOf = (subject: string): string | undefined => {
-      const seen = sights.map(sight => sight.subject === subject && statOf(sight)).find(Boolean);
+      const seen = probeResults.map(probeResult => probeResult.subject === subject && statOf(probeResult)).find(Boolean);
       return seen ? pathsOf(seen)[0] : undefined;
     };
-    return sights.map(sight => {
-      const text = editor && sight.kind === content && this.#textFor(pathOf(sight.subject) ?? EVERYTHING, editor);
-      if (text) return { ...sight, seen: text };
-      const seen = statOf(sight);
+    return probeResults.map(probeResult => {
+      const text = editor && probeResult.kind === content && this.#textFor(pathOf(probeResult.subject) ?? EVERYTHING, editor);
+      if (text) return { ...probeResult, seen: text };
+      const seen = statOf(probeResult);
       const folder = seen && !seen.parent && posix.dirname(pathsOf(seen)[0]!);
       return folder && (this.#at.get(folder)?.leaves === 'folder' || this.#below.has(folder))
-        ? { ...sight, seen: { ...seen, parent: OPEN } }
-        : sight;
+        ? { ...probeResult, seen: { ...seen, parent: OPEN } }
+        : probeResult;
     });
   }
 

@@ -1,22 +1,22 @@
 import type { Turn } from '../task/interceptor.ts';
 import type { Fields, Plain } from '../../model/module.ts';
 import { withLeaves } from '../../model/secrets.ts';
-import type { Plan, PlannedTask, Proof, Prospect } from '../../model/plan.ts';
+import type { Plan, PlannedTask, Fingerprint, Prediction } from '../../model/plan.ts';
 import { taskName } from '../../ansible/playbook/select.ts';
-import { Forecast, type Heading } from './forecast.ts';
-import type { Proofs } from './fingerprints.ts';
+import { Forecast, type TaskHeading } from './forecast.ts';
+import type { Fingerprints } from './fingerprints.ts';
 
-interface Entry extends Heading, Pick<PlannedTask, 'play' | 'handler' | 'written'> {
+interface Entry extends TaskHeading, Pick<PlannedTask, 'play' | 'handler' | 'written'> {
   readonly forecasts: Forecast[];
 }
 
 /** The forecasts of all hosts by task, and the plan that they make. */
-export class Forecasts {
+export class PlanBuilder {
   readonly #entries = new Map<string, Entry>();
   readonly #hosts = new Set<string>();
-  readonly #proofs: Proofs;
-  constructor(proofs: Proofs) {
-    this.#proofs = proofs;
+  readonly #fingerprints: Fingerprints;
+  constructor(proofs: Fingerprints) {
+    this.#fingerprints = proofs;
   }
 
   begin(id: string, turn: Turn): Forecast {
@@ -24,7 +24,7 @@ export class Forecasts {
     let entry = this.#entries.get(id);
     if (!entry) {
       const { name: play } = batch.runner.variables.play;
-      entry = { play, name: taskName(task), at: task.at, handler: cursor.handler, written: this.#proofs.ofTask(task), forecasts: [] };
+      entry = { play, name: taskName(task), at: task.at, handler: cursor.handler, written: this.#fingerprints.ofTask(task), forecasts: [] };
       this.#entries.set(id, entry);
     }
     const forecast = new Forecast(entry, turn);
@@ -39,23 +39,23 @@ export class Forecasts {
     const order = new Map(hosts.map((host, index) => [host, index]));
     const tasks = [...this.#entries].map(([id, { forecasts, name, play, ...entry }]): PlannedTask => {
       const sorted = forecasts.toSorted((a, b) => (order.get(a.host) ?? 0) - (order.get(b.host) ?? 0));
-      const equal = Map.groupBy(sorted, forecast => JSON.stringify(forecast.prospect));
+      const equal = Map.groupBy(sorted, forecast => JSON.stringify(forecast.prediction));
       return {
         id,
         play: censor(play),
         ...entry,
         name: censor(name),
-        prospects: [...equal.values()].map(group => prospectOf(group, censor)),
+        prospects: [...equal.values()].map(group => predictionOf(group, censor)),
       };
     });
     return { hosts, tasks };
   }
 }
 
-const prospectOf = (group: readonly Forecast[], censor: (text: string) => string): Prospect => {
+const predictionOf = (group: readonly Forecast[], censor: (text: string) => string): Prediction => {
   const proven = group.filter(({ proofs }) => proofs.length > 0);
-  const proofs: Record<string, readonly Proof[]> = Object.fromEntries(proven.map(({ host, proofs: own }) => [host, own]));
-  const { changes, until, message, guard, ...prospect } = group[0]!.prospect;
+  const proofs: Record<string, readonly Fingerprint[]> = Object.fromEntries(proven.map(({ host, proofs: own }) => [host, own]));
+  const { changes, until, message, guard, ...prediction } = group[0]!.prediction;
   const censored = <T>(value: T): T => {
     const leaf = (inner: string | number): Plain => (censor(String(inner)) === String(inner) ? inner : censor(String(inner)));
     return Object.fromEntries(
@@ -63,7 +63,7 @@ const prospectOf = (group: readonly Forecast[], censor: (text: string) => string
     ) as T;
   };
   return {
-    ...prospect,
+    ...prediction,
     changes: changes.map(({ key, ...values }) => ({ key: key === 'content' || key === 'state' ? key : censor(key), ...censored(values) })),
     ...(until && { until: 'task' in until ? { ...until, task: censor(until.task) } : censored(until) }),
     ...(message !== undefined && { message: censor(message) }),

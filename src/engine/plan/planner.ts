@@ -1,6 +1,6 @@
 import { HostFailed } from '../host/control-flow.ts';
 import type { HostState } from '../state/host-state.ts';
-import { isNotYetKnown, type Overseer, type Turn } from '../task/interceptor.ts';
+import { isUnknownValue, type TaskInterceptor, type Turn } from '../task/interceptor.ts';
 import { isChanged, isFailed, outcomeOf, type Result, statusOf } from '../result/result.ts';
 import type { TaskRun } from '../task/execution.ts';
 import type { TaskRunner } from '../task/run-task.ts';
@@ -10,19 +10,19 @@ import type { Node, Task } from '../../ansible/playbook/types.ts';
 import { moduleOf } from '../../ansible/playbook/module-choice.ts';
 import type { VariableSources } from '../../ansible/vars/precedence.ts';
 import { Forecast } from './forecast.ts';
-import { Forecasts } from './plan-builder.ts';
-import { assumed, foresee, type Foresight } from './forecast-execution.ts';
+import { PlanBuilder } from './plan-builder.ts';
+import { assumed, forecastExecution, type ForecastContext } from './forecast-execution.ts';
 import type { Inputs } from './inputs.ts';
-import { Machines } from './write-tracker.ts';
-import { Notices } from './notifications.ts';
+import { WriteTracker } from './write-tracker.ts';
+import { Notifications } from './notifications.ts';
 import { PossibleReads } from './possible-reads.ts';
-import { Proofs } from './fingerprints.ts';
+import { Fingerprints } from './fingerprints.ts';
 import { metaVerb, TaskIds } from './task-ids.ts';
-import { unevaluated } from './forecast-unevaluated.ts';
+import { forecastUnevaluated } from './forecast-unevaluated.ts';
 import { readsOwnResult, variablesSetBy } from './variables-set.ts';
-import { UnknownValue, untilOf, Veils } from './unknown-variables.ts';
+import { PendingValueError, untilOf, UnknownVariables } from './unknown-variables.ts';
 
-export interface PlannerOptions extends Pick<Foresight, 'diff' | 'runsReadOnly'> {
+export interface PlannerOptions extends Pick<ForecastContext, 'diff' | 'runsReadOnly'> {
   readonly salt: string;
   readonly inputs: Inputs;
 }
@@ -46,13 +46,13 @@ const CONCERNS_ALL: ReadonlySet<string | undefined> = new Set([
 const NO_RESULT: Result = { fields: {}, changes: [] };
 
 /** Makes a plan of a run in check mode. Nothing is changed on any host; docs/guides/plans.md has the rules. */
-export class Planner implements Overseer {
+export class Planner implements TaskInterceptor {
   readonly foresees = true;
   readonly #ids = new TaskIds();
-  readonly #veils = new Veils();
-  readonly #notices = new Notices();
-  readonly #forecasts: Forecasts;
-  readonly #foresight: Foresight;
+  readonly #unknownVariables = new UnknownVariables();
+  readonly #notifications = new Notifications();
+  readonly #builder: PlanBuilder;
+  readonly #forecasting: ForecastContext;
   readonly #possibleReads: PossibleReads;
   /** Lists of tasks that were searched for what runs only after a failure or a notification. */
   readonly #searched = new Map<HostState, WeakSet<object>>();
@@ -62,23 +62,23 @@ export class Planner implements Overseer {
 
   constructor({ salt, inputs, ...options }: PlannerOptions) {
     this.#possibleReads = new PossibleReads(inputs);
-    const proofs = new Proofs(salt);
-    this.#foresight = { ...options, machines: new Machines(proofs), proofs };
-    this.#forecasts = new Forecasts(proofs);
+    const proofs = new Fingerprints(salt);
+    this.#forecasting = { ...options, tracker: new WriteTracker(proofs), proofs };
+    this.#builder = new PlanBuilder(proofs);
   }
 
   /** After the run. */
-  plan(...of: Parameters<Forecasts['plan']>): Plan {
-    this.#foresight.machines.pass(undefined);
-    return this.#forecasts.plan(...of);
+  plan(...of: Parameters<PlanBuilder['plan']>): Plan {
+    this.#forecasting.tracker.pass(undefined);
+    return this.#builder.plan(...of);
   }
 
   async turn<Next>(turn: Turn, take: () => Promise<Next | undefined>): Promise<Next | undefined> {
     const { batch, host, task } = turn;
     if (task.implicit) return take();
-    const forecast = this.#forecasts.begin(this.#ids.next(turn), turn);
-    this.#foresight.machines.pass(forecast.moment);
-    const own = this.#notices.doubtOf(turn);
+    const forecast = this.#builder.begin(this.#ids.next(turn), turn);
+    this.#forecasting.tracker.pass(forecast.moment);
+    const own = this.#notifications.untilOf(turn);
     forecast.until = own ?? this.#open.get(host) ?? this.#open.get('all');
     const current = { turn, forecast, isInherited: own === undefined && forecast.until !== undefined, hasRun: false };
     this.#current.set(host, current);
@@ -91,13 +91,13 @@ export class Planner implements Overseer {
     } catch (error) {
       if (error instanceof HostFailed && steers && !current.hasRun && !turn.cursor.rescued)
         forecast.ends = { state: 'fails', message: error.message };
-      if (!isNotYetKnown(error)) throw error;
-      forecast.proofs = [this.#foresight.proofs.ofUnknown(batch.runner, turn)];
+      if (!isUnknownValue(error)) throw error;
+      forecast.proofs = [this.#forecasting.proofs.ofUnknown(batch.runner, turn)];
       return this.#opens(current, (forecast.until = untilOf(error)));
     } finally {
       // The tasks of an include that is followed have turns of their own.
       const isUnknown = forecast.until !== undefined && next === undefined;
-      const isOpaque = moduleOf(task, batch.runner.context.options.catalog)?.kind === 'foreign-action';
+      const isOpaque = moduleOf(task, batch.runner.context.options.catalog)?.kind === 'action-plugin';
       this.#possibleReads.of(batch.runner, host, [...(isUnknown || isOpaque ? [task] : []), ...this.#withoutTurn(turn)]);
     }
   }
@@ -125,14 +125,14 @@ export class Planner implements Overseer {
     let until: Until | undefined;
     try {
       result = await runner.run(taskRun);
-      until = isFailed(result) ? this.#excuse(forecast, result) : undefined;
+      until = isFailed(result) ? this.#pendingCause(forecast, result) : undefined;
     } catch (error) {
-      if (!isNotYetKnown(error)) throw error;
+      if (!isUnknownValue(error)) throw error;
       until = untilOf(error);
     }
     if (until || !result) {
       forecast.until = until;
-      result = assumed(NO_RESULT, await unevaluated(forecast, runner, taskRun, this.#foresight));
+      result = assumed(NO_RESULT, await forecastUnevaluated(forecast, runner, taskRun, this.#forecasting));
     }
     const status = statusOf(result, current.turn.cursor.rescued);
     if (status === 'failed' || (status === 'unreachable' && result.about?.ignoreUnreachable !== true))
@@ -141,17 +141,17 @@ export class Planner implements Overseer {
     return result;
   }
 
-  readonly execute: Overseer['execute'] = async (runner, taskRun, scope, module, args, isTainted) => {
+  readonly execute: TaskInterceptor['execute'] = async (runner, taskRun, scope, module, args, isTainted) => {
     if (args instanceof KplayError) throw args;
     const { forecast } = this.#current.get(taskRun.host)!;
     const execution = { runner, taskRun, scope, module, args, isTainted };
-    const result = await foresee(forecast, execution, this.#foresight);
-    if ((forecast.hides ?? forecast.until) && readsOwnResult(taskRun.task)) throw new UnknownValue(forecast.hasRun);
+    const result = await forecastExecution(forecast, execution, this.#forecasting);
+    if ((forecast.hides ?? forecast.until) && readsOwnResult(taskRun.task)) throw new PendingValueError(forecast.hasRun);
     return result;
   };
 
   variables(host: HostState, sources: VariableSources): VariableSources {
-    return this.#veils.over(host, sources);
+    return this.#unknownVariables.over(host, sources);
   }
 
   async guards(host: HostState, answer: Promise<readonly string[]>): Promise<void> {
@@ -166,10 +166,10 @@ export class Planner implements Overseer {
   }
 
   /** A failure may be for want of what an earlier task would have done: then, until when that is unknown. */
-  #excuse(forecast: Forecast, { code }: Result): Until | undefined {
+  #pendingCause(forecast: Forecast, { code }: Result): Until | undefined {
     if (forecast.until) return forecast.until;
     if (code === 'E_UNDEFINED') return forecast.hides ? forecast.hasRun : this.#open.values().next().value;
-    return code === 'E_FILE' || code === 'E_TEMPLATE' ? this.#foresight.machines.controllerWriter?.hasRun : undefined;
+    return code === 'E_FILE' || code === 'E_TEMPLATE' ? this.#forecasting.tracker.controllerWriter?.hasRun : undefined;
   }
 
   /** What the task leaves to later ones: variables, notices, doubts. */
@@ -178,7 +178,7 @@ export class Planner implements Overseer {
     const { runner, hosts } = turn.batch;
     const module = moduleOf(task, runner.context.options.catalog);
     const { names, setsOthers } = variablesSetBy(task, module, isEvaluated ? result : undefined);
-    const notices = isChanged(result) && task.notify.length > 0 ? runner.notifications(turn.host, task) : [];
+    const notifications = isChanged(result) && task.notify.length > 0 ? runner.notifications(turn.host, task) : [];
     const isForAll = task.runOnce && forecast.moment === turn.round && runner.keywords(turn.host, task).flag('runOnce');
     // Where all of a host is unknown anyway, what can be evaluated stays a good guess.
     const isGuess = isInherited && isEvaluated && module?.kind === 'action' && module.facts !== undefined;
@@ -187,9 +187,9 @@ export class Planner implements Overseer {
     const mayBeRescued = turn.cursor.rescued && (forecast.until !== undefined || forecast.mayFail);
     const opens = !isGuess && (mayBeRescued || (forecast.until !== undefined && setsOthers));
     for (const host of isForAll ? hosts : [turn.host]) {
-      for (const name of names) this.#veils.store(host, name, by, false);
-      if (task.register !== undefined) this.#veils.store(host, task.register, by, true);
-      if (notices.length > 0) this.#notices.add(host, notices, forecast);
+      for (const name of names) this.#unknownVariables.store(host, name, by, false);
+      if (task.register !== undefined) this.#unknownVariables.store(host, task.register, by, true);
+      if (notifications.length > 0) this.#notifications.add(host, notifications, forecast);
     }
     if (opens) this.#opens(current, forecast.hasRun, Boolean(isForAll) || task.delegateFacts !== undefined);
   }

@@ -1,7 +1,7 @@
 import { dirname, join } from 'node:path';
 import type { HostState } from '../state/host-state.ts';
 import { itemsOf, itemVars, withNames } from '../evaluate/loop.ts';
-import { isNotYetKnown } from '../task/interceptor.ts';
+import { isUnknownValue } from '../task/interceptor.ts';
 import type { TaskRunner } from '../task/run-task.ts';
 import { globSync, reportRead } from '../../model/files/reads.ts';
 import { KplayError } from '../../model/errors.ts';
@@ -86,13 +86,13 @@ export class PossibleReads {
     if (task.action === 'script') return this.#files(subject, named('_raw_params', 'cmd').map(program), 'files');
     const isRemote = /^(?:true|yes)$/i.test(String(evaluate(String(task.args.get('remote_src')?.value ?? task.action === 'assemble'))));
     // Finding a third-party module reads it. Of those, only action plugins see the controller's files.
-    if (moduleOf(task, runner.context.options.catalog)?.kind === 'foreign' || READS_ON_HOST.has(task.action) || isRemote) return;
+    if (moduleOf(task, runner.context.options.catalog)?.kind === 'third-party' || READS_ON_HOST.has(task.action) || isRemote) return;
     for (const name of SOURCE_ARGUMENTS)
       this.#files(subject, named(name), [task.action, name].includes('template') ? 'templates' : 'files');
   }
 
   /** Follows a template's lookups, includes and variables. `beside`: the directory of a template file. */
-  #scan(subject: Subject, text: string, beside?: string): void {
+  #scan(subject: Subject, text: string, templateDirectory?: string): void {
     const { runner, host, scope, evaluate, scanned } = subject;
     const code = text.match(/\{\{.*?\}\}|\{%.*?%\}/gs)?.join('\n') ?? '';
     for (const { lookup, call, terms } of referencesIn(code)) {
@@ -101,21 +101,22 @@ export class PossibleReads {
       const names = (): readonly string[] => terms.flatMap(term => namesOfExpression(term, evaluate));
       if (lookup === 'env') this.#inputs.addValue(`${call} for ${host.name}`, textOf([found]));
       else if (found === undefined || lookup === 'template')
-        this.#files(subject, names(), lookup === 'template' ? 'templates' : 'files', beside);
+        this.#files(subject, names(), lookup === 'template' ? 'templates' : 'files', templateDirectory);
     }
     for (const [name] of code.matchAll(/[A-Za-z_]\w*/g)) {
       if (scanned.has(name) || name === 'hostvars' || name === 'vars') continue;
       scanned.add(name);
       const given = runner.context.options.extraVars.get(name);
       if (given !== undefined) this.#inputs.addValue(`-e ${name}`, textOf(given));
-      for (const inner of ifPossible(() => stringsIn(scope.asWritten().lookup(name) ?? null)) ?? []) this.#scan(subject, inner, beside);
+      for (const inner of ifPossible(() => stringsIn(scope.asWritten().lookup(name) ?? null)) ?? [])
+        this.#scan(subject, inner, templateDirectory);
     }
   }
 
-  #files(subject: Subject, names: readonly string[], kind: string, beside?: string): void {
+  #files(subject: Subject, names: readonly string[], kind: string, templateDirectory?: string): void {
     const { runner, task, scanned } = subject;
     const { files } = runner.context.options;
-    const directories = beside === undefined ? task.folders : [beside, ...task.folders];
+    const directories = templateDirectory === undefined ? task.folders : [templateDirectory, ...task.folders];
     const find = (name: string): readonly string[] | string =>
       name.includes('*')
         ? this.#matching(name, kind, [...directories, runner.variables.play.folder])
@@ -184,7 +185,7 @@ const ifPossible = <T>(work: () => T): T | undefined => {
   try {
     return work();
   } catch (error) {
-    if (isNotYetKnown(error) || error instanceof KplayError) return undefined;
+    if (isUnknownValue(error) || error instanceof KplayError) return undefined;
     throw error;
   }
 };

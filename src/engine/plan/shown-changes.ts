@@ -1,10 +1,10 @@
 import { isHidden } from '../result/result.ts';
-import { isForeign } from '../../model/catalog.ts';
+import { isThirdParty } from '../../model/catalog.ts';
 import type { Change, Plain } from '../../model/module.ts';
 import type { PlannedChange } from '../../model/plan.ts';
 import { str } from '../../ansible/value/repr.ts';
 import { destinationOf, writesFiles } from './effects.ts';
-import type { Execution, Look } from './dry-run.ts';
+import type { Execution, DryRun } from './dry-run.ts';
 
 /** Keys, and modules, whose values are names and versions. Other text may be made of a secret. */
 const PLAIN_KEYS: ReadonlySet<string> = new Set([
@@ -16,7 +16,7 @@ const RUNS: ReadonlySet<string> = new Set(['command', 'script', 'request', 'wait
 const WRITTEN = ['_raw_params', 'cmd', 'argv', 'url', 'path', 'port'];
 
 /** What a plan tells of a look's changes. */
-export const shownChanges = (execution: Execution, { changes, result }: Look, diff: boolean): readonly PlannedChange[] => {
+export const shownChanges = (execution: Execution, { changes, result }: DryRun, diff: boolean): readonly PlannedChange[] => {
   const { runner, taskRun, scope, module, args } = execution;
   if (changes.length === 0) return [];
   const keywords = runner.keywords(taskRun.host, taskRun.task, scope);
@@ -27,7 +27,7 @@ export const shownChanges = (execution: Execution, { changes, result }: Look, di
   return changes.map(({ path = own, key, before, after }) => {
     const named = { ...(path !== undefined && { path }), key: key === 'sha256' ? 'content' : key };
     const isPlain = PLAIN_KEYS.has(key) || PLAIN_MODULES.has(module.name) || [before, after].every(isNoText);
-    if (isForeign(module) && key !== 'content') return { ...named, key: 'changed' };
+    if (isThirdParty(module) && key !== 'content') return { ...named, key: 'changed' };
     if (key === 'sha256' || key === 'update_cache') return named;
     if (isPlain) return { ...named, before, after };
     return { ...named, ...(RUNS.has(key) && { after: asWritten(execution) }), ...(showsAll && { diff: { before, after } }) };

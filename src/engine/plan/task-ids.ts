@@ -3,7 +3,7 @@ import type { Turn } from '../task/interceptor.ts';
 import { place } from '../../model/source.ts';
 import type { Task } from '../../ansible/playbook/types.ts';
 
-interface Way {
+interface HostPath {
   readonly play: number;
   flushes: number;
   readonly times: Map<string, number>;
@@ -11,19 +11,19 @@ interface Way {
 
 /** Names the turns of hosts so that a plan and its run agree, whichever handlers and rescues ran in between. */
 export class TaskIds {
-  readonly #ways = new Map<HostState, Way>();
+  readonly #hostPaths = new Map<HostState, HostPath>();
   readonly #places = new WeakMap<Task, string>();
 
   /** To be called once for each turn. */
   next({ batch, host, task, cursor }: Turn): string {
-    let way = this.#ways.get(host);
-    if (way?.play !== batch.number) this.#ways.set(host, (way = { play: batch.number, flushes: 0, times: new Map() }));
-    if (metaVerb(task) === 'flush_handlers') way.flushes += 1;
+    let hostPath = this.#hostPaths.get(host);
+    if (hostPath?.play !== batch.number) this.#hostPaths.set(host, (hostPath = { play: batch.number, flushes: 0, times: new Map() }));
+    if (metaVerb(task) === 'flush_handlers') hostPath.flushes += 1;
     let at = this.#places.get(task);
     if (at === undefined) this.#places.set(task, (at = `${batch.number} ${place(task.at)}`));
-    const key = cursor.handler ? `${at} flush ${cursor.path[0]}.${way.flushes}` : at;
-    const times = (way.times.get(key) ?? 0) + 1;
-    way.times.set(key, times);
+    const key = cursor.handler ? `${at} flush ${cursor.path[0]}.${hostPath.flushes}` : at;
+    const times = (hostPath.times.get(key) ?? 0) + 1;
+    hostPath.times.set(key, times);
     return times === 1 ? key : `${key} #${times}`;
   }
 }

@@ -1,12 +1,12 @@
 import type { HostState } from '../state/host-state.ts';
-import { NotYetKnown } from '../task/interceptor.ts';
+import { UnknownValueError } from '../task/interceptor.ts';
 import type { Until } from '../../model/plan.ts';
 import type { Value } from '../../ansible/value/value.ts';
 import type { Vars } from '../../ansible/vars/layered.ts';
 import type { VariableSources } from '../../ansible/vars/precedence.ts';
 import type { Forecast } from './forecast.ts';
 
-export class UnknownValue extends NotYetKnown {
+export class PendingValueError extends UnknownValueError {
   readonly until: Until;
   constructor(until: Until) {
     super('task' in until ? `the result of '${until.task}' is not known yet` : `${until.because} differs each time`);
@@ -15,10 +15,10 @@ export class UnknownValue extends NotYetKnown {
 }
 /** Of an error that `isNotYetKnown`. */
 export const untilOf = (error: Error): Until =>
-  error instanceof UnknownValue ? error.until : { because: error.message.replace(/,? is not evaluated.*/, '') };
+  error instanceof PendingValueError ? error.until : { because: error.message.replace(/,? is not evaluated.*/, '') };
 
 /** A map of which some values throw when they are read. */
-class Veiled<Key> extends Map<Key, Value> {
+class PartlyUnknownMap<Key> extends Map<Key, Value> {
   readonly #until: (key: Key) => Until | undefined;
   constructor(known: ReadonlyMap<Key, Value>, until: (key: Key) => Until | undefined) {
     super(known);
@@ -26,12 +26,12 @@ class Veiled<Key> extends Map<Key, Value> {
   }
   override get(key: Key): Value | undefined {
     const until = this.#until(key);
-    if (until) throw new UnknownValue(until);
+    if (until) throw new PendingValueError(until);
     return super.get(key);
   }
 }
 /** As a value, it is also read as a whole, and asked what it has. */
-class VeiledDict extends Veiled<Value> {
+class PartlyUnknownDict extends PartlyUnknownMap<Value> {
   override has(key: Value): boolean {
     return this.get(key) !== undefined;
   }
@@ -44,8 +44,9 @@ class VeiledDict extends Veiled<Value> {
   }
 }
 
-const FLEETING = /^(?:ansible_)?(date_time|uptime_seconds|loadavg|memfree_mb|swapfree_mb|memory_mb|mounts)$/;
-const fleeting = (name: Value): Until | undefined => (FLEETING.test(String(name)) ? { because: `the fact ${String(name)}` } : undefined);
+const VOLATILE_FACTS = /^(?:ansible_)?(date_time|uptime_seconds|loadavg|memfree_mb|swapfree_mb|memory_mb|mounts)$/;
+const untilOfFact = (name: Value): Until | undefined =>
+  VOLATILE_FACTS.test(String(name)) ? { because: `the fact ${String(name)}` } : undefined;
 
 /** What the result of a task that acts is known to have. */
 const KNOWN_FIELDS: ReadonlySet<Value> = new Set(['changed', 'failed', 'skipped', 'unreachable', 'results', 'item']);
@@ -58,7 +59,7 @@ const withoutDetails = (result: Value, until: Until): Value => {
         items.map(item => withoutDetails(item, until)),
       )
     : result;
-  return new VeiledDict(known, key => (KNOWN_FIELDS.has(key) ? undefined : until));
+  return new PartlyUnknownDict(known, key => (KNOWN_FIELDS.has(key) ? undefined : until));
 };
 
 interface Stored {
@@ -67,7 +68,7 @@ interface Stored {
 }
 
 /** Hides from templates what only the run will know: results of tasks that have not run, what is made of them, and facts that do not last. */
-export class Veils {
+export class UnknownVariables {
   readonly #stored = new Map<HostState, Map<string, Stored>>();
   readonly #known = new Map<HostState, { readonly version: number; readonly vars: Vars }>();
   readonly #facts = new WeakMap<Vars, Vars>();
@@ -81,11 +82,11 @@ export class Veils {
   over(host: HostState, sources: VariableSources): VariableSources {
     if (!this.#stored.has(host) && !host.hasFact('module_setup')) return sources;
     let known = this.#known.get(host);
-    if (known?.version !== host.version) this.#known.set(host, (known = { version: host.version, vars: this.#veiled(host) }));
-    return { ...sources, facts: this.#lasting(host.facts), setFacts: known.vars };
+    if (known?.version !== host.version) this.#known.set(host, (known = { version: host.version, vars: this.#withUnknowns(host) }));
+    return { ...sources, facts: this.#stable(host.facts), setFacts: known.vars };
   }
 
-  #veiled(host: HostState): Vars {
+  #withUnknowns(host: HostState): Vars {
     const stored = [...(this.#stored.get(host) ?? [])].filter(([, { by, isResult }]) => by.until ?? (isResult && by.hides));
     if (stored.length === 0) return host.known;
     const [known, unknown] = [new Map(host.known), new Map<string, Until>()];
@@ -93,17 +94,17 @@ export class Veils {
       if (by.until || by.hides === 'all') unknown.set(name, (isResult ? undefined : by.until) ?? by.hasRun);
       else known.set(name, withoutDetails(known.get(name) ?? null, by.hasRun));
     }
-    return new Veiled(known, name => unknown.get(name));
+    return new PartlyUnknownMap(known, name => unknown.get(name));
   }
 
-  #lasting(facts: Vars): Vars {
+  #stable(facts: Vars): Vars {
     const all = facts.get('ansible_facts');
     if (!(all instanceof Map) || all.size === 0) return facts;
-    let lasting = this.#facts.get(facts);
-    if (!lasting) {
-      const known = new Map(facts).set('ansible_facts', new VeiledDict(all, fleeting));
-      this.#facts.set(facts, (lasting = new Veiled(known, name => (known.has(name) ? fleeting(name) : undefined))));
+    let stable = this.#facts.get(facts);
+    if (!stable) {
+      const known = new Map(facts).set('ansible_facts', new PartlyUnknownDict(all, untilOfFact));
+      this.#facts.set(facts, (stable = new PartlyUnknownMap(known, name => (known.has(name) ? untilOfFact(name) : undefined))));
     }
-    return lasting;
+    return stable;
   }
 }

@@ -1,49 +1,49 @@
 import type { ExecutionContext } from '../remote/targets.ts';
 import type { ModuleDefinition } from '../../model/catalog.ts';
-import { EVERYTHING, onlyLooks, type Read, readsOf, type Write, writesOf } from './effects.ts';
+import { EVERYTHING, isReadOnly, type Read, readsOf, type Write, writesOf } from './effects.ts';
 import type { Forecast } from './forecast.ts';
-import type { Amend, Execution, Look } from './dry-run.ts';
-import { Pending } from './pending-writes.ts';
-import type { Proofs } from './fingerprints.ts';
+import type { Amend, Execution, DryRun } from './dry-run.ts';
+import { PendingWrites } from './pending-writes.ts';
+import type { Fingerprints } from './fingerprints.ts';
 
 const ALL: readonly Read[] = [{ path: EVERYTHING, deep: true }];
 
-interface Looked {
+interface Checked {
   readonly forecast: Forecast;
   readonly execution: Execution;
-  readonly look: Look;
+  readonly trial: DryRun;
 }
 
 /** What would have been written anywhere, and which looks that puts in doubt. */
-export class Machines {
-  readonly #proofs: Proofs;
-  readonly #pending = new Map<string, Pending>();
-  readonly #controller = new Pending();
+export class WriteTracker {
+  readonly #fingerprints: Fingerprints;
+  readonly #pending = new Map<string, PendingWrites>();
+  readonly #controller = new PendingWrites();
   /** What lies behind APIs and URLs. */
-  readonly #outside = new Pending();
+  readonly #outside = new PendingWrites();
   /** For a task of which not even the machine is known. */
-  readonly #anywhere = new Pending();
+  readonly #anywhere = new PendingWrites();
   /** Looks of the present moment. Where two names lead to one machine, the later may write what the earlier has read. */
-  #looked: Looked[] = [];
+  #checked: Checked[] = [];
   #moment: unknown;
   #wasWritten = false;
 
-  constructor(proofs: Proofs) {
-    this.#proofs = proofs;
+  constructor(proofs: Fingerprints) {
+    this.#fingerprints = proofs;
   }
 
   amend(forecast: Forecast, execution: Execution): Amend {
-    return (sights, where) => {
+    return (probeResults, where) => {
       const pending = this.#of(where);
-      return pending.isEmpty ? sights : pending.amend(sights, editorOf(forecast, execution));
+      return pending.isEmpty ? probeResults : pending.amend(probeResults, editorOf(forecast, execution));
     };
   }
 
   /** Puts the forecast in doubt if what was looked at may be otherwise by then. */
-  judge(forecast: Forecast, execution: Execution, look: Look): void {
-    const looked = { forecast, execution, look };
-    this.#looked.push(looked);
-    const writers = this.#writers(looked);
+  judge(forecast: Forecast, execution: Execution, trial: DryRun): void {
+    const checked = { forecast, execution, trial };
+    this.#checked.push(checked);
+    const writers = this.#writers(checked);
     forecast.until ??= writers[0]?.hasRun;
     forecast.isRaced ||= writers.some(writer => writer.races(forecast));
   }
@@ -68,48 +68,51 @@ export class Machines {
   /** To be called before each turn and at the end, with the `moment` that begins. */
   pass(moment: unknown): void {
     if (moment === this.#moment) return;
-    const early = this.#wasWritten ? this.#looked.filter(({ forecast }) => !forecast.isRaced) : [];
-    const overtaken = early.flatMap(looked => {
-      const writer = this.#writers(looked).find(one => one.races(looked.forecast));
-      return writer ? [{ ...looked, writer }] : [];
+    const early = this.#wasWritten ? this.#checked.filter(({ forecast }) => !forecast.isRaced) : [];
+    const overtaken = early.flatMap(checked => {
+      const writer = this.#writers(checked).find(one => one.races(checked.forecast));
+      return writer ? [{ ...checked, writer }] : [];
     });
-    for (const { forecast, execution, look, writer } of overtaken) {
+    for (const { forecast, execution, trial, writer } of overtaken) {
       forecast.until ??= writer.hasRun;
       forecast.isRaced = true;
       const { module, args, taskRun } = execution;
       taskRun.host.version += 1;
-      if (!onlyLooks(module, taskRun.task, args)) this.write(forecast, module.kind, look.where, writesOf(module, args, look));
+      if (!isReadOnly(module, taskRun.task, args)) this.write(forecast, module.kind, trial.where, writesOf(module, args, trial));
     }
     this.#proveRaced();
-    [this.#moment, this.#looked, this.#wasWritten] = [moment, [], false];
+    [this.#moment, this.#checked, this.#wasWritten] = [moment, [], false];
   }
 
   /** What such a task finds depends on which name looked first. Its proofs are made of what does not. */
   #proveRaced(): void {
-    const raced = this.#looked.filter(({ forecast }) => forecast.isRaced);
-    for (const [forecast, looks] of Map.groupBy(raced, looked => looked.forecast))
-      forecast.proofs = looks.map(({ execution, look }) =>
-        this.#proofs.ofLook(execution, editorOf(forecast, execution) ? { ...look, changes: [], sights: look.there ?? [] } : look),
+    const raced = this.#checked.filter(({ forecast }) => forecast.isRaced);
+    for (const [forecast, trials] of Map.groupBy(raced, checked => checked.forecast))
+      forecast.proofs = trials.map(({ execution, trial }) =>
+        this.#fingerprints.ofDryRun(
+          execution,
+          editorOf(forecast, execution) ? { ...trial, changes: [], probeResults: trial.there ?? [] } : trial,
+        ),
       );
   }
 
-  #writers({ forecast, execution, look }: Looked): readonly Forecast[] {
+  #writers({ forecast, execution, trial }: Checked): readonly Forecast[] {
     const { module, args } = execution;
-    const here = [look.where && this.#of(look.where), this.#anywhere].filter(pending => pending?.isEmpty === false) as Pending[];
-    const reads = here.length === 0 ? [] : readsOf(module, args, look);
+    const here = [trial.where && this.#of(trial.where), this.#anywhere].filter(pending => pending?.isEmpty === false) as PendingWrites[];
+    const reads = here.length === 0 ? [] : readsOf(module, args, trial);
     const writers = here.flatMap(pending => pending.writers(reads, editorOf(forecast, execution)));
-    if (!this.#controller.isEmpty) writers.push(...this.#controller.writers(look.sources.map(path => ({ path, deep: true }))));
+    if (!this.#controller.isEmpty) writers.push(...this.#controller.writers(trial.sources.map(path => ({ path, deep: true }))));
     if (this.#outside.isEmpty) return writers;
     if (module.kind === 'api') return [...writers, ...this.#outside.writers(ALL)];
     // Hosts that take one task together do not ask each other's services.
-    const asksOthers = look.sights.some(({ kind }) => ['http', 'registry digest', 'checkout'].includes(kind.name));
+    const asksOthers = trial.probeResults.some(({ kind }) => ['http', 'registry digest', 'checkout'].includes(kind.name));
     return asksOthers ? [...writers, ...this.#outside.writers(ALL).filter(({ moment }) => moment !== forecast.moment)] : writers;
   }
 
-  #of({ target }: ExecutionContext): Pending {
+  #of({ target }: ExecutionContext): PendingWrites {
     const { machine, address } = target;
     let pending = this.#pending.get(machine.id);
-    if (!pending) this.#pending.set(machine.id, (pending = address.connection === 'local' ? this.#controller : new Pending()));
+    if (!pending) this.#pending.set(machine.id, (pending = address.connection === 'local' ? this.#controller : new PendingWrites()));
     return pending;
   }
 }

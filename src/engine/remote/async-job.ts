@@ -10,9 +10,9 @@ import { PATIENCE_MS } from '../../cluster/guard/turns.ts';
 import type { HostModule } from '../../model/catalog.ts';
 import { converge, type Converged, type ModuleRuntime, type Invocation, paced } from './converge.ts';
 import type { Act, ObservationCache } from './observation-cache.ts';
-import { judged, send, type Sender } from './send.ts';
+import { requireSuccess, send, type Sender } from './send.ts';
 import type { ExecutionContext } from './targets.ts';
-import { noteWrites } from './disk-sync.ts';
+import { recordWrites } from './disk-sync.ts';
 
 /** A background job (`async` with `poll: 0`), or the result of a task that could not run as one. It is found in the folder that it was begun in only. */
 export type AsyncJob = { readonly folder: string } & ({ readonly done: Converged } | RunningJob);
@@ -39,12 +39,12 @@ export const jobFields = ({ id, folder }: Pick<AsyncOptions, 'id' | 'folder'>, f
   results_file: `${folder}/${id}`,
 });
 /** Keeps a job for who asks for it later; what its task returns meanwhile. */
-export const leaveJob = (jobs: Map<string, AsyncJob>, asyncOptions: AsyncOptions, job: AsyncJob): { fields: Fields; changes: [] } => {
+export const registerJob = (jobs: Map<string, AsyncJob>, asyncOptions: AsyncOptions, job: AsyncJob): { fields: Fields; changes: [] } => {
   jobs.set(asyncOptions.id, job);
   return { fields: { changed: true, ...jobFields(asyncOptions, 0) }, changes: [] };
 };
 /** Ansible leaves this folder behind wherever a task was asynchronous, also where nobody needs what is in it any more. */
-export const leavingFolder = (where: ExecutionContext, { folder }: AsyncOptions): ExecutionContext => ({
+export const creatingJobDirectory = (where: ExecutionContext, { folder }: AsyncOptions): ExecutionContext => ({
   ...where,
   prelude: sh`${raw(where.prelude)}(umask 077; mkdir -p ${shellPath(folder)}) 2>/dev/null
 `,
@@ -161,8 +161,8 @@ export const stateOf = async (
   if (word !== 'done') return { is: word === 'running' ? 'running' : 'unknown' };
   runtime.observations.end(job.act);
   const outputs = outputsIn(stdout.subarray(word.length + 1));
-  for (const [index, output] of outputs.entries()) judged(job.steps[index]!, output);
-  noteWrites(where, job.steps);
+  for (const [index, output] of outputs.entries()) requireSuccess(job.steps[index]!, output);
+  recordWrites(where, job.steps);
   return { is: 'done', ...job.conclude(outputs) };
 };
 

@@ -1,16 +1,16 @@
 import { conflictIn } from '../../hosts/shell/conflict.ts';
 import { KplayError } from '../../model/errors.ts';
-import { changesOf, type Foresight, type Output, type Step } from '../../model/module.ts';
+import { changesOf, type SimulatedState, type Output, type Step } from '../../model/module.ts';
 import type { Task } from '../../ansible/playbook/types.ts';
-import { type Follower, type Link, linksAfter, travelling } from './chain-links.ts';
+import { type ChainedTask, type Link, linksAfter, chainableStep } from './chain-links.ts';
 import { type AnsweredLink, chainScript } from './chain-script.ts';
 import { acting, type Converged, type ModuleRuntime } from './converge.ts';
-import { noteWrites } from './disk-sync.ts';
-import { judged, send } from './send.ts';
+import { recordWrites } from './disk-sync.ts';
+import { requireSuccess, send } from './send.ts';
 import type { ExecutionContext } from './targets.ts';
 
 /** What was done before its turn. It holds no content of a file: thousands of hosts wait with theirs. */
-interface Answer extends Pick<Follower, 'task' | 'item' | 'acting'> {
+interface Answer extends Pick<ChainedTask, 'task' | 'item' | 'acting'> {
   readonly durationMs: number;
   readonly done: Converged | KplayError;
 }
@@ -20,19 +20,19 @@ export class Chain {
   readonly #answers: Answer[] = [];
   readonly #limit: number;
   /** Both shrink where chains do not come about, so that what is worked out and looked at in vain stays in proportion to what is done. */
-  #mostLinks: number;
-  #mostLooks: number;
+  #maxLinks: number;
+  #maxPrefetch: number;
   #shiftMs = 0;
 
   /** `limit`: how many links may follow one act. */
   constructor(limit: number) {
     this.#limit = limit;
-    this.#mostLinks = limit;
-    this.#mostLooks = limit;
+    this.#maxLinks = limit;
+    this.#maxPrefetch = limit;
   }
 
   /** What came of this execution, if it was done ahead. Throws what its act failed with. */
-  answer(task: Task, item: Follower['item']): Converged | undefined {
+  answer(task: Task, item: ChainedTask['item']): Converged | undefined {
     const at = this.#answers.findIndex(one => one.task === task && one.item === item);
     if (at < 0) return undefined;
     const [next] = this.#answers.splice(at, 1) as [Answer];
@@ -50,33 +50,38 @@ export class Chain {
   }
 
   /** Has the next look go further than it would after an act: a chain needs to know what its links will find. */
-  lookFurther({ target }: ExecutionContext): void {
-    target.machine.prefetchWindow.widen(this.#mostLooks);
-    this.#mostLooks = Math.ceil(this.#mostLooks / 4);
+  widenPrefetch({ target }: ExecutionContext): void {
+    target.machine.prefetchWindow.widen(this.#maxPrefetch);
+    this.#maxPrefetch = Math.ceil(this.#maxPrefetch / 4);
   }
 
   /** Makes an act together with those that can follow it, and gives its outputs. Undefined: none can, and nothing was sent. */
   async lead(
     steps: readonly Step[],
-    foresight: Foresight,
-    followers: AsyncIterable<Follower>,
+    simulated: SimulatedState,
+    chainedTasks: AsyncIterable<ChainedTask>,
     where: ExecutionContext,
     runtime: ModuleRuntime,
   ): Promise<readonly Output[] | undefined> {
-    const step = travelling(steps);
+    const step = chainableStep(steps);
     if (step === undefined) return undefined;
-    const { links, lacksLook } = await linksAfter(foresight, followers, probe => runtime.observer.recall(where, probe), this.#mostLinks);
-    if (links.length > 0) this.#mostLooks = links.length * 4;
-    if (links.length > 0 || lacksLook) this.lookFurther(where);
+    const { links, needsProbes } = await linksAfter(
+      simulated,
+      chainedTasks,
+      probe => runtime.observer.recall(where, probe),
+      this.#maxLinks,
+    );
+    if (links.length > 0) this.#maxPrefetch = links.length * 4;
+    if (links.length > 0 || needsProbes) this.widenPrefetch(where);
     if (links.length === 0) return undefined;
     const [own, ...answered] = await sendChain(step, links, where, runtime);
     for (const [at, link] of links.entries()) {
       const one = answered[at];
-      if (one === undefined) link.follower.acting.end();
+      if (one === undefined) link.chained.acting.end();
       else this.#keep(answerOf(link, one, where));
     }
-    this.#mostLinks = Math.min(this.#limit, answered.length === links.length ? this.#mostLinks * 4 : answered.length * 2 + 1);
-    return [judged(step, own.output)];
+    this.#maxLinks = Math.min(this.#limit, answered.length === links.length ? this.#maxLinks * 4 : answered.length * 2 + 1);
+    return [requireSuccess(step, own.output)];
   }
 
   #keep(answer: Answer): void {
@@ -94,7 +99,7 @@ const sendChain = (
 ): Promise<readonly [AnsweredLink, ...AnsweredLink[]]> =>
   acting(where, 'host', runtime, async () => {
     const { script, read } = chainScript([{ confirmations: [], act: first.script }, ...links]);
-    for (const { step, follower } of links) if (step) follower.acting.begin();
+    for (const { step, chained } of links) if (step) chained.acting.begin();
     const whole = await send({ script, exit: 'any' }, where, runtime, undefined, () => undefined);
     // Where the shell itself was ended, the link that it was at has failed.
     const [own = { said: [], output: { ...whole, rc: whole.rc || 1 } }, ...rest] = read(whole);
@@ -103,10 +108,10 @@ const sendChain = (
   });
 
 const answerOf = (link: Link, { said, output }: AnsweredLink, where: ExecutionContext): Answer => {
-  const { task, item, acting: inFlight, module, ready, diff } = link.follower;
+  const { task, item, acting: inFlight, module, ready, diff } = link.chained;
   const about = { task, item, acting: inFlight, durationMs: output.endedAt.getTime() - output.startedAt.getTime() };
   try {
-    const outputs = link.step && [judged(link.step, output)];
+    const outputs = link.step && [requireSuccess(link.step, output)];
     const seen = link.seen(said);
     const plan = module.analyze(ready, seen, { check: false, diff });
     const done = { changes: changesOf(plan), result: module.result(ready, seen, plan, outputs) };
@@ -120,4 +125,4 @@ const answerOf = (link: Link, { said, output }: AnsweredLink, where: ExecutionCo
 const noting =
   (where: ExecutionContext, writes: Step['writes']): (() => void) =>
   () =>
-    noteWrites(where, [{ script: '', ...(writes && { writes }) }]);
+    recordWrites(where, [{ script: '', ...(writes && { writes }) }]);

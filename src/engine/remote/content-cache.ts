@@ -14,7 +14,7 @@ interface Kept {
 }
 
 /** What is made of a content that several tasks or hosts want. It is found by the bytes themselves, so it is never out of date. */
-export class Contents {
+export class ContentCache {
   readonly #kept: Kept[] = [];
 
   /** `make(bytes)`, or what it gave for equal ones. */

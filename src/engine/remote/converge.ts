@@ -1,19 +1,19 @@
 import { KplayError } from '../../model/errors.ts';
-import type { Changes, Reconnection, Controller, Fields, Foresight, PredictedState, Mode, Output, Step } from '../../model/module.ts';
-import type { ForeignResult } from '../../model/third-party.ts';
+import type { Changes, Reconnection, Controller, Fields, SimulatedState, PredictedState, Mode, Output, Step } from '../../model/module.ts';
+import type { ThirdPartyResult } from '../../model/third-party.ts';
 import type { AnyApiModule, AnyModule, HostModule } from '../../model/catalog.ts';
 import type { ApiTunnel } from '../../model/api-tunnel.ts';
 import { probesIn } from '../../model/probe.ts';
 import { Progress, retryConflicts } from './conflicts.ts';
-import type { Contents } from './content-cache.ts';
-import { awaitHost, answerOfLeaving } from './reconnect.ts';
+import type { ContentCache } from './content-cache.ts';
+import { awaitHost, outputOfDisconnect } from './reconnect.ts';
 import type { Prefetch, Found, Observer } from './observer.ts';
 import type { Act, ObservationCache } from './observation-cache.ts';
 import { send } from './send.ts';
-import { beside, inTurn, type ExecutionContext } from './targets.ts';
-import { noteWrites } from './disk-sync.ts';
+import { withoutMachineLock, withMachineLock, type ExecutionContext } from './targets.ts';
+import { recordWrites } from './disk-sync.ts';
 
-export interface Converged extends Pick<ForeignResult, 'how'> {
+export interface Converged extends Pick<ThirdPartyResult, 'how'> {
   readonly changes: Changes;
   readonly result: Fields;
   /** To be called where the result counts as changed: what was written is then synced to disk. Absent where nothing was done. */
@@ -22,7 +22,7 @@ export interface Converged extends Pick<ForeignResult, 'how'> {
 export interface ModuleRuntime {
   readonly observations: ObservationCache;
   readonly observer: Observer;
-  readonly contents: Contents;
+  readonly contents: ContentCache;
   readonly signal: AbortSignal;
   readonly now: () => Date;
   /** Called before an act is sent and after its answer: the outcome of one that has begun and not ended is unknown. */
@@ -47,14 +47,14 @@ export interface Invocation<Module = AnyModule> {
   readonly mode: Mode;
   readonly prefetch?: Prefetch;
   /** Makes the act together with those of later tasks; undefined where it has sent nothing. */
-  readonly lead?: (steps: readonly Step[], foresight: Foresight) => Promise<readonly Output[] | undefined>;
+  readonly lead?: (steps: readonly Step[], simulated: SimulatedState) => Promise<readonly Output[] | undefined>;
   readonly timeoutMs?: number;
 }
 
 /** Observe, analyze, act: one module on one host, in its turn. */
 export const converge = async (given: Invocation, runtime: ModuleRuntime): Promise<Converged> => {
   // What a guard watches over keeps its turn.
-  const where = given.module.aside === true && !runtime.guarded(given.module) ? beside(given.where) : given.where;
+  const where = given.module.aside === true && !runtime.guarded(given.module) ? withoutMachineLock(given.where) : given.where;
   const invocation = { ...given, where };
   const { module, args, controller, mode } = invocation;
   if (module.reconnection && where.target.address.connection === 'local')
@@ -68,7 +68,7 @@ export const converge = async (given: Invocation, runtime: ModuleRuntime): Promi
   const progress = new Progress();
   const conclude = (changes: Changes, result: Fields): Converged => {
     const earlier = progress.before(changes);
-    const note = progress.steps.length > 0 && { note: () => noteWrites(where, progress.steps) };
+    const note = progress.steps.length > 0 && { note: () => recordWrites(where, progress.steps) };
     return earlier.length === 0
       ? { changes, result, ...note }
       : { changes: [...earlier, ...changes], result: { ...result, changed: true }, ...note };
@@ -85,8 +85,8 @@ export const converge = async (given: Invocation, runtime: ModuleRuntime): Promi
     // In strict order nothing is predicted.
     const left = (invocation.prefetch && module.predict?.(ready, seen, plan)) ?? [];
     const doing = { steps: module.act(ready, seen, plan), left, completed: (step: Step) => progress.record(step, changes) };
-    const foresight = invocation.lead && !paced && !runtime.guarded(module) ? module.foresee?.(ready, seen, plan) : undefined;
-    const chained = foresight && (await invocation.lead?.(doing.steps, foresight));
+    const simulated = invocation.lead && !paced && !runtime.guarded(module) ? module.simulate?.(ready, seen, plan) : undefined;
+    const chained = simulated && (await invocation.lead?.(doing.steps, simulated));
     if (chained) doing.steps.forEach(doing.completed);
     const outputs = chained ?? (await act(invocation, runtime, doing, module.reconnection?.(ready, seen)));
     return conclude(changes, module.result(ready, seen, plan, outputs));
@@ -96,7 +96,7 @@ export const converge = async (given: Invocation, runtime: ModuleRuntime): Promi
     const done = await retryConflicts(async () => {
       // Observing something outside of the host may take long, so it holds no lock on the machine.
       const before = looksOutward ? await see() : undefined;
-      return inTurn(where, () => attempt(clearance, before));
+      return withMachineLock(where, () => attempt(clearance, before));
     }, runtime.wait);
     return 'unpaced' in done ? runtime.pace(module, () => proceed({ ...clearance, paced: true })) : done;
   };
@@ -160,7 +160,7 @@ const act = (
         // After an act that affects other hosts, their acts would void what is prefetched here; beside one that runs aside, nothing comes after it.
         if (last && prefetch && module.reach === 'host' && where.aside !== true) runtime.observer.behind(where, begun, prefetch, answered);
       });
-      outputs.push(await (reconnection === undefined ? answer : answer.catch(error => answerOfLeaving(error, runtime.now()))));
+      outputs.push(await (reconnection === undefined ? answer : answer.catch(error => outputOfDisconnect(error, runtime.now()))));
       completed(step);
     }
     if (reconnection !== undefined && outputs.every(({ rc }) => rc === 0)) outputs.push(await awaitHost(reconnection, where, runtime));

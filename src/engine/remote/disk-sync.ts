@@ -12,7 +12,7 @@ export interface UnsyncedWrite {
   readonly paths: readonly string[] | undefined;
 }
 
-export const noteWrites = ({ become, target }: ExecutionContext, steps: readonly Step[]): void => {
+export const recordWrites = ({ become, target }: ExecutionContext, steps: readonly Step[]): void => {
   const { unsynced } = target.machine;
   const accounts = steps.map(({ account }) => account);
   // An account that was removed can sync nothing any more: who removed it does.

@@ -10,7 +10,7 @@ import type { Request, Response } from '../../model/session.ts';
 import { sh } from '../../hosts/shell/sh.ts';
 import { toPlain } from '../../ansible/value/plain.ts';
 import type { Scope } from '../../ansible/value/scope.ts';
-import { claimedScript, claimScript, readClaims, unclaimScript } from './lock-scripts.ts';
+import { isLockedScript, lockScript, parseLocks, unlockScript } from './lock-scripts.ts';
 import { hostViewScript, noViewAfter, runningScript, viewFrom } from './host-processes.ts';
 import type { ExecutionContext, Target } from './targets.ts';
 
@@ -111,13 +111,13 @@ export const guardClient = ({ inventory, scopeOf, contextOf: reach, reset, run, 
       }
     },
     hasFiles: async (host, paths) => (await tell(host, sh`for path in ${paths}; do [ -e "$path" ] || exit; done`, true)) !== undefined,
-    isClaimed: async (host, permit) => (await tell(host, claimedScript(permit))) === 'yes\n',
+    isClaimed: async (host, permit) => (await tell(host, isLockedScript(permit))) === 'yes\n',
     async claim(host, permit, acting) {
-      const printed = await tell(host, claimScript(permit, { run, by, acting }));
-      return printed === undefined ? undefined : readClaims(printed, run);
+      const printed = await tell(host, lockScript(permit, { run, by, acting }));
+      return printed === undefined ? undefined : parseLocks(printed, run);
     },
     // A claim that cannot be removed becomes invalid with the shell that made it.
-    unclaim: async (host, permit, ended) => void (await tell(host, unclaimScript(permit, ended))),
+    unclaim: async (host, permit, ended) => void (await tell(host, unlockScript(permit, ended))),
   };
 };
 

@@ -1,6 +1,6 @@
 import type { Process, HostView, NoView } from '../../cluster/guard/guard.ts';
 import type { Response } from '../../model/session.ts';
-import { reasonIn } from '../../model/text/reason.ts';
+import { failureReason } from '../../model/text/reason.ts';
 import { raw, sh } from '../../hosts/shell/sh.ts';
 import { hostPathsIn } from './host-paths.ts';
 
@@ -89,7 +89,7 @@ fi
 export const viewFrom = ({ rc, stdout, stderr }: Response): HostView | NoView => {
   if (rc === 0) return readHostView(stdout.toString());
   if (rc === HIDDEN) return { cause: 'the processes of others are hidden from this user', hint: 'become root (become: true)' };
-  return noViewAfter(`exit status ${rc} ${reasonIn(stderr.toString())}`.trim());
+  return noViewAfter(`exit status ${rc} ${failureReason(stderr.toString())}`.trim());
 };
 
 /** The script did not run to its end: the host is unreachable, become failed, or time ran out. */

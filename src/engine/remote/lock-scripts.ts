@@ -39,24 +39,24 @@ for claim in "$dir/kplay-$permit".*; do
 done`;
 
 /** Prints `yes` where any run has a claim. */
-export const claimedScript = (permit: string): string => sh`permit=${permit}
+export const isLockedScript = (permit: string): string => sh`permit=${permit}
 ${raw(BEGIN)}
 for claim in "$dir/kplay-$permit".*; do [ ! -f "$claim" ] || { echo yes; break; }; done`;
 
 interface Signed extends Claim {
   readonly run: string;
 }
-export const claimScript = (permit: string, { run, by, acting }: Signed): string =>
+export const lockScript = (permit: string, { run, by, acting }: Signed): string =>
   sh`permit=${permit} text=${[run, by, acting].join('\n')}
 ${raw(BEGIN)}
 ${raw(CLAIM)}`;
-export const unclaimScript = (permit: string, ended: readonly string[]): string => sh`permit=${permit}
+export const unlockScript = (permit: string, ended: readonly string[]): string => sh`permit=${permit}
 ${raw(BEGIN)}
 set -- ${ended}
 ${raw(UNCLAIM)}`;
 
 /** Claims of other runs. One that is being written is still empty, and counts. */
-export const readClaims = (printed: string, ownRun: string): Claims => {
+export const parseLocks = (printed: string, ownRun: string): Claims => {
   const [kept = '', ...others] = printed.split('\0');
   const all = others.flatMap(text => {
     const [state = '', run = '', by = '', acting = ''] = text.split('\n');

@@ -4,7 +4,7 @@ import { interned } from '../../model/text/interned.ts';
 import type { LookAheadPolicy } from '../look-ahead-policy.ts';
 
 /** What an observation depends on: the machine, and the user, environment and folder of the probe. */
-export interface Viewpoint {
+export interface ObservationScope {
   readonly target: string;
   /** Become user, environment, chdir. */
   readonly identity: string;
@@ -27,7 +27,7 @@ export interface Stamp {
   readonly tainted: boolean;
 }
 /** What acts and waits have made worthless: what was seen of these targets, or of all. */
-export interface Voided {
+export interface Invalidation {
   readonly targets: readonly string[];
   readonly isAll: boolean;
 }
@@ -94,13 +94,13 @@ export class ObservationCache {
   }
 
   /** For other shards, which may have seen the same targets. An act that still runs counts again. */
-  takeVoided(): Voided {
+  takeInvalidation(): Invalidation {
     for (const act of this.#acting) if (this.#goesOn(act)) this.#note(act);
     const { targets, isAll } = this.#voided;
     this.#voided = { targets: new Set(), isAll: false };
     return { targets: isAll ? [] : [...targets], isAll };
   }
-  void({ targets, isAll }: Voided): void {
+  void({ targets, isAll }: Invalidation): void {
     for (const target of targets) this.#invalidate({ target, reach: 'host' });
     if (isAll) this.#world += 1;
   }
@@ -117,14 +117,14 @@ export class ObservationCache {
     };
   }
 
-  put(viewpoint: Viewpoint, { kind, subject }: Probe, stamp: Stamp, seen: unknown): void {
-    const subjects = mapIn(mapIn(mapIn(this.#held, viewpoint.target), viewpoint.identity), kind.name);
+  put(observationScope: ObservationScope, { kind, subject }: Probe, stamp: Stamp, seen: unknown): void {
+    const subjects = mapIn(mapIn(mapIn(this.#held, observationScope.target), observationScope.identity), kind.name);
     subjects.set(interned(subject), { stamp, seen });
   }
 
   /** The observation, if it still counts; it may be an Error. */
-  get(viewpoint: Viewpoint, { kind, subject }: Probe): { readonly seen: unknown } | undefined {
-    const held = this.#subjects(viewpoint, kind)?.get(subject);
+  get(observationScope: ObservationScope, { kind, subject }: Probe): { readonly seen: unknown } | undefined {
+    const held = this.#subjects(observationScope, kind)?.get(subject);
     return held && this.#valid(held.stamp) ? held : undefined;
   }
 
@@ -133,10 +133,10 @@ export class ObservationCache {
   }
 
   /** Removes observations that were too old to act on at that tick; says whether there were any. */
-  outdate(viewpoint: Viewpoint, probes: readonly Probe[], tick: number): boolean {
+  outdate(observationScope: ObservationScope, probes: readonly Probe[], tick: number): boolean {
     let some = false;
     for (const { kind, subject } of probes) {
-      const subjects = this.#subjects(viewpoint, kind);
+      const subjects = this.#subjects(observationScope, kind);
       const held = subjects?.get(subject);
       if (held && tick - held.stamp.tick > RECENT_MS) some = subjects!.delete(subject);
     }
@@ -148,7 +148,7 @@ export class ObservationCache {
     this.#held.clear();
   }
 
-  #subjects({ target, identity }: Viewpoint, kind: ProbeKind): Map<string, Held> | undefined {
+  #subjects({ target, identity }: ObservationScope, kind: ProbeKind): Map<string, Held> | undefined {
     return this.#held.get(target)?.get(identity)?.get(kind.name);
   }
   #goesOn({ untilTick }: Act): boolean {

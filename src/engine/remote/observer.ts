@@ -74,7 +74,7 @@ export class Observer {
     const seen = await this.observe(where, probes, prefetch);
     const plan = analyze(seen);
     const changes = changesOf(plan);
-    if (changes.length === 0 || !this.#policy.ages || !this.#observations.outdate(viewpoint(where), probesIn(probes), began))
+    if (changes.length === 0 || !this.#policy.ages || !this.#observations.outdate(observationScope(where), probesIn(probes), began))
       return { seen, plan, changes };
     const now = await this.observe(where, probes, prefetch);
     const planNow = analyze(now);
@@ -83,7 +83,7 @@ export class Observer {
 
   /** What is cached of a probe, and still counts. */
   recall(where: ExecutionContext, probe: Probe): { readonly seen: unknown } | undefined {
-    return this.#observations.get(viewpoint(where), probe);
+    return this.#observations.get(observationScope(where), probe);
   }
 
   /** Queues prefetched probes after a running act, in the same shell. `answered`: what the act itself will tell. */
@@ -95,7 +95,7 @@ export class Observer {
   hold(where: ExecutionContext, stamp: Stamp, left: readonly PredictedState[], outputs: readonly Output[]): void {
     for (const { probe, read } of left) {
       const answer = read(outputs);
-      if (answer) this.#observations.put(viewpoint(where), probe, stamp, answer.seen);
+      if (answer) this.#observations.put(observationScope(where), probe, stamp, answer.seen);
     }
   }
 
@@ -105,7 +105,7 @@ export class Observer {
 
   #recall(where: ExecutionContext, probes: readonly Probe[], results: Map<Probe, unknown>): void {
     for (const probe of probes) {
-      const held = this.#observations.get(viewpoint(where), probe);
+      const held = this.#observations.get(observationScope(where), probe);
       if (held) results.set(probe, held.seen);
     }
   }
@@ -149,11 +149,11 @@ export class Observer {
       if (!alone && missing.some(probe => results.get(probe) instanceof Error)) return await this.#look(where, missing, []);
       for (const [probe, seen] of results)
         if (this.#mayBeEarly(probe) && !(seen instanceof Error && along.includes(probe)))
-          this.#observations.put(viewpoint(where), probe, stamp, seen);
+          this.#observations.put(observationScope(where), probe, stamp, seen);
       return results;
     } catch (error) {
       if (alone || !(error instanceof KplayError) || !['E_TIMEOUT', 'E_PROBE', 'E_LIMIT'].includes(error.code)) throw error;
-      setAside(where, along);
+      excludeFromPrefetch(where, along);
       return this.#look(where, missing, []);
     }
   }
@@ -179,10 +179,13 @@ export class Observer {
   #fresh({ where, probes }: PrefetchRequest, from: ExecutionContext, answered: readonly Probe[]): readonly Probe[] {
     const isAnswered = (probe: Probe): boolean =>
       where.identity === from.identity && answered.some(({ kind, subject }) => kind === probe.kind && subject === probe.subject);
-    const { notEarly } = where.target.machine;
+    const { noPrefetch } = where.target.machine;
     return probes.filter(
       probe =>
-        this.#mayBeEarly(probe) && !notEarly.has(keyOf(probe)) && !isAnswered(probe) && !this.#observations.get(viewpoint(where), probe),
+        this.#mayBeEarly(probe) &&
+        !noPrefetch.has(keyOf(probe)) &&
+        !isAnswered(probe) &&
+        !this.#observations.get(observationScope(where), probe),
     );
   }
 
@@ -199,21 +202,21 @@ export class Observer {
     const response = await where
       .measure({ on: 'ahead' }, () => run(where, script, options))
       .catch((error: unknown) => {
-        setAside(where, fresh);
+        excludeFromPrefetch(where, fresh);
         throw error;
       });
     for (const [probe, seen] of read(done(response)))
-      if (!(seen instanceof Error)) this.#observations.put(viewpoint(where), probe, stamp, seen);
+      if (!(seen instanceof Error)) this.#observations.put(observationScope(where), probe, stamp, seen);
   }
 }
 
 /** A probe that takes longer than the time limit would else hold up every task before its own. */
-const setAside = ({ target }: ExecutionContext, probes: readonly Probe[]): void => {
-  for (const probe of probes) target.machine.notEarly.add(keyOf(probe));
+const excludeFromPrefetch = ({ target }: ExecutionContext, probes: readonly Probe[]): void => {
+  for (const probe of probes) target.machine.noPrefetch.add(keyOf(probe));
 };
 const keyOf = ({ kind, subject }: Probe): string => `${kind.name}\0${subject}`;
 
-const viewpoint = ({ target, identity }: ExecutionContext): { target: string; identity: string } => ({
+const observationScope = ({ target, identity }: ExecutionContext): { target: string; identity: string } => ({
   target: target.machine.id,
   identity,
 });

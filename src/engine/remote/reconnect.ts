@@ -15,14 +15,14 @@ const ANSWER_MS = 60_000;
 const PASSING: ReadonlySet<string> = new Set(['E_CONNECT', 'E_LINK_LOST', 'E_AUTH', 'E_TIMEOUT', 'E_BECOME']);
 
 /** A connection that broke while the act ran is a success: the host went away as told. Any other error is rethrown. */
-export const answerOfLeaving = (error: unknown, now: Date): Output => {
+export const outputOfDisconnect = (error: unknown, now: Date): Output => {
   const isLost = error instanceof KplayError && error.code === 'E_LINK_LOST';
   if (!isLost || ('started' in error && error.started === false)) throw error;
   return { rc: 0, stdout: Buffer.alloc(0), stderr: Buffer.alloc(0), startedAt: now, endedAt: now };
 };
 
 /** Why a new connection has no working shell yet; undefined where it has one. Errors that waiting cannot mend are rethrown. */
-export const whyUnreachable = async (connect: () => Promise<ExecutionContext>, sender: Sender): Promise<string | undefined> => {
+export const connectionError = async (connect: () => Promise<ExecutionContext>, sender: Sender): Promise<string | undefined> => {
   try {
     await send({ script: 'true', timeoutMs: ANSWER_MS }, await connect(), sender, undefined, () => undefined);
     return undefined;

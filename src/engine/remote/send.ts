@@ -1,14 +1,14 @@
 import { conflictIn } from '../../hosts/shell/conflict.ts';
 import { KplayError } from '../../model/errors.ts';
-import { reasonIn } from '../../model/text/reason.ts';
+import { failureReason } from '../../model/text/reason.ts';
 import type { Input, Output, Step } from '../../model/module.ts';
-import type { Contents } from './content-cache.ts';
+import type { ContentCache } from './content-cache.ts';
 import { becomeKey, type ExecutionContext } from './targets.ts';
 
 export interface Sender {
   readonly signal: AbortSignal;
   readonly now: () => Date;
-  readonly contents?: Contents;
+  readonly contents?: ContentCache;
 }
 
 /** Runs one step; `sent` is called when it is on its way. E_ACT where it had to succeed and did not. */
@@ -36,15 +36,15 @@ export const send = async (
   sent();
   const { rc, stdout, stderr } = await answer;
   where.target.opened.add(becomeKey(where.become));
-  return judged(step, { rc, stdout, stderr, startedAt, endedAt: runtime.now() });
+  return requireSuccess(step, { rc, stdout, stderr, startedAt, endedAt: runtime.now() });
 };
 
 /** E_ACT where a step had to succeed and did not; E_CONFLICT where its precondition did not hold. */
-export const judged = (step: Step, output: Output): Output => {
+export const requireSuccess = (step: Step, output: Output): Output => {
   const { rc, stdout, stderr } = output;
   if (rc === 0 || step.exit === 'any') return output;
   const explained = conflictIn(output) ?? step.explain?.(output);
   if (explained) throw explained;
   const detail = stderr.toString().trim() || stdout.toString().trim();
-  throw new KplayError('E_ACT', reasonIn(detail) || `the act ended with status ${rc}`, { detail });
+  throw new KplayError('E_ACT', failureReason(detail) || `the act ended with status ${rc}`, { detail });
 };

@@ -13,7 +13,7 @@ export class Machine {
   /** What was written and not synced to disk yet. */
   readonly unsynced: UnsyncedWrite[] = [];
   /** Probes that were prefetched in a request that failed or took too long: their tasks ask for them alone. */
-  readonly notEarly = new Set<string>();
+  readonly noPrefetch = new Set<string>();
   #isController: boolean | undefined;
   #tail: Promise<unknown> = Promise.resolve();
   constructor(id: string) {
@@ -56,9 +56,10 @@ export interface ExecutionContext {
   readonly aside?: boolean;
 }
 /** For work that may take long: as Ansible's, that of several hosts on one machine runs at the same time. */
-export const beside = (where: ExecutionContext): ExecutionContext => (where.target.usedBy.size > 1 ? { ...where, aside: true } : where);
+export const withoutMachineLock = (where: ExecutionContext): ExecutionContext =>
+  where.target.usedBy.size > 1 ? { ...where, aside: true } : where;
 /** Work that looks before it acts runs one at a time on each machine. */
-export const inTurn = <T>({ aside, target }: ExecutionContext, work: () => Promise<T>): Promise<T> =>
+export const withMachineLock = <T>({ aside, target }: ExecutionContext, work: () => Promise<T>): Promise<T> =>
   aside === true ? work() : target.machine.exclusive(work);
 
 export const becomeKey = (become: Become | undefined): string => (become ? `${become.method}:${become.user}:${become.flags ?? ''}` : '');

@@ -1,53 +1,53 @@
 import type { Mode, Step } from '../../model/module.ts';
-import type { ForeignContext, ForeignJob, ForeignModule } from '../../model/third-party.ts';
+import type { ThirdPartyContext, ThirdPartyJob, ThirdPartyModule } from '../../model/third-party.ts';
 import type { HostModule } from '../../model/catalog.ts';
 import { toJson } from '../../ansible/value/json.ts';
 import type { Value } from '../../ansible/value/value.ts';
 import { type AsyncJob, type AsyncOptions, pacedJob, startSteps } from './async-job.ts';
 import { acting, type Converged, type Invocation, type ModuleRuntime, paced } from './converge.ts';
-import { noteWrites } from './disk-sync.ts';
+import { recordWrites } from './disk-sync.ts';
 import { send } from './send.ts';
-import { beside, inTurn } from './targets.ts';
+import { withoutMachineLock, withMachineLock } from './targets.ts';
 
 /** All that such a module may have written: anything. */
 const ANYWHERE: readonly Step[] = [{ script: '' }];
 
 /** Runs a module that others wrote. */
-export const runForeign = async (invocation: ForeignInvocation, runtime: ModuleRuntime): Promise<Converged> => {
+export const runThirdParty = async (invocation: ThirdPartyInvocation, runtime: ModuleRuntime): Promise<Converged> => {
   const { module, where: place, mode } = invocation;
-  const where = runtime.guarded(module) ? place : beside(place);
+  const where = runtime.guarded(module) ? place : withoutMachineLock(place);
   const run = (as: Mode): Promise<Converged> => module.run(argumentsOf(invocation), contextOf({ ...invocation, where, mode: as }, runtime));
   return permitted(module, mode, runtime, as =>
-    inTurn(where, async () => {
+    withMachineLock(where, async () => {
       if (as.check) return run(as);
-      return { ...(await acting(where, 'world', runtime, () => run(as))), note: () => noteWrites(where, ANYWHERE) };
+      return { ...(await acting(where, 'world', runtime, () => run(as))), note: () => recordWrites(where, ANYWHERE) };
     }),
   );
 };
 
 /** Starts it in the background, where it outlives the run. In check mode, and where a permit may be needed, it runs at once. */
-export const startForeign = async (
-  invocation: ForeignInvocation,
+export const startThirdParty = async (
+  invocation: ThirdPartyInvocation,
   runtime: ModuleRuntime,
   asyncOptions: AsyncOptions,
 ): Promise<AsyncJob> => {
   const { module, mode } = invocation;
   const start = async (): Promise<AsyncJob | undefined> => {
-    const where = beside(invocation.where);
+    const where = withoutMachineLock(invocation.where);
     const job = await module.job(argumentsOf(invocation), contextOf({ ...invocation, where }, runtime));
-    return inTurn(where, () => startSteps(stepsOf(job), where, runtime, asyncOptions));
+    return withMachineLock(where, () => startSteps(stepsOf(job), where, runtime, asyncOptions));
   };
   const started = mode.check || runtime.guarded(module) ? undefined : await pacedJob(invocation, runtime, asyncOptions, start);
-  return started ?? { folder: asyncOptions.folder, done: await runForeign(invocation, runtime) };
+  return started ?? { folder: asyncOptions.folder, done: await runThirdParty(invocation, runtime) };
 };
-export const stepsOf = ({ step, conclude }: ForeignJob): Parameters<typeof startSteps>[0] => ({
+export const stepsOf = ({ step, conclude }: ThirdPartyJob): Parameters<typeof startSteps>[0] => ({
   steps: [step],
   reach: 'world',
   conclude: ([output]) => conclude(output!),
 });
 
-const argumentsOf = ({ args }: ForeignInvocation): string => toJson(new Map(Object.entries(args)) as Value);
-const contextOf = ({ where, mode, timeoutMs, isAsync, variable }: ForeignInvocation, runtime: ModuleRuntime): ForeignContext => ({
+const argumentsOf = ({ args }: ThirdPartyInvocation): string => toJson(new Map(Object.entries(args)) as Value);
+const contextOf = ({ where, mode, timeoutMs, isAsync, variable }: ThirdPartyInvocation, runtime: ModuleRuntime): ThirdPartyContext => ({
   ...mode,
   isAsync: isAsync === true,
   variable,
@@ -76,7 +76,7 @@ export const permitted = async (
   return paced(module, runtime, () => run(mode));
 };
 
-interface ForeignInvocation extends Pick<Invocation<ForeignModule>, 'module' | 'args' | 'where' | 'mode' | 'timeoutMs'> {
+interface ThirdPartyInvocation extends Pick<Invocation<ThirdPartyModule>, 'module' | 'args' | 'where' | 'mode' | 'timeoutMs'> {
   readonly isAsync?: boolean;
   /** A variable of the host it runs on. */
   readonly variable: (name: string) => Value | undefined;

@@ -20,7 +20,7 @@ export interface Result {
   readonly code?: ErrorCode;
   /** Short text of a failure. */
   readonly message?: string;
-  readonly about?: About;
+  readonly about?: ResultKeywords;
   /** A template of the task itself could not be evaluated: the loop around it, if there is one, ends with this. */
   readonly unevaluated?: true;
   /** `failed_when` and its like do not count. */
@@ -35,7 +35,7 @@ export interface Result {
   readonly note?: () => void;
 }
 /** What the task's keywords say for this execution. */
-export interface About {
+export interface ResultKeywords {
   readonly ignoreErrors: boolean;
   readonly ignoreUnreachable: boolean;
   readonly noLog: boolean;
@@ -43,7 +43,7 @@ export interface About {
   readonly delegate: string | undefined;
   readonly diff?: boolean;
 }
-export const NOTHING_SAID: About = { ignoreErrors: false, ignoreUnreachable: false, noLog: false, delegate: undefined };
+export const DEFAULT_KEYWORDS: ResultKeywords = { ignoreErrors: false, ignoreUnreachable: false, noLog: false, delegate: undefined };
 
 const truthy = (value: Plain | undefined): boolean =>
   value === true || (value !== undefined && value !== null && value !== false && value !== 0 && value !== '');
@@ -182,7 +182,7 @@ const visible = (result: Result): Result => {
 
 /** One task's end on one host, as reports see it: censored under no_log. */
 export const outcomeOf = (task: TaskInfo, host: string, result: Result, status: Status, durationMs = 0): Outcome => {
-  const { delegate, diff } = result.about ?? NOTHING_SAID;
+  const { delegate, diff } = result.about ?? DEFAULT_KEYWORDS;
   const { fields, changes, message, hint } = visible(result);
   const { code } = result;
   const bad = ['failed', 'unreachable', 'ignored', 'rescued'].includes(status);
@@ -203,7 +203,7 @@ export const outcomeOf = (task: TaskInfo, host: string, result: Result, status: 
 };
 
 /** A result with the item it is of. */
-export const named = (result: Result, vars: ReadonlyMap<string, Value>): Result => ({
+export const withItemVars = (result: Result, vars: ReadonlyMap<string, Value>): Result => ({
   ...result,
   fields: { ...result.fields, ...(toPlain(new Map(vars)) as Fields) },
 });

@@ -15,7 +15,7 @@ import type { Inventory } from '../../inventory/inventory.ts';
 import type { RunOptions } from '../options.ts';
 import { TaskRunner } from '../task/run-task.ts';
 import type { Variables } from '../state/variables.ts';
-import { Meetings } from '../host/shard-barrier.ts';
+import { ShardBarrier } from '../host/shard-barrier.ts';
 import { HostRunner } from '../host/host-runner.ts';
 
 /** What all batches of a play have in common. The play has only the tasks that tags select. */
@@ -97,7 +97,7 @@ const batchFor = (
 /** Every host runs independently; the end of the play, or an unexpected error, ends all. */
 const runHosts = async (batch: Batch): Promise<End> => {
   const { shard } = batch.context.options;
-  const meetings = Promise.allSettled([shard && new Meetings(batch, shard).hold()]);
+  const barrier = Promise.allSettled([shard && new ShardBarrier(batch, shard).run()]);
   const walks = batch.ownHosts.map(async host => {
     try {
       await new HostRunner(batch, host).run();
@@ -106,7 +106,7 @@ const runHosts = async (batch: Batch): Promise<End> => {
       throw error;
     }
   });
-  const ends = [...(await Promise.allSettled(walks)), ...(await meetings)];
+  const ends = [...(await Promise.allSettled(walks)), ...(await barrier)];
   for (const [index, end] of ends.entries()) {
     if (end.status === 'fulfilled' || end.reason instanceof PlayEnded || end.reason instanceof HostEnded) continue;
     if (!batch.play.rolling) throw end.reason;

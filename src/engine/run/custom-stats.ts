@@ -6,7 +6,7 @@ import type { Fields, Plain } from '../../model/module.ts';
 /** What set_stats has said, by host; `_run` is what was said of the run as a whole. */
 export type CustomStats = Readonly<Record<string, Fields>>;
 
-interface Said {
+interface StatsUpdate {
   readonly data: Fields;
   readonly per_host: boolean;
   readonly aggregate: boolean;
@@ -23,9 +23,9 @@ const sum = (before: Plain, added: Plain): Plain => {
 };
 
 /** Listens to a run's events for results of set_stats. */
-export const listenForStats = (emit: Emit): { readonly emit: Emit; readonly told: () => CustomStats } => {
+export const collectStats = (emit: Emit): { readonly emit: Emit; readonly totals: () => CustomStats } => {
   const stats = new Map<string, Map<string, Plain>>();
-  const add = (host: string, { data, aggregate }: Said): void => {
+  const add = (host: string, { data, aggregate }: StatsUpdate): void => {
     const own = stats.get(host) ?? new Map<string, Plain>();
     stats.set(host, own);
     for (const [name, value] of Object.entries(data)) {
@@ -35,13 +35,13 @@ export const listenForStats = (emit: Emit): { readonly emit: Emit; readonly told
   };
   return {
     emit(event) {
-      const said = event.type === 'item' || event.type === 'outcome' ? event.outcome.result['ansible_stats'] : undefined;
-      if (said !== undefined && 'outcome' in event) {
-        const about = said as unknown as Said;
+      const update = event.type === 'item' || event.type === 'outcome' ? event.outcome.result['ansible_stats'] : undefined;
+      if (update !== undefined && 'outcome' in event) {
+        const about = update as unknown as StatsUpdate;
         if (Object.keys(about.data).length > 0) add(about.per_host ? event.outcome.host : '_run', about);
       }
       emit(event);
     },
-    told: () => Object.fromEntries([...stats].map(([host, own]) => [host, Object.fromEntries(own)])),
+    totals: () => Object.fromEntries([...stats].map(([host, own]) => [host, Object.fromEntries(own)])),
   };
 };

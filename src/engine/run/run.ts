@@ -6,7 +6,7 @@ import { RunContext } from '../state/run-context.ts';
 import { HostState, Membership } from '../state/host-state.ts';
 import { Observer } from '../remote/observer.ts';
 import { ObservationCache } from '../remote/observation-cache.ts';
-import { listenForStats } from './custom-stats.ts';
+import { collectStats } from './custom-stats.ts';
 import { runPlay } from './play.ts';
 import { startingAt } from './start-at.ts';
 import { RerunUndecided } from '../journal/rerun-prompts.ts';
@@ -23,7 +23,7 @@ export const EXIT = { ok: 0, failed: 2, unreachable: 4, unanswered: 6, interrupt
  * run as a whole (an included file that does not parse), after the recap.
  */
 export const run = async (given: RunOptions): Promise<{ readonly exitCode: number }> => {
-  const stats = listenForStats(given.emit);
+  const stats = collectStats(given.emit);
   const options = { ...given, emit: untilEnd(stats.emit) };
   const { clock, emit, playbooks } = options;
   const started = clock.tick();
@@ -44,7 +44,7 @@ export const run = async (given: RunOptions): Promise<{ readonly exitCode: numbe
     await runPlays(context, states);
     if (exitCode(states) === EXIT.ok) warnOfPendingHandlers(options);
     // A plan changes nothing, not even that.
-    if (context.options.overseer?.foresees !== true)
+    if (context.options.interceptor?.foresees !== true)
       await removeClaims(context.guardsUsed.values(), host => tookPart(states.get(host)) && !states.get(host)?.unreachable);
   } catch (error) {
     cut = cutBy(error, options);
@@ -54,7 +54,7 @@ export const run = async (given: RunOptions): Promise<{ readonly exitCode: numbe
     await syncDisks(context);
     await context.targets.close();
     for (const { task, host } of context.inFlight) emit({ type: 'unknown-outcome', task: task(), host });
-    const custom = stats.told();
+    const custom = stats.totals();
     emit({ type: 'recap', hosts: recapOf(options, states), ...(Object.keys(custom).length > 0 && { custom }) });
     if (cut?.stopped) emit(cut.stopped);
     emit({ type: 'run-end', exitCode: cut?.exitCode ?? exitCode(states), durationMs: clock.tick() - started });

@@ -5,14 +5,14 @@ import type { Role, Task } from '../../ansible/playbook/types.ts';
 import { fromPlain, type Value } from '../../ansible/value/value.ts';
 import { type FactRules, factVars } from '../../ansible/vars/facts.ts';
 import type { Vars } from '../../ansible/vars/layered.ts';
-import type { PlannedContext } from '../evaluate/placement.ts';
+import type { Placement } from '../evaluate/placement.ts';
 
 /** The levels of precedence at which a run stores values for a host. */
 export type Store = 'facts' | 'known' | 'included';
 
 /** The probes that a task will need, and where they run. */
 export interface PrefetchedProbes {
-  readonly place: PlannedContext;
+  readonly place: Placement;
   readonly probes: readonly Probe[];
   /** Whether the task will run was not known yet. */
   readonly perhaps: boolean;

@@ -6,19 +6,19 @@ import type { GuardUse } from '../../cluster/guard/stale-claims.ts';
 import type { Diagnostic } from '../../model/errors.ts';
 import { place, type Source } from '../../model/source.ts';
 import type { TaskInfo } from '../../model/event.ts';
-import { isForeign } from '../../model/catalog.ts';
+import { isThirdParty } from '../../model/catalog.ts';
 import type { Task } from '../../ansible/playbook/types.ts';
 import { moduleOf } from '../../ansible/playbook/module-choice.ts';
 import { Addresses } from '../remote/address.ts';
-import { Checks } from '../evaluate/arguments.ts';
+import { ArgumentCache } from '../evaluate/arguments.ts';
 import type { AsyncJob } from '../remote/async-job.ts';
-import { Contents } from '../remote/content-cache.ts';
-import { Elsewhere } from '../shard.ts';
+import { ContentCache } from '../remote/content-cache.ts';
+import { OtherShardVariables } from '../shard.ts';
 import type { HostState } from './host-state.ts';
 import type { Observer } from '../remote/observer.ts';
 import type { ObservationCache } from '../remote/observation-cache.ts';
 import type { LookAheadPolicy } from '../look-ahead-policy.ts';
-import type { OverseenOptions } from '../task/interceptor.ts';
+import type { InterceptedOptions } from '../task/interceptor.ts';
 import type { Targets } from '../remote/targets.ts';
 import { OMIT } from '../../ansible/value/omit.ts';
 import type { Value } from '../../ansible/value/value.ts';
@@ -28,11 +28,11 @@ import { HostVariables } from '../../ansible/vars/host.ts';
 import { templating, type Templating } from '../evaluate/templating.ts';
 import { type Measure, measureFor, unmeasured } from '../profiling.ts';
 
-const BREATH_MS = 50;
+const YIELD_INTERVAL_MS = 50;
 
 /** What all plays of one run share. */
 export class RunContext {
-  readonly options: OverseenOptions;
+  readonly options: InterceptedOptions;
   readonly lookAhead: LookAheadPolicy;
   readonly targets: Targets;
   readonly templating: Templating;
@@ -46,13 +46,13 @@ export class RunContext {
   readonly jobs = new Map<string, AsyncJob>();
   /** What modules make once for all hosts. */
   readonly madeOnce = new Map<string, Promise<unknown>>();
-  readonly contents = new Contents();
-  readonly elsewhere = new Elsewhere();
+  readonly contents = new ContentCache();
+  readonly otherShards = new OtherShardVariables();
   /** Guards that acts of this run needed, or might have. */
   readonly guardsUsed = new Map<string, GuardUse>();
   /** Members that a paced action took down, and that are not back. */
   readonly outages = new Map<string, Outage>();
-  readonly checks: Checks;
+  readonly checks: ArgumentCache;
   readonly addresses: Addresses;
   /** Acts whose outcome is not known yet. */
   readonly inFlight = new Set<{ readonly task: () => TaskInfo; readonly host: string }>();
@@ -64,11 +64,11 @@ export class RunContext {
   readonly vault: Vault;
   readonly #warned = new Set<string>();
   #tasks = 0;
-  #breathedMs = 0;
+  #yieldedAtMs = 0;
 
-  constructor(options: OverseenOptions, parts: Pick<RunContext, 'lookAhead' | 'targets' | 'observations' | 'observer' | 'hosts'>) {
+  constructor(options: InterceptedOptions, parts: Pick<RunContext, 'lookAhead' | 'targets' | 'observations' | 'observer' | 'hosts'>) {
     this.options = options;
-    this.checks = new Checks(options.catalog.foreign);
+    this.checks = new ArgumentCache(options.catalog.thirdParty);
     this.addresses = new Addresses(options.connection);
     this.omit = options.templar.version === '2.18' ? `__omit_place_holder__${randomBytes(20).toString('hex')}` : OMIT;
     this.vault = options.compile.vault ?? new Vault();
@@ -76,7 +76,7 @@ export class RunContext {
     this.targets = parts.targets;
     const keepsUndefined = options.errorOnUndefinedVars === false;
     this.templating = templating(options.templar, {
-      speculative: options.overseer?.foresees === true,
+      speculative: options.interceptor?.foresees === true,
       keepsUndefined,
       warn: message => this.warnOnce(message),
       ...(options.strict && { differ: difference => this.#warn(difference) }),
@@ -134,9 +134,9 @@ export class RunContext {
   /** Lets signals, network and output have their turn after a long stretch of evaluating. */
   async yieldToEvents(): Promise<void> {
     const { clock, signal } = this.options;
-    if (clock.tick() - this.#breathedMs < BREATH_MS) return;
+    if (clock.tick() - this.#yieldedAtMs < YIELD_INTERVAL_MS) return;
     await setImmediate();
-    this.#breathedMs = clock.tick();
+    this.#yieldedAtMs = clock.tick();
     signal.throwIfAborted();
   }
   #warn({ message, text, at }: Difference): void {
@@ -170,7 +170,7 @@ export class RunContext {
       ...(tags.length > 0 && { tags }),
       ...(role && { role: role.name }),
       ...(includes && { includes: String(includes.value) }),
-      ...(isForeign(moduleOf(task, this.options.catalog)) && { foreign: true }),
+      ...(isThirdParty(moduleOf(task, this.options.catalog)) && { foreign: true }),
     };
   }
 }

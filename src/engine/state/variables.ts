@@ -19,7 +19,7 @@ import type { ControllerServices } from '../evaluate/controller.ts';
 import type { HostState } from './host-state.ts';
 import { fixedConnectionVariables, connectionVariables } from '../evaluate/connection-variables.ts';
 import { HostList } from './host-list.ts';
-import { learnFromDefinitions, learnFromVariable, placeOf } from '../evaluate/register-secrets.ts';
+import { registerDefinedSecrets, registerVariableSecrets, placeOf } from '../evaluate/register-secrets.ts';
 import type { Templating } from '../evaluate/templating.ts';
 
 /** Roles that included this one or imported it, nearest first; not those that depend on it. */
@@ -122,7 +122,7 @@ export class Variables {
     if (this.#lookedThrough.has(vars)) return;
     this.#lookedThrough.add(vars);
     this.#context.warnOfReserved(vars.keys());
-    if (!final) learnFromDefinitions(this.#context.options.secrets, host.name, vars);
+    if (!final) registerDefinedSecrets(this.#context.options.secrets, host.name, vars);
   }
 
   /** A host's variables without any task, for delegation and guards. */
@@ -146,7 +146,7 @@ export class Variables {
   #view(name: string): Scope {
     const host = this.#context.hosts(name);
     const known = this.#views.get(name);
-    const version = host.version + this.#context.elsewhere.size;
+    const version = host.version + this.#context.otherShards.size;
     const { revision } = this.#context.options.inventory;
     if (known?.version === version && known.revision === revision) return known.scope;
     const scope = this.#layered(this.#ofHost(host), this.#context.templating, {}, name).lenient();
@@ -166,23 +166,23 @@ export class Variables {
       const value = templar.variable(written, scope);
       // What looking ahead reads is read again in the task's turn.
       if (name !== undefined && templar === this.#context.templating)
-        learnFromVariable(this.#context.options.secrets, reader(), name, value);
+        registerVariableSecrets(this.#context.options.secrets, reader(), name, value);
       return value;
     };
   }
 
   #ofHost(state: HostState, task?: Task): VariableSources {
-    const { inventory, extraVars, varsRoot, overseer, shard } = this.#context.options;
+    const { inventory, extraVars, varsRoot, interceptor, shard } = this.#context.options;
     const host = inventory.host(state.name) ?? this.#stranger(state.name);
     const sources = {
       host: this.#context.hostVariables(foldersOf(varsRoot, this.play.folder, task)).layers(host),
       facts: state.facts,
       includeVars: state.included,
-      setFacts: shard?.owns(state.name) === false && inventory.hosts.has(state.name) ? this.#context.elsewhere : state.known,
+      setFacts: shard?.owns(state.name) === false && inventory.hosts.has(state.name) ? this.#context.otherShards : state.known,
       untaintedFacts: state.ownFacts,
       extraVars,
     };
-    return overseer?.variables?.(state, sources) ?? sources;
+    return interceptor?.variables?.(state, sources) ?? sources;
   }
 
   /** Somebody's delegate whom no inventory names: what is said of `all` counts for it, too. */
@@ -275,7 +275,7 @@ export class Variables {
       playbookDir: this.play.folder,
       omit: this.#context.omit,
       ansibleVersion: ANSIBLE_CORE[options.templar.version],
-      checkMode: options.check && options.overseer?.foresees !== true,
+      checkMode: options.check && options.interceptor?.foresees !== true,
       diffMode: options.diff,
       forks: options.forks,
       verbosity: options.verbosity,

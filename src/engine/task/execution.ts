@@ -6,7 +6,7 @@ import type { HostState } from '../state/host-state.ts';
 import type { Templating } from '../evaluate/templating.ts';
 
 /** The tasks that may travel in a chain behind a task and the rest of its loop. `not yet`: not before all hosts are connected. */
-export type Company = Iterable<Task> | 'none' | 'not yet';
+export type ChainCandidates = Iterable<Task> | 'none' | 'not yet';
 
 /** One task that one host has come to. */
 export interface TaskRun {
@@ -19,7 +19,7 @@ export interface TaskRun {
   readonly includedTasks: (include: Task, vars: RawVars, scope: Scope, templar: Templating) => Iterable<Task>;
   /** Unset where each act keeps its turn. */
   readonly chain: Chain | undefined;
-  readonly company: () => Company;
+  readonly chainCandidates: () => ChainCandidates;
   /** In a loop: an item before this one has failed. */
   readonly hasFailedItem?: boolean;
   /** It runs once for all hosts that have come to it. */

@@ -34,7 +34,7 @@ interface Around {
 }
 
 /** Stands between a run and its tasks: to make a plan, or to hold the run to one. No act may be made but by its `execute`. */
-export interface Overseer {
+export interface TaskInterceptor {
   /** The run is a check that is to find what a real one would do: `ansible_check_mode` is false, and what differs each time is not evaluated. */
   readonly foresees: boolean;
   /** Around a whole turn, those of includes and `meta` too. */
@@ -48,10 +48,11 @@ export interface Overseer {
   /** Takes the answer of a check's guards: their names, or E_GUARD. */
   guards?(host: HostState, answer: Promise<readonly string[]>): Promise<void>;
 }
-export interface OverseenOptions extends RunOptions {
-  readonly overseer?: Overseer;
+export interface InterceptedOptions extends RunOptions {
+  readonly interceptor?: TaskInterceptor;
 }
 
 /** Thrown where an overseer's variable is read before it has a value. It is no KplayError, so nothing takes it for the failure of a task. */
-export class NotYetKnown extends Error {}
-export const isNotYetKnown = (error: unknown): error is Error => error instanceof NotYetKnown || error instanceof SpeculationRejected;
+export class UnknownValueError extends Error {}
+export const isUnknownValue = (error: unknown): error is Error =>
+  error instanceof UnknownValueError || error instanceof SpeculationRejected;

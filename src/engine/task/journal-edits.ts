@@ -18,7 +18,7 @@ export const editDigest = (journal: Journal, { name }: AnyModule, args: Argument
 export const contentAfter = (plan: object): Buffer | undefined => ('after' in plan && Buffer.isBuffer(plan.after) ? plan.after : undefined);
 
 /** The same module, which writes each edit to the journal before it is sent. */
-export const journallingEdits = <Module extends ModuleDefinition>(
+export const withJournaledEdits = <Module extends ModuleDefinition>(
   module: Module,
   args: Arguments,
   host: string,
@@ -31,9 +31,9 @@ export const journallingEdits = <Module extends ModuleDefinition>(
     return module.act(...given);
   };
   // A link of a chain that has nothing to do may find something after the later links were made.
-  const foresee: AnyModule['foresee'] = (...given) => {
+  const simulate: AnyModule['simulate'] = (...given) => {
     if (!contentAfter(given[2])) journal.editing(host, editDigest(journal, module, args), undefined);
-    return module.foresee?.(...given);
+    return module.simulate?.(...given);
   };
-  return { ...module, act, foresee };
+  return { ...module, act, simulate };
 };

@@ -10,34 +10,34 @@ import { isTemplate } from '../../ansible/template/language/syntax.ts';
 import { withTaint } from '../../ansible/value/scope.ts';
 import { execute } from './modules/execute.ts';
 import { givenArguments } from '../evaluate/arguments.ts';
-import { type Condition, ResultVariables, unmet, withResult } from '../evaluate/conditions.ts';
+import { type Condition, ResultVariables, firstFalseCondition, withResult } from '../evaluate/conditions.ts';
 import type { RunContext } from '../state/run-context.ts';
 import { delegated } from './stages/delegate.ts';
 import type { HostState } from '../state/host-state.ts';
 import { Keywords } from '../evaluate/keywords.ts';
 import { HIDDEN_ITEM, itemsOf, itemVars, labelOf, withNames } from '../evaluate/loop.ts';
 import {
-  type About,
+  type ResultKeywords,
   combine,
   failure,
   isFailed,
   isHidden,
   isSkipped,
   isUnreachable,
-  named,
+  withItemVars,
   outcomeOf,
   type Result,
   skipped,
   statusOf,
 } from '../result/result.ts';
 import { withPackageManager } from '../evaluate/package-manager.ts';
-import { type PlannedContext, plannedContext } from '../evaluate/placement.ts';
+import { type Placement, plannedContext } from '../evaluate/placement.ts';
 import type { ExecutionContext, Machine } from '../remote/targets.ts';
-import { learnFromItem, learnFromResult } from '../evaluate/register-secrets.ts';
+import { registerItemSecrets, registerResultSecrets } from '../evaluate/register-secrets.ts';
 import { isNoLog } from './resume/step-name.ts';
-import { journallingEdits } from './journal-edits.ts';
+import { withJournaledEdits } from './journal-edits.ts';
 import { journalled } from './resume/step.ts';
-import { AFRESH, type Start, withRetries } from './stages/retry.ts';
+import { FIRST_ATTEMPT, type Start, withRetries } from './stages/retry.ts';
 import type { TaskRun } from './execution.ts';
 import type { Variables } from '../state/variables.ts';
 import { moduleOf } from '../../ansible/playbook/module-choice.ts';
@@ -61,7 +61,7 @@ export class TaskRunner {
 
   bypassesHostLoop(task: Task): boolean {
     const definition = moduleOf(task, this.context.options.catalog);
-    return (definition?.kind === 'action' || definition?.kind === 'foreign-action') && definition.bypassHostLoop === true;
+    return (definition?.kind === 'action' || definition?.kind === 'action-plugin') && definition.bypassHostLoop === true;
   }
 
   /** Known errors become failed or unreachable results. */
@@ -107,7 +107,7 @@ export class TaskRunner {
       return failure(error);
     }
   }
-  #about({ host, task }: TaskRun, scope: LayeredScope, result: Result): About {
+  #about({ host, task }: TaskRun, scope: LayeredScope, result: Result): ResultKeywords {
     const keywords = this.keywords(host, task, scope);
     return {
       ignoreErrors: isFailed(result) && keywords.flag('ignoreErrors'),
@@ -132,19 +132,19 @@ export class TaskRunner {
       await this.context.yieldToEvents();
       const vars = itemVars(loop, items, index);
       const inner = known.over(scope).withTopLayer(vars, () => tainted);
-      learnFromItem(secrets, taskRun.host.name, taskRun.task, item, false);
+      registerItemSecrets(secrets, taskRun.host.name, taskRun.task, item, false);
       const execution = await this.#execution({ ...taskRun, begun: index + 1, hasFailedItem }, inner);
       if (execution.unevaluated && execution.fields['exception'] === undefined) return execution;
-      const done = named(execution, vars);
+      const done = withItemVars(execution, vars);
       known.add(taskRun.task, done);
       const after = withResult(taskRun.task, inner, done);
       const { result, label } = this.#labelled(taskRun, after, done, () => labelOf(loop, item, after, templar));
       results.push(result);
-      if (isHidden(result)) learnFromItem(secrets, taskRun.host.name, taskRun.task, item, true);
+      if (isHidden(result)) registerItemSecrets(secrets, taskRun.host.name, taskRun.task, item, true);
       hasFailedItem ||= isFailed(result) || isUnreachable(result);
       const outcome = outcomeOf(taskRun.info, taskRun.host.name, result, statusOf(result, false));
       emit({ type: 'item', outcome, item: isHidden(result) ? HIDDEN_ITEM : label });
-      if (loop.breakWhen && unmet(loop.breakWhen, after, templar) === undefined) break;
+      if (loop.breakWhen && firstFalseCondition(loop.breakWhen, after, templar) === undefined) break;
       if (loop.pause && index + 1 < items.length && !result.isReplayed)
         await this.context.wait(taskRun.host.name, (this.keywords(taskRun.host, taskRun.task, inner).number(loop.pause) ?? 0) * 1000);
     }
@@ -174,7 +174,7 @@ export class TaskRunner {
     try {
       return itemsOf(task.loop!, task.action, scope, templar);
     } catch (error) {
-      const condition = unmet(task.when, scope, templar);
+      const condition = firstFalseCondition(task.when, scope, templar);
       if (condition !== undefined) return condition;
       throw error;
     }
@@ -184,8 +184,8 @@ export class TaskRunner {
   async #attempts(given: TaskRun, scope: LayeredScope): Promise<Result> {
     const { host } = given;
     const { templating: templar } = this.context;
-    const { journal, catalog, overseer, secrets } = this.context.options;
-    const condition = unmet(given.task.when, scope, templar);
+    const { journal, catalog, interceptor, secrets } = this.context.options;
+    const condition = firstFalseCondition(given.task.when, scope, templar);
     if (condition !== undefined) return skipped(condition);
     const task = withPackageManager(given.task, scope, value => templar.resolve(value, scope, given.task.at), catalog);
     const taskRun = { ...given, task };
@@ -193,35 +193,35 @@ export class TaskRunner {
     const definition = this.#definition(taskRun, scope);
     if (!definition) throw new KplayError('E_SYNTAX', `couldn't resolve module/action '${task.action}'`, { at: task.at });
     const { value: args, tainted } = withTaint(scope, () => givenArguments(task, definition, templar, scope, this.context.checks));
-    const module = args instanceof KplayError ? definition : journallingEdits(definition, args, host.name, journal);
+    const module = args instanceof KplayError ? definition : withJournaledEdits(definition, args, host.name, journal);
     const once = (): Promise<Result> =>
-      (overseer?.execute ?? execute)(this, taskRun, scope, module, args, tainted).catch((error: unknown) => {
+      (interceptor?.execute ?? execute)(this, taskRun, scope, module, args, tainted).catch((error: unknown) => {
         // The expressions of assert are the task's own, too.
         if (definition.kind === 'action' && isUnevaluated(error)) throw error;
         return failure(error);
       });
-    if (args instanceof KplayError) return withRetries(this, taskRun, scope, once, AFRESH);
+    if (args instanceof KplayError) return withRetries(this, taskRun, scope, once, FIRST_ATTEMPT);
     const execution = { runner: this, taskRun, scope, definition, args };
     if (definition.kind === 'module') secrets.addLikely(host.name, args as Fields);
     const attempts = async (start: Start): Promise<Result> => {
       const result = await withRetries(this, taskRun, scope, once, start);
-      learnFromResult(secrets, host.name, task, result.fields, isNoLog(execution) || isHidden(result));
+      registerResultSecrets(secrets, host.name, task, result.fields, isNoLog(execution) || isHidden(result));
       return result;
     };
-    return journal ? journalled(execution, journal, attempts) : attempts(AFRESH);
+    return journal ? journalled(execution, journal, attempts) : attempts(FIRST_ATTEMPT);
   }
 
   /** Where kplay has no such connection, a plugin of Ansible's leads to the host, and so all that runs there is run by Ansible. */
   #definition({ host, task }: TaskRun, scope: LayeredScope): Definition | undefined {
     const { catalog } = this.context.options;
     const known = moduleOf(task, catalog);
-    if (known === undefined || known.kind === 'foreign-action' || (known.kind === 'action' && known.usesHost !== true)) return known;
+    if (known === undefined || known.kind === 'action-plugin' || (known.kind === 'action' && known.usesHost !== true)) return known;
     const keywords = this.keywords(host, task, scope);
     const delegate = keywords.delegate();
     const there = delegate === undefined ? scope : this.variables.hostScope(delegate);
     if (!this.context.addresses.needsPlugin(there, keywords.value, delegate === undefined ? undefined : { from: host.name, to: delegate }))
       return known;
-    return catalog.foreign?.asAction(task.actionAsWritten) ?? known;
+    return catalog.thirdParty?.asAction(task.actionAsWritten) ?? known;
   }
 
   mode(host: HostState, task: Task, scope: LayeredScope): { readonly check: boolean; readonly diff: boolean } {
@@ -251,7 +251,7 @@ export class TaskRunner {
       return undefined;
     }
   }
-  plannedContext(host: HostState, task: Task, scope: LayeredScope): PlannedContext {
+  plannedContext(host: HostState, task: Task, scope: LayeredScope): Placement {
     const { addresses } = this.context;
     return plannedContext(host.name, scope, this.keywords(host, task, scope), name => this.variables.hostScope(name), addresses);
   }

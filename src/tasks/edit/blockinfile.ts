@@ -102,7 +102,7 @@ export const blockinfile = defineModule<EditSeen, EditPlan>()({
   analyze: (params, seen, mode) => planEdit(params, seen, editing(params), mode),
   act: (params, seen, plan) => [editStep(params, seen, plan)],
   predict: predictEdit,
-  foresee: foreseeEdit,
+  simulate: foreseeEdit,
   result: (params, { at, bytes }, plan, outputs) => {
     if (params.state === 'absent' && bytes === undefined) return { msg: `File ${at.path} not present` };
     const backup = backupPathOf(params, plan, outputs);

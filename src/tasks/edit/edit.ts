@@ -1,7 +1,7 @@
 import { hash } from 'node:crypto';
 import { posix } from 'node:path';
 import { KplayError } from '../../model/errors.ts';
-import type { Change, Changes, Fields, Foresight, PredictedState, Mode, Output, Step } from '../../model/module.ts';
+import type { Change, Changes, Fields, SimulatedState, PredictedState, Mode, Output, Step } from '../../model/module.ts';
 import type { ProbeKind } from '../../model/probe.ts';
 import { content, MAX_DIFF_BYTES } from '../../hosts/probes/content.ts';
 import { type Node, type Stat, stat } from '../../hosts/probes/stat.ts';
@@ -176,7 +176,7 @@ export const predictEdit = (params: EditArgs, { at }: EditSeen, { after, attribu
   return [left<Stat>(stat, made => ({ ...at, node: made, target: made })), left<Buffer | undefined>(content, () => after)];
 };
 
-export const foreseeEdit = (params: EditArgs, seen: EditSeen, plan: EditPlan): Foresight | undefined => {
+export const foreseeEdit = (params: EditArgs, seen: EditSeen, plan: EditPlan): SimulatedState | undefined => {
   if (params.validate !== undefined) return undefined;
   const { after, attributes } = plan;
   const bytes = after ?? seen.bytes;

@@ -95,7 +95,7 @@ export const iniFile = defineModule<EditSeen, EditPlan>()({
   analyze: (params, seen, mode) => planEdit(params, seenBy(params, seen), editing(params), mode),
   act: (params, seen, plan) => [editStep(params, seenBy(params, seen), plan)],
   predict: predictEdit,
-  foresee: foreseeEdit,
+  simulate: foreseeEdit,
   result: (params, { at }, plan, outputs) => {
     const backup = backupPathOf(params, plan, outputs);
     const stdout = params.follow && at.node?.type === 'link' ? undefined : outputs?.[0]?.stdout;

@@ -166,7 +166,7 @@ export const lineinfile = defineModule<EditSeen, EditPlan>()({
   analyze: (params, seen, mode) => planEdit(params, seen, editing(params), mode),
   act: (params, seen, plan) => [editStep(params, seen, plan)],
   predict: predictEdit,
-  foresee: foreseeEdit,
+  simulate: foreseeEdit,
   result: (params, { bytes }, plan, outputs) => {
     if (params.state === 'absent' && bytes === undefined) return { msg: 'file not present' };
     const warnings = warningsOf(params);

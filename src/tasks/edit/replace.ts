@@ -128,7 +128,7 @@ export const replace = definePrepared<EditSeen, Args, EditPlan>()({
   analyze: (params, seen, mode) => planEdit(params, seen, editing(params), mode),
   act: (params, seen, plan) => [editStep(params, seen, plan)],
   predict: predictEdit,
-  foresee: foreseeEdit,
+  simulate: foreseeEdit,
   result: (params, _seen, plan, outputs) => {
     if (plan.isSkipped) return { msg: noSection(params), rc: 0 };
     const backup = backupPathOf(params, plan, outputs);

@@ -51,7 +51,7 @@ export const atomicWrite = (file: AtomicWrite): Step => {
   const staging = stagingOf(file, bits);
   const made = file.partial ? undefined : creationMode(file, bits, staging);
   // A private file's permissions were checked while it was empty. With `unsafeWrites`, the content may go into the old file, which keeps its own.
-  const isSure = made === undefined || (staging === 'private' && file.unsafeWrites !== true);
+  const isCertain = made === undefined || (staging === 'private' && file.unsafeWrites !== true);
   const toSet = made !== undefined || keepsAllAttributes(file, bits) ? undefined : bits;
   const short = inlineText(from);
   const folder = file.unsafeWrites === true ? raw('"$at"') : posix.dirname(path);
@@ -78,7 +78,7 @@ ${raw(file.unsafeWrites === true ? OVERWRITE : 'mv -f -- "$new" "$dest"')}
 ${raw(oldFile ? '' : restoreContexts(raw('"$dest"')))}
 ${raw(applyAttributes(raw('"$dest"'), { context: attributes.context, flags: attributes.flags }))}
 printf '%s' "$backup"
-${raw(isSure ? (file.printsNode === true ? printNode(path) : '') : settleNewFile(path, made, file.printsNode === true))}`;
+${raw(isCertain ? (file.printsNode === true ? printNode(path) : '') : settleNewFile(path, made, file.printsNode === true))}`;
   return {
     script,
     // The backup's name is only known on the host.

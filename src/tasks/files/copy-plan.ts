@@ -1,4 +1,4 @@
-import type { Changes, Fields, Foresight, Mode, Output, Step } from '../../model/module.ts';
+import type { Changes, Fields, SimulatedState, Mode, Output, Step } from '../../model/module.ts';
 import type { Probes } from '../../model/probe.ts';
 import { accountProbes, type Attributes, type AccountIds, nodeFields, printedNode } from './attributes.ts';
 import type { FileSeen, StatePlan } from './file-states.ts';
@@ -91,7 +91,7 @@ export const copySteps = ({ params, tree, ids, items }: CopyPlan): readonly Step
 };
 
 /** Of single files only. */
-export const foreseeCopy = ({ params, tree, items: [only] }: CopyPlan): Foresight | undefined => {
+export const foreseeCopy = ({ params, tree, items: [only] }: CopyPlan): SimulatedState | undefined => {
   if (tree !== undefined || params.validate !== undefined || only === undefined || !('plan' in only)) return undefined;
   const { item, plan } = only;
   const { input, sha256 } = item.source;

@@ -132,6 +132,6 @@ export const copy = definePrepared<CopySeen | RemoteCopySeen, CopyRequest | Remo
   analyze: (copies, seen, mode) =>
     'items' in copies ? planCopy(copies, seen as CopySeen, mode) : planRemoteCopy(copies, seen as RemoteCopySeen, mode),
   act: (_copies, _seen, plan) => ('items' in plan ? copySteps(plan) : treeCopySteps(plan)),
-  foresee: (_copies, _seen, plan) => ('items' in plan ? foreseeCopy(plan) : undefined),
+  simulate: (_copies, _seen, plan) => ('items' in plan ? foreseeCopy(plan) : undefined),
   result: (_copies, _seen, plan, outputs) => ('items' in plan ? copyResult(plan, outputs) : treeCopyResult(plan, outputs)),
 });

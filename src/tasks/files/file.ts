@@ -105,7 +105,7 @@ export const file = defineModule<Seen, StatePlan>()({
     return warning(ownerWarnings(params, seen.owners), () => planState({ ...params, times }, seen, mode));
   },
   act: (_given, _seen, plan) => [stateStep(plan)],
-  foresee: (_given, { at }, plan) => foreseeState(plan, at.umask),
+  simulate: (_given, { at }, plan) => foreseeState(plan, at.umask),
 
   result: (params, seen, done, outputs): Fields => {
     if (params._diff_peek !== undefined) return { path: done.path, appears_binary: looksBinary(seen.bytes), ...nodeFields(seen.at.node) };

@@ -1,5 +1,5 @@
 import { dirname } from 'node:path/posix';
-import type { Foresight } from '../../model/module.ts';
+import type { SimulatedState } from '../../model/module.ts';
 import type { Probe } from '../../model/probe.ts';
 import { content } from '../../hosts/probes/content.ts';
 import { sha256 } from '../../hosts/probes/digest.ts';
@@ -50,11 +50,11 @@ const placed = (path: string, node: Node, at: Stat): Stat => {
   return { ...at, ...(here && { node: here, target: here, access: accessTo(here) }), ...(around && { parent: accessTo(around) }) };
 };
 
-const leaving = (path: string, node: Node): Foresight => ({
+const leaving = (path: string, node: Node): SimulatedState => ({
   guess: ({ kind }, before) => (kind === stat ? placed(path, node, before as Stat) : before),
 });
 
-const removing = (path: string): Foresight => ({
+const removing = (path: string): SimulatedState => ({
   guess({ kind, subject }, before) {
     const seen = plain(subject);
     if (seen !== path && !isBelow(seen, path)) return before;
@@ -71,7 +71,7 @@ interface MadeFile extends Made {
   readonly rewrite: boolean;
 }
 
-export const foreseeFile = (file: MadeFile): Foresight => {
+export const foreseeFile = (file: MadeFile): SimulatedState => {
   const { path, bytes } = file;
   const ofNode = leaving(path, nodeAfter('file', file));
   const isOfContent = ({ kind, subject }: Probe): boolean => (kind === sha256 || kind === content) && plain(subject) === path;
@@ -80,12 +80,12 @@ export const foreseeFile = (file: MadeFile): Foresight => {
       if (!isOfContent(probe)) return ofNode.guess(probe, before);
       return probe.kind === sha256 ? file.sha256 : bytes && Buffer.from(bytes);
     },
-    isSure: probe => file.rewrite && isOfContent(probe),
+    isCertain: probe => file.rewrite && isOfContent(probe),
   };
 };
 
 /** Undefined for hard links and times, which go by what no host confirms. */
-export const foreseeState = ({ state, path, attributeTarget, attributes, times }: StatePlan, umask: number): Foresight | undefined => {
+export const foreseeState = ({ state, path, attributeTarget, attributes, times }: StatePlan, umask: number): SimulatedState | undefined => {
   if (state === 'hard' || times.mtime !== 'preserve' || times.atime !== 'preserve') return undefined;
   if (state === 'absent') return removing(plain(path));
   if (attributeTarget === undefined) return { guess: (_probe, before) => before };

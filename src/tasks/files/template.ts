@@ -84,6 +84,6 @@ export const template = definePrepared<CopySeen, CopyRequest, CopyPlan>()({
   observe: observeCopy,
   analyze: planCopy,
   act: (_copies, _seen, plan) => copySteps(plan),
-  foresee: (_copies, _seen, plan) => foreseeCopy(plan),
+  simulate: (_copies, _seen, plan) => foreseeCopy(plan),
   result: (_copies, _seen, plan, outputs) => copyResult(plan, outputs),
 });

@@ -1,6 +1,6 @@
 import type * as z from 'zod';
 import { KplayError } from '../../model/errors.ts';
-import { reasonIn } from '../../model/text/reason.ts';
+import { failureReason } from '../../model/text/reason.ts';
 import type { Changes } from '../../model/module.ts';
 import { type FirewallAnswer, firewall, firewallSubject } from '../../hosts/probes/system/iptables.ts';
 import { sh } from '../../hosts/shell/sh.ts';
@@ -69,7 +69,7 @@ const command = ({ program, table, chain }: Wanted, action: string, ...more: rea
   ...more,
 ];
 const failure = (rc: number, said: string): KplayError =>
-  new KplayError('E_ACT', reasonIn(said), { detail: said, fields: { rc, ...outputFields('', said) } });
+  new KplayError('E_ACT', failureReason(said), { detail: said, fields: { rc, ...outputFields('', said) } });
 
 const POLICY = /\(policy ([A-Z]+)\)/;
 

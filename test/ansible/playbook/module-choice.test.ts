@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { ForeignPlaces } from '../../../src/model/catalog.ts';
+import type { ThirdPartyRegistry } from '../../../src/model/catalog.ts';
 import { isAnsibles } from '../../../src/ansible/playbook/module-choice.ts';
 import { catalog } from '../../../src/tasks/index.ts';
 
@@ -11,7 +11,7 @@ const OPTIONS = new Map([
 ]);
 const known = {
   ...catalog(),
-  foreign: { optionsOf: (name: string) => (name === 'copy' ? OPTIONS : undefined) } as unknown as ForeignPlaces,
+  thirdParty: { optionsOf: (name: string) => (name === 'copy' ? OPTIONS : undefined) } as unknown as ThirdPartyRegistry,
 };
 
 test.for([

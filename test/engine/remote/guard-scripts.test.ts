@@ -4,7 +4,7 @@ import { copyFileSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { type AddressInfo, createServer } from 'node:net';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { claimedScript, claimScript, readClaims, unclaimScript } from '../../../src/engine/remote/lock-scripts.ts';
+import { isLockedScript, lockScript, parseLocks, unlockScript } from '../../../src/engine/remote/lock-scripts.ts';
 import { readHostView, hostViewScript } from '../../../src/engine/remote/host-processes.ts';
 import type { Claims, HostView } from '../../../src/cluster/guard/guard.ts';
 import type { Connection } from '../../../src/model/session.ts';
@@ -73,9 +73,9 @@ describe.each(shells)('what a host shows on $name', ({ argv }) => {
 describe.each(shells)('claims of runs on $name', ({ argv }) => {
   const PERMIT = `test${process.pid}`;
   const asked = async (connection: Connection, run: string, acting = 'h1'): Promise<Claims> => {
-    const { rc, stdout, stderr } = await connection.run({ script: claimScript(PERMIT, { run, by: `run ${run}`, acting }) });
+    const { rc, stdout, stderr } = await connection.run({ script: lockScript(PERMIT, { run, by: `run ${run}`, acting }) });
     expect([rc, stderr.toString()]).toEqual([0, '']);
-    return readClaims(stdout.toString(), run);
+    return parseLocks(stdout.toString(), run);
   };
 
   test('are kept while their run is connected, and known as dead afterwards', async () => {
@@ -89,13 +89,13 @@ describe.each(shells)('claims of runs on $name', ({ argv }) => {
     // Its shell ends on its own.
     await expect.poll(() => asked(other, 'b')).toEqual({ isKept: true, live: [], dead: [a] });
     // Whether its act has ended on h2, a look at h1 does not tell.
-    await other.run({ script: unclaimScript(PERMIT, ['h1']) });
+    await other.run({ script: unlockScript(PERMIT, ['h1']) });
     expect(await asked(other, 'c')).toEqual({ isKept: false, live: [], dead: [a] });
-    await other.run({ script: unclaimScript(PERMIT, ['h1', 'h2']) });
+    await other.run({ script: unlockScript(PERMIT, ['h1', 'h2']) });
     expect(await asked(other, 'c')).toEqual({ isKept: false, live: [], dead: [] });
-    const isClaimed = async (): Promise<string> => (await other.run({ script: claimedScript(PERMIT) })).stdout.toString();
+    const isClaimed = async (): Promise<string> => (await other.run({ script: isLockedScript(PERMIT) })).stdout.toString();
     expect(await isClaimed()).toBe('yes\n');
-    await other.run({ script: unclaimScript(PERMIT, ['h1', 'h2']) });
+    await other.run({ script: unlockScript(PERMIT, ['h1', 'h2']) });
     expect(await isClaimed()).toBe('');
     await other.close();
   });
@@ -106,7 +106,7 @@ describe.each(shells)('claims of runs on $name', ({ argv }) => {
     const live = async () => (await asked(other, 'b')).live;
     const [file = '', ...args] = argv(remoteShellCommand('m'));
     const link = spawn('timeout', ['60', file, ...args], { stdio: ['pipe', 'pipe', 'ignore'] });
-    const script = `${claimScript(PERMIT, { run: 'a', by: 'run a', acting: 'h1' })}\necho acts; sleep 2; echo done >${done}`;
+    const script = `${lockScript(PERMIT, { run: 'a', by: 'run a', acting: 'h1' })}\necho acts; sleep 2; echo done >${done}`;
     link.stdin.write(requestFrame('n', 1, new ScriptCache().cut(script), 0));
     // Leaving the loop closes the link's output.
     for await (const printed of link.stdout) if (String(printed).includes('acts')) break;
@@ -115,7 +115,7 @@ describe.each(shells)('claims of runs on $name', ({ argv }) => {
     expect(await live()).toEqual([{ by: 'run a', acting: 'h1' }]);
     // Before it ends, that shell lets others' acts end: up to ten seconds.
     await expect.poll(live, { timeout: 30_000 }).toEqual([]);
-    expect((await other.run({ script: `cat ${done}\n${unclaimScript(PERMIT, ['h1', 'h2'])}` })).stdout.toString()).toBe('done\n');
+    expect((await other.run({ script: `cat ${done}\n${unlockScript(PERMIT, ['h1', 'h2'])}` })).stdout.toString()).toBe('done\n');
     await other.close();
   });
 });

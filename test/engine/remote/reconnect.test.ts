@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { awaitHost, answerOfLeaving } from '../../../src/engine/remote/reconnect.ts';
+import { awaitHost, outputOfDisconnect } from '../../../src/engine/remote/reconnect.ts';
 import type { ExecutionContext } from '../../../src/engine/remote/targets.ts';
 import { unmeasured } from '../../../src/engine/profiling.ts';
 import { type ErrorCode, KplayError } from '../../../src/model/errors.ts';
@@ -60,7 +60,7 @@ test('another host in its place', async () => {
 
 test('a broken link is an answer only if the request had been sent', () => {
   const lost = new KplayError('E_LINK_LOST', 'gone');
-  expect(answerOfLeaving(lost, new Date())).toMatchObject({ rc: 0 });
-  expect(() => answerOfLeaving(Object.assign(new KplayError('E_LINK_LOST', 'gone'), { started: false }), new Date())).toThrow('gone');
-  expect(() => answerOfLeaving(new KplayError('E_ACT', 'no'), new Date())).toThrow('no');
+  expect(outputOfDisconnect(lost, new Date())).toMatchObject({ rc: 0 });
+  expect(() => outputOfDisconnect(Object.assign(new KplayError('E_LINK_LOST', 'gone'), { started: false }), new Date())).toThrow('gone');
+  expect(() => outputOfDisconnect(new KplayError('E_ACT', 'no'), new Date())).toThrow('no');
 });

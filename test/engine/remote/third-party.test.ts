@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import * as z from 'zod';
 import type { ModuleRuntime } from '../../../src/engine/remote/converge.ts';
-import { runForeign } from '../../../src/engine/remote/third-party.ts';
+import { runThirdParty } from '../../../src/engine/remote/third-party.ts';
 import type { ExecutionContext } from '../../../src/engine/remote/targets.ts';
 import type { Fields } from '../../../src/model/module.ts';
 
@@ -20,7 +20,7 @@ const ran = async (mode: { readonly check: boolean }, isGuarded: boolean, [fores
     acting: { begin: () => undefined, end: () => undefined },
   } as unknown as ModuleRuntime;
   const module = {
-    kind: 'foreign',
+    kind: 'third-party',
     name: 'm',
     summary: '',
     args: z.looseObject({}),
@@ -30,7 +30,7 @@ const ran = async (mode: { readonly check: boolean }, isGuarded: boolean, [fores
     },
     job: () => expect.fail('nobody wants a job'),
   } as const;
-  const { result } = await runForeign(
+  const { result } = await runThirdParty(
     { module, args: { a: 1 }, where, mode: { diff: false, ...mode }, variable: () => undefined },
     runtime,
   );

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { reasonIn } from '../../../src/model/text/reason.ts';
+import { failureReason } from '../../../src/model/text/reason.ts';
 
 test.for<[messages: string, reason: string]>([
   ['one line\n', 'one line'],
@@ -20,5 +20,5 @@ test.for<[messages: string, reason: string]>([
   ["See 'docker run --help'.", "See 'docker run --help'."],
   ['', ''],
 ])('%j says %j', ([messages, reason]) => {
-  expect(reasonIn(messages)).toBe(reason);
+  expect(failureReason(messages)).toBe(reason);
 });

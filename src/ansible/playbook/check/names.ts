@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { KplayError } from '../../../model/errors.ts';
-import { isForeign } from '../../../model/catalog.ts';
+import { isThirdParty } from '../../../model/catalog.ts';
 import type { Value } from '../../value/value.ts';
 import { lineageOf, withDependencies } from '../compilation.ts';
 import type { Compilation } from '../compilation.ts';
@@ -105,7 +105,7 @@ class Definitions {
     const definition = moduleOf(task, this.#compilation.options.catalog);
     if (isStatement(task.actionAsWritten)) return true;
     // What others wrote may return facts of any name.
-    if (definition === undefined || isForeign(definition)) return false;
+    if (definition === undefined || isThirdParty(definition)) return false;
     if (task.action === 'include_vars') return this.#includeVars(task, play);
     if (definition.kind !== 'action' || (!definition.open && definition.facts === undefined)) return true;
     for (const name of task.args.keys()) this.names.add(name);

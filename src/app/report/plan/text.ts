@@ -1,9 +1,9 @@
 import { relative } from 'node:path';
 import type { Plain } from '../../../model/module.ts';
-import type { Deviation, Plan, PlannedChange, PlannedTask, Prospect, Until } from '../../../model/plan.ts';
+import type { Deviation, Plan, PlannedChange, PlannedTask, Prediction, Until } from '../../../model/plan.ts';
 import type { Source } from '../../../model/source.ts';
 import { lineWidth, wrapText } from '../../../model/text/wrap-text.ts';
-import { showUnseen } from '../../../model/text/invisible.ts';
+import { showInvisible } from '../../../model/text/invisible.ts';
 import { diffText, paintDiff } from '../diff.ts';
 import { painter, type Tone } from '../paint.ts';
 
@@ -18,7 +18,7 @@ export interface PlanView {
 
 const MOST_VARIANTS = 4;
 const MOST_LINES = 8;
-const MARKS: Readonly<Record<Prospect['state'], readonly [string, Tone]>> = {
+const MARKS: Readonly<Record<Prediction['state'], readonly [string, Tone]>> = {
   unreachable: ['!', 'unreachable'],
   fails: ['!', 'failed'],
   changes: ['~', 'changed'],
@@ -39,7 +39,7 @@ export const planText = (plan: Plan, view: PlanView): string => {
   });
   return [...tasks, ...sumLines(plan, view), ''].join('\n');
 };
-const isWorthTelling = ({ state, changes }: Prospect): boolean => state !== 'nothing' || changes.length > 0;
+const isWorthTelling = ({ state, changes }: Prediction): boolean => state !== 'nothing' || changes.length > 0;
 
 const taskLines = (task: PlannedTask, all: number, view: PlanView): { readonly heading: string; readonly body: string } => {
   const paint = painter(view.color);
@@ -63,7 +63,7 @@ const taskLines = (task: PlannedTask, all: number, view: PlanView): { readonly h
   return { heading, body: body.join('\n') };
 };
 
-const variantLines = (prospect: Prospect, all: number, view: PlanView): readonly string[] => {
+const variantLines = (prospect: Prediction, all: number, view: PlanView): readonly string[] => {
   const paint = painter(view.color);
   const { hosts, guard, changes } = prospect;
   const lines = prospectLines(prospect, view);
@@ -82,7 +82,7 @@ const variantLines = (prospect: Prospect, all: number, view: PlanView): readonly
 };
 
 /** Prospects that differ only by the names of their hosts become one. */
-const folded = (prospects: readonly Prospect[]): readonly Prospect[] => {
+const folded = (prospects: readonly Prediction[]): readonly Prediction[] => {
   const general = prospects.map(prospect => {
     const { hosts, proofs: _proofs, ...rest } = prospect;
     rest.changes = [...new Map(rest.changes.map(change => [JSON.stringify(change), change])).values()];
@@ -94,11 +94,11 @@ const folded = (prospects: readonly Prospect[]): readonly Prospect[] => {
     return { prospect, text: JSON.stringify(rest, unnamed) };
   });
   return [...Map.groupBy(general, ({ text }) => text)].map(([text, same]) =>
-    same.length === 1 ? same[0]!.prospect : { ...(JSON.parse(text) as Prospect), hosts: same.flatMap(({ prospect }) => prospect.hosts) },
+    same.length === 1 ? same[0]!.prospect : { ...(JSON.parse(text) as Prediction), hosts: same.flatMap(({ prospect }) => prospect.hosts) },
   );
 };
 
-const prospectLines = ({ state, changes, until, opens, message }: Prospect, view: Pick<PlanView, 'cwd'>): readonly string[] => {
+const prospectLines = ({ state, changes, until, opens, message }: Prediction, view: Pick<PlanView, 'cwd'>): readonly string[] => {
   if (state === 'fails' || state === 'unreachable') return [message === undefined ? state : `${state}: ${message}`];
   const lines = [...new Set([...Map.groupBy(changes, ({ path, key }) => path ?? key).values()].flatMap(changeLines))];
   const open = opens ? [`tasks may follow that this plan cannot see${opens === 'all' ? ', on any host' : ''}`] : [];
@@ -141,7 +141,7 @@ const hostsText = (hosts: readonly string[], all: number, view: Pick<PlanView, '
 const sumLines = ({ hosts, tasks }: Plan, view: PlanView): readonly string[] => {
   const paint = painter(view.color);
   const told = new Set<string>();
-  const line = (word: string, tone: Tone, holds: (prospect: Prospect) => boolean): readonly string[] => {
+  const line = (word: string, tone: Tone, holds: (prospect: Prediction) => boolean): readonly string[] => {
     const some = tasks.map(({ prospects }) => prospects.filter(holds).flatMap(one => one.hosts)).filter(({ length }) => length > 0);
     const where = new Set(some.flat());
     for (const host of where) told.add(host);
@@ -157,7 +157,7 @@ const sumLines = ({ hosts, tasks }: Plan, view: PlanView): readonly string[] => 
   return [paint('strong', `Plan of ${count(tasks.length, 'task')} for ${count(hosts.length, 'host')}:`), ...lines, ...rest];
 };
 /** What a guard says of a task that is unknown may be otherwise by then. */
-export const isRefused = ({ state, guard }: Prospect): boolean => state === 'changes' && guard?.permits === false;
+export const isRefused = ({ state, guard }: Prediction): boolean => state === 'changes' && guard?.permits === false;
 
 const REASONS: Readonly<Record<Deviation['of'], string>> = {
   playbook: 'the task is written otherwise now',
@@ -168,7 +168,7 @@ const REASONS: Readonly<Record<Deviation['of'], string>> = {
 };
 /** What was planned and what is there, in lines that are not wrapped. */
 export const deviationLines = ({ task, hosts, of, planned, found }: Deviation, cwd: string): readonly string[] => {
-  const side = (word: string, prospect: Prospect | undefined): readonly string[] => {
+  const side = (word: string, prospect: Prediction | undefined): readonly string[] => {
     if (!prospect)
       return of === 'hosts' && (planned ?? found ?? word === 'planned') ? [`  ${`${word}:`.padEnd(9)}no such task for it`] : [];
     return prospectLines(prospect, { cwd })
@@ -190,7 +190,7 @@ const placeOf = ({ file, line }: Source, { cwd }: Pick<PlanView, 'cwd'>): string
 };
 const count = (many: number, noun: string): string => `${many.toLocaleString('en')} ${noun}${many === 1 ? '' : 's'}`;
 /** Names of files and messages come from hosts, and must not steer the terminal. */
-const printable = (text: string): string => showUnseen(text.replaceAll(/[\r\n]+/g, ' '));
+const printable = (text: string): string => showInvisible(text.replaceAll(/[\r\n]+/g, ' '));
 const fit = (text: string, { columns }: PlanView, indent = 0, hanging = 0): readonly string[] =>
   wrapText(printable(text), lineWidth(columns) - indent - hanging, { atHyphens: false }).map(
     (line, index) => ' '.repeat(indent + (index > 0 ? hanging : 0)) + line,

@@ -1,6 +1,6 @@
 import { stripVTControlCharacters } from 'node:util';
 import type { Event, Outcome, Status, TaskInfo } from '../../../model/event.ts';
-import { showUnseen } from '../../../model/text/invisible.ts';
+import { showInvisible } from '../../../model/text/invisible.ts';
 import { durationText } from '../duration.ts';
 import { taskTitle } from '../failure.ts';
 import type { Paint, Tone } from '../paint.ts';
@@ -200,4 +200,4 @@ const fittedNames = (names: readonly string[], width: number): readonly string[]
 
 const truncate = (text: string, width: number): string => (text.length <= width ? text : `${text.slice(0, Math.max(1, width - 1))}…`);
 /** A host's control characters would move the cursor, and the next drawing would not cover this one. */
-const firstLine = (text: string): string => showUnseen(stripVTControlCharacters(text.split(/[\r\n]/, 1)[0] ?? '').replaceAll('\t', ' '));
+const firstLine = (text: string): string => showInvisible(stripVTControlCharacters(text.split(/[\r\n]/, 1)[0] ?? '').replaceAll('\t', ' '));

@@ -5,26 +5,26 @@ import { moduleOf } from '../../../ansible/playbook/module-choice.ts';
 import { withTaint } from '../../../ansible/value/scope.ts';
 import type { Value } from '../../../ansible/value/value.ts';
 import type { LayeredScope } from '../../../ansible/vars/layered.ts';
-import type { Follower } from '../../remote/chain-links.ts';
+import type { ChainedTask } from '../../remote/chain-links.ts';
 import type { ExecutionContext } from '../../remote/targets.ts';
 import { argumentsOf } from '../../evaluate/arguments.ts';
-import { unmet } from '../../evaluate/conditions.ts';
+import { firstFalseCondition } from '../../evaluate/conditions.ts';
 import { controllerFor } from '../../evaluate/controller.ts';
 import { plannedContext } from '../../evaluate/placement.ts';
 import { Keywords } from '../../evaluate/keywords.ts';
 import { itemsOf, itemVars, labelOf, withNames } from '../../evaluate/loop.ts';
 import { guardClientFor, intentionOf } from '../modules/runtime.ts';
-import { journallingEdits } from '../journal-edits.ts';
+import { withJournaledEdits } from '../journal-edits.ts';
 import type { RunContext } from '../../state/run-context.ts';
 import type { TaskRun } from '../execution.ts';
 import type { TaskRunner } from '../run-task.ts';
 import { templating, type Templating } from '../../evaluate/templating.ts';
 
 /** Thrown where the chain ends. */
-const IN_TURN = new Error('this has to wait for its turn');
+const CHAIN_END = new Error('this has to wait for its turn');
 
 /** Variables that change when another host fails. */
-const WHO_IS_THERE: ReadonlySet<string> = new Set([
+const HOST_LIST_VARIABLES: ReadonlySet<string> = new Set([
   'ansible_play_hosts',
   'ansible_play_batch',
   'ansible_current_hosts',
@@ -32,10 +32,10 @@ const WHO_IS_THERE: ReadonlySet<string> = new Set([
   'play_hosts',
 ]);
 /** A layer that defines nothing, and tells when one of them is read, by whatever other variable. */
-class Listening extends Map<string, Value> {
-  isHeard = false;
+class HostListWatcher extends Map<string, Value> {
+  wasRead = false;
   override get(name: string): undefined {
-    this.isHeard ||= WHO_IS_THERE.has(name);
+    this.wasRead ||= HOST_LIST_VARIABLES.has(name);
   }
 }
 
@@ -43,12 +43,12 @@ class Listening extends Map<string, Value> {
  * What this host will run after the execution that it is at, as long as that is certain: the rest of its loop, then `tasks`. Nothing in between sets a
  * variable, so what is evaluated now is what their turns would give. An error ends them; a real one occurs again in its turn, and is reported there.
  */
-export async function* followersOf(
+export async function* chainedTasksAfter(
   runner: TaskRunner,
   taskRun: TaskRun,
   tasks: Iterable<Task>,
   where: ExecutionContext,
-): AsyncGenerator<Follower> {
+): AsyncGenerator<ChainedTask> {
   const evaluation = new Evaluation(runner, taskRun, where);
   try {
     if (taskRun.task.loop) yield* evaluation.of(taskRun.task, taskRun.begun);
@@ -63,7 +63,7 @@ export async function* followersOf(
 /** A task's module, if its acts can travel in a chain. */
 export const chainableModule = (task: Task, catalog: Catalog): AnyModule | undefined => {
   const module = moduleOf(task, catalog);
-  return module?.kind === 'module' && module.foresee !== undefined ? module : undefined;
+  return module?.kind === 'module' && module.simulate !== undefined ? module : undefined;
 };
 
 /** A task whose turn never comes has no number, and its name is as it is written. */
@@ -76,7 +76,7 @@ class Evaluation {
   readonly #runner: TaskRunner;
   readonly #taskRun: TaskRun;
   readonly #where: ExecutionContext;
-  readonly #whoIsThere = new Listening();
+  readonly #hostLists = new HostListWatcher();
   readonly #templar: Templating;
   /** A warning is told in its turn. */
   #hasWarned = false;
@@ -91,9 +91,9 @@ class Evaluation {
   }
 
   /** Its executions that are not skipped, but for the first `begun` items of its loop. */
-  async *of(task: Task, begun = 0): AsyncGenerator<Follower> {
+  async *of(task: Task, begun = 0): AsyncGenerator<ChainedTask> {
     const templar = this.#templar;
-    const scope = this.#runner.variables.scope(this.#taskRun.host, task, templar).withTopLayer(this.#whoIsThere, () => false);
+    const scope = this.#runner.variables.scope(this.#taskRun.host, task, templar).withTopLayer(this.#hostLists, () => false);
     if (task.loop === undefined) return yield* this.#execution(task, scope);
     const { value: items, tainted } = withTaint(scope, () => itemsOf(task.loop!, task.action, scope, templar));
     const loop = withNames(task.loop, scope, templar);
@@ -107,40 +107,40 @@ class Evaluation {
     }
   }
 
-  async *#execution(task: Task, scope: LayeredScope, item?: number): AsyncGenerator<Follower> {
+  async *#execution(task: Task, scope: LayeredScope, item?: number): AsyncGenerator<ChainedTask> {
     const { context, variables, permits, pacing } = this.#runner;
     const { options } = context;
     const { host } = this.#taskRun;
     const { module, keywords } = this.#requireHere(task, scope);
-    const runs = unmet(task.when, scope, this.#templar) === undefined;
+    const runs = firstFalseCondition(task.when, scope, this.#templar) === undefined;
     if (!runs) return this.#requireCertain();
     const diff = keywords.flag('diff', options.diff);
     const args = argumentsOf(task, module, this.#templar, scope, context.checks);
     const intended = intentionOf(this.#runner, { host, task }, scope, args)(module);
-    if (keywords.flag('checkMode', options.check) || permits.wouldNeed(intended)) throw IN_TURN;
-    if (await pacing.concerns(intended, () => guardClientFor(this.#runner, { host, task }, scope))) throw IN_TURN;
+    if (keywords.flag('checkMode', options.check) || permits.wouldNeed(intended)) throw CHAIN_END;
+    if (await pacing.concerns(intended, () => guardClientFor(this.#runner, { host, task }, scope))) throw CHAIN_END;
     const controller = controllerFor(task, scope, variables.controllerServices(this.#templar), { check: false, diff });
     // What is made once is large, and takes long.
-    const ready = await module.prepare(args, { ...controller, once: () => Promise.reject(IN_TURN) });
+    const ready = await module.prepare(args, { ...controller, once: () => Promise.reject(CHAIN_END) });
     this.#requireCertain();
-    const journalled = journallingEdits(module, args, host.name, options.journal);
+    const journalled = withJournaledEdits(module, args, host.name, options.journal);
     yield { task, item, module: journalled, ready, diff, acting: context.acting(host.name, task, infoOf(context, this.#taskRun, task)) };
   }
 
   /** Also of what this host skips: where others run it, it must stay on their own machines. */
-  #requireHere(task: Task, scope: LayeredScope): { readonly module: Follower['module']; readonly keywords: Keywords } {
+  #requireHere(task: Task, scope: LayeredScope): { readonly module: ChainedTask['module']; readonly keywords: Keywords } {
     const { context, variables } = this.#runner;
     const { target, measure, identity } = this.#where;
     const module = chainableModule(task, context.options.catalog);
-    if (module === undefined) throw IN_TURN;
+    if (module === undefined) throw CHAIN_END;
     const keywords = new Keywords(this.#templar, task, () => scope);
     keywords.check();
     const place = plannedContext(this.#taskRun.host.name, scope, keywords, name => variables.hostScope(name), context.addresses);
-    if (context.targets.known(place.address) !== target || place.on(target, measure).identity !== identity) throw IN_TURN;
+    if (context.targets.known(place.address) !== target || place.on(target, measure).identity !== identity) throw CHAIN_END;
     return { module, keywords };
   }
 
   #requireCertain(): void {
-    if (this.#whoIsThere.isHeard || this.#hasWarned) throw IN_TURN;
+    if (this.#hostLists.wasRead || this.#hasWarned) throw CHAIN_END;
   }
 }

@@ -3,7 +3,7 @@ import { type Probe, probesIn } from '../../../model/probe.ts';
 import type { RawVars, Task } from '../../../ansible/playbook/types.ts';
 import { type Scope, wrapScope } from '../../../ansible/value/scope.ts';
 import { argumentsOf } from '../../evaluate/arguments.ts';
-import { unmet } from '../../evaluate/conditions.ts';
+import { firstFalseCondition } from '../../evaluate/conditions.ts';
 import { controllerFor } from '../../evaluate/controller.ts';
 import { chainableModule } from './chained-tasks.ts';
 import { Keywords } from '../../evaluate/keywords.ts';
@@ -166,7 +166,7 @@ const guess = async (runner: TaskRunner, taskRun: TaskRun, task: Task, from: Exe
   const { prefetched } = taskRun.host;
   const known = task === taskRun.task ? undefined : prefetched.get(task);
   const found: (PrefetchedProbes | undefined)[] = [];
-  for await (const one of known ?? foresee(runner, taskRun, task, from, window)) {
+  for await (const one of known ?? probesOf(runner, taskRun, task, from, window)) {
     const target = one && runner.context.targets.known(one.place.address);
     if (one && target?.machine === from.target.machine) window.add(one.place.on(target, from.measure), one.probes);
     found.push(one);
@@ -177,7 +177,7 @@ const guess = async (runner: TaskRunner, taskRun: TaskRun, task: Task, from: Exe
 };
 
 /** The probes of each execution of a task, and where they run; undefined for another machine. */
-async function* foresee(
+async function* probesOf(
   runner: TaskRunner,
   taskRun: TaskRun,
   task: Task,
@@ -221,7 +221,7 @@ async function* foresee(
 /** Do the conditions of a task hold? Undefined where that depends on a task that has yet to run. */
 const holds = (task: Task, scope: Scope, templar: Templating): boolean | undefined => {
   try {
-    return unmet(task.when, scope, templar) === undefined;
+    return firstFalseCondition(task.when, scope, templar) === undefined;
   } catch (error) {
     if (error === NOT_YET_KNOWN) return undefined;
     throw error;

@@ -1,16 +1,16 @@
 import { KplayError } from '../../../model/errors.ts';
 import type { Fields, Mode, Output, Step } from '../../../model/module.ts';
-import type { ForeignAction, ForeignJob, ForeignTask, SentAs } from '../../../model/third-party.ts';
+import type { ActionPlugin, ThirdPartyJob, ActionPluginTask, SendOptions } from '../../../model/third-party.ts';
 import type { Address } from '../../../model/session.ts';
 import type { Value } from '../../../ansible/value/value.ts';
 import type { LayeredScope } from '../../../ansible/vars/layered.ts';
-import { type AsyncJob, type AsyncOptions, leaveJob, startSteps, timeoutError } from '../../remote/async-job.ts';
+import { type AsyncJob, type AsyncOptions, registerJob, startSteps, timeoutError } from '../../remote/async-job.ts';
 import { becomes, exportsOf } from '../../remote/address.ts';
 import { acting, type Converged, type ModuleRuntime } from '../../remote/converge.ts';
-import { noteWrites } from '../../remote/disk-sync.ts';
+import { recordWrites } from '../../remote/disk-sync.ts';
 import { permitted, stepsOf } from '../../remote/third-party.ts';
 import { send } from '../../remote/send.ts';
-import { beside, type ExecutionContext, inTurn } from '../../remote/targets.ts';
+import { withoutMachineLock, type ExecutionContext, withMachineLock } from '../../remote/targets.ts';
 import type { Arguments } from '../../evaluate/arguments.ts';
 import { moduleRuntime } from './runtime.ts';
 import { failureText, type Result } from '../../result/result.ts';
@@ -18,8 +18,8 @@ import type { ConnectionDefaults } from '../../options.ts';
 import type { TaskRun } from '../execution.ts';
 import type { TaskRunner } from '../run-task.ts';
 
-interface ForeignInvocation {
-  readonly action: ForeignAction;
+interface ThirdPartyInvocation {
+  readonly action: ActionPlugin;
   readonly args: Arguments;
   /** A host had a part in them. */
   readonly isTainted: boolean;
@@ -31,11 +31,11 @@ interface ForeignInvocation {
 }
 
 /** Runs an action plugin that others wrote. The host is reached when the plugin first needs it. */
-export const runForeignAction = async (
+export const runActionPlugin = async (
   runner: TaskRunner,
   taskRun: TaskRun,
   scope: LayeredScope,
-  invocation: ForeignInvocation,
+  invocation: ThirdPartyInvocation,
 ): Promise<Result> => {
   const { action, args, timeoutSeconds, asyncOptions } = invocation;
   const { clock, signal } = runner.context.options;
@@ -56,7 +56,7 @@ export const runForeignAction = async (
         !runtime.guarded(action) && { leave: (job, as) => host.leave(job, as, asyncOptions) }),
       reset: () => host.reset(),
     });
-    return { ...done, ...(!mode.check && { note: () => host.noteWrites() }) };
+    return { ...done, ...(!mode.check && { note: () => host.recordWrites() }) };
   };
   signal.throwIfAborted();
   // AbortSignal.any would do, but its signals can be lost to garbage collection.
@@ -85,7 +85,7 @@ const resultOf = (
 ): Result => {
   const isLeft = asyncOptions !== undefined && asyncOptions.pollSeconds <= 0 && result['ansible_job_id'] === undefined;
   if (isLeft && result['failed'] !== true)
-    return leaveJob(jobs, asyncOptions, { folder: asyncOptions.folder, done: { changes, result, ...(note && { note }) } });
+    return registerJob(jobs, asyncOptions, { folder: asyncOptions.folder, done: { changes, result, ...(note && { note }) } });
   // As Ansible has it.
   const isBare = how === 'raised' || (how === 'final' && inLoop);
   const fields = { ...(!isBare && { changed: changes.length > 0 }), ...result };
@@ -106,45 +106,49 @@ class LazyHost {
     this.#runtime = runtime;
   }
 
-  async #as({ becomes: isOther, environment = new Map() }: SentAs): Promise<ExecutionContext> {
+  async #as({ becomes: isOther, environment = new Map() }: SendOptions): Promise<ExecutionContext> {
     this.#where ??= this.#connect();
     const { become, ...login } = (this.#reached = await this.#where);
-    return { ...beside(login), prelude: exportsOf(environment as ReadonlyMap<string, Value>), ...(isOther && become && { become }) };
+    return {
+      ...withoutMachineLock(login),
+      prelude: exportsOf(environment as ReadonlyMap<string, Value>),
+      ...(isOther && become && { become }),
+    };
   }
-  async send(step: Step, as: SentAs, check: boolean): Promise<Output> {
+  async send(step: Step, as: SendOptions, check: boolean): Promise<Output> {
     const where = await this.#as(as);
     const work = (): Promise<Output> => send(step, where, this.#runtime, undefined, () => undefined);
     try {
-      return await inTurn(where, () => (check ? work() : acting(where, 'world', this.#runtime, work)));
+      return await withMachineLock(where, () => (check ? work() : acting(where, 'world', this.#runtime, work)));
     } catch (error) {
       if (error instanceof KplayError && error.code === 'E_LINK_LOST') await this.reset();
       throw error;
     }
   }
   /** Undefined where only kplay can give the module its input. */
-  async leave(job: ForeignJob, as: SentAs, asyncOptions: AsyncOptions): Promise<Fields | undefined> {
+  async leave(job: ThirdPartyJob, as: SendOptions, asyncOptions: AsyncOptions): Promise<Fields | undefined> {
     const where = await this.#as(as);
-    const started = await inTurn(where, () => startSteps(stepsOf(job), where, this.#runtime, asyncOptions));
-    return started && leaveJob(this.#runner.context.jobs, asyncOptions, started).fields;
+    const started = await withMachineLock(where, () => startSteps(stepsOf(job), where, this.#runtime, asyncOptions));
+    return started && registerJob(this.#runner.context.jobs, asyncOptions, started).fields;
   }
   async reset(): Promise<void> {
     if (this.#reached) await this.#runner.context.targets.reset(this.#reached.target);
     this.#where = undefined;
   }
   /** It may have written anything. */
-  noteWrites(): void {
-    if (this.#reached) noteWrites(this.#reached, [{ script: '' }]);
+  recordWrites(): void {
+    if (this.#reached) recordWrites(this.#reached, [{ script: '' }]);
   }
 }
 
-type Told = Omit<ForeignTask, 'check' | 'diff' | 'signal' | 'loopEnds' | 'variable' | 'send' | 'reset'>;
+type Told = Omit<ActionPluginTask, 'check' | 'diff' | 'signal' | 'loopEnds' | 'variable' | 'send' | 'reset'>;
 
 /** What the plugin is told of its task. */
 const describe = (
   runner: TaskRunner,
   { host, task }: TaskRun,
   scope: LayeredScope,
-  { args, isTainted }: ForeignInvocation,
+  { args, isTainted }: ThirdPartyInvocation,
 ): ((mode: Mode) => Told) => {
   const { addresses, options } = runner.context;
   const { defaults } = addresses;

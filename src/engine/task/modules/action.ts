@@ -9,7 +9,7 @@ import { withCiphertext } from '../../../ansible/value/vaulted.ts';
 import { readVarsFile } from '../../../ansible/vars/files.ts';
 import { forgetJob, stateOf } from '../../remote/async-job.ts';
 import { jobFolder } from '../../evaluate/async-options.ts';
-import { whyUnreachable } from '../../remote/reconnect.ts';
+import { connectionError } from '../../remote/reconnect.ts';
 import { controllerFor } from '../../evaluate/controller.ts';
 import type { ExecutionContext } from '../../remote/targets.ts';
 import type { TaskRunner } from '../run-task.ts';
@@ -61,7 +61,7 @@ export const actionContext = (runner: TaskRunner, { host, task, info }: TaskRun,
         if (known) await targets.reset(known);
         return runner.where(host, task, scope, connectTimeoutMs);
       };
-      return whyUnreachable(connect, { signal, now: () => clock.now() });
+      return connectionError(connect, { signal, now: () => clock.now() });
     },
     now: () => clock.now(),
     wait: durationMs => runner.context.wait(host.name, durationMs),

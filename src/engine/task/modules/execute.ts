@@ -1,22 +1,30 @@
 import { KplayError } from '../../../model/errors.ts';
 import type { Action, Fields } from '../../../model/module.ts';
-import type { ForeignAction } from '../../../model/third-party.ts';
+import type { ActionPlugin } from '../../../model/third-party.ts';
 import type { HostModule, ModuleDefinition as Definition } from '../../../model/catalog.ts';
 import type { Task } from '../../../ansible/playbook/types.ts';
 import type { LayeredScope } from '../../../ansible/vars/layered.ts';
 import { type Value } from '../../../ansible/value/value.ts';
 import { actionContext } from './action.ts';
-import { asyncOptionsOf, mayBeAsync, tellingPolls } from '../../evaluate/async-options.ts';
+import { asyncOptionsOf, mayBeAsync, withPolling } from '../../evaluate/async-options.ts';
 import { moduleRuntime } from './runtime.ts';
 import { prefetchRequests } from '../look-ahead/prefetch.ts';
 import { type Arguments, factsOf } from '../../evaluate/arguments.ts';
-import { startJob, type AsyncOptions, timeoutError, jobFields, leaveJob, leavingFolder, NO_OUTPUT } from '../../remote/async-job.ts';
+import {
+  startJob,
+  type AsyncOptions,
+  timeoutError,
+  jobFields,
+  registerJob,
+  creatingJobDirectory,
+  NO_OUTPUT,
+} from '../../remote/async-job.ts';
 import { controllerFor } from '../../evaluate/controller.ts';
 import { invocationFields } from '../../result/invocation.ts';
-import { followersOf } from '../look-ahead/chained-tasks.ts';
+import { chainedTasksAfter } from '../look-ahead/chained-tasks.ts';
 import { converge, convergeApi, type Converged, type Invocation, type ModuleRuntime } from '../../remote/converge.ts';
-import { runForeign, startForeign } from '../../remote/third-party.ts';
-import { runForeignAction } from './action-plugin.ts';
+import { runThirdParty, startThirdParty } from '../../remote/third-party.ts';
+import { runActionPlugin } from './action-plugin.ts';
 import type { HostState } from '../../state/host-state.ts';
 import { withApiTunnel } from './api.ts';
 import { failureText, type Result } from '../../result/result.ts';
@@ -39,8 +47,8 @@ export const execute = async (
   const asyncOptions = asyncOptionsOf(task, runner.keywords(taskRun.host, task, scope), scope);
   if (asyncOptions && !mayBeAsync(definition)) throw new KplayError('E_ARGS', `This action (${task.action}) does not support async.`);
   if (definition.kind === 'action') return act(runner, taskRun, scope, definition, args);
-  if (definition.kind === 'foreign-action')
-    return runForeignAction(runner, taskRun, scope, {
+  if (definition.kind === 'action-plugin')
+    return runActionPlugin(runner, taskRun, scope, {
       action: definition,
       args,
       isTainted,
@@ -66,7 +74,7 @@ const convergeOnce = async (
   runner: TaskRunner,
   taskRun: TaskRun,
   scope: LayeredScope,
-  module: Exclude<HostModule, ForeignAction>,
+  module: Exclude<HostModule, ActionPlugin>,
   args: Arguments,
   asyncOptions: AsyncOptions | undefined,
 ): Promise<Result> => {
@@ -74,7 +82,7 @@ const convergeOnce = async (
   const mode = runner.mode(host, task, scope);
   const polls = asyncOptions !== undefined && asyncOptions.pollSeconds > 0;
   const plain = await runner.where(host, task, scope);
-  const where = polls ? leavingFolder(plain, asyncOptions) : plain;
+  const where = polls ? creatingJobDirectory(plain, asyncOptions) : plain;
   // The host may be powered off in any way.
   if (module.kind === 'module' && module.reconnection) await syncDisks(runner.context, where.target.address.name);
   const timeoutSeconds = timeoutOf(runner, taskRun, scope, asyncOptions);
@@ -85,14 +93,14 @@ const convergeOnce = async (
   const toForeign = () => ({ ...invocation, isAsync: asyncOptions !== undefined, variable: variableThere(runner, host, task, scope) });
   if (asyncOptions && !polls && module.kind !== 'api') {
     const job =
-      module.kind === 'foreign'
-        ? startForeign({ ...toForeign(), module }, runtime, asyncOptions)
+      module.kind === 'third-party'
+        ? startThirdParty({ ...toForeign(), module }, runtime, asyncOptions)
         : startJob({ ...invocation, module }, runtime, asyncOptions);
-    return leaveJob(runner.context.jobs, asyncOptions, await job);
+    return registerJob(runner.context.jobs, asyncOptions, await job);
   }
   const converged =
-    module.kind === 'foreign'
-      ? runForeign({ ...toForeign(), module }, runtime)
+    module.kind === 'third-party'
+      ? runThirdParty({ ...toForeign(), module }, runtime)
       : module.kind === 'api'
         ? withApiTunnel(runner.context, taskRun, invocation, tunnel => convergeApi({ ...invocation, module }, runtime, tunnel))
         : convergeOnHost(runner, taskRun, { ...invocation, module }, runtime);
@@ -100,7 +108,7 @@ const convergeOnce = async (
     if (polls) runner.context.options.emit({ type: 'job', task: taskRun.info, host: host.name, id: asyncOptions.id, state });
   };
   const polled = polls
-    ? tellingPolls(converged, asyncOptions.pollSeconds, runner.context.options.clock, () => tellJob('running'))
+    ? withPolling(converged, asyncOptions.pollSeconds, runner.context.options.clock, () => tellJob('running'))
     : converged;
   const { changes, result, note } = await polled.catch(async error => {
     tellJob('failed');
@@ -115,7 +123,8 @@ const convergeOnce = async (
     ? { ...(result['changed'] !== true && { changed: false, skipped: true }), ...result }
     : { changed: changes.length > 0, ...(asyncOptions && NO_OUTPUT), ...result, ...(asyncOptions && jobFields(asyncOptions, 1)) };
   const isTold = runner.context.options.verbosity > 2;
-  const invoked = module.kind !== 'foreign' && (isTold || (task.register !== undefined && task.loop)) ? invocationFields(module, args) : {};
+  const invoked =
+    module.kind !== 'third-party' && (isTold || (task.register !== undefined && task.loop)) ? invocationFields(module, args) : {};
   const onlyRan = runner.context.options.adHoc === true && module.kind === 'module' && module.checkMode === 'skip';
   const diff = module.kind === 'module' && returnedDiff(module.name, args, result, changes);
   return {
@@ -133,11 +142,11 @@ const convergeOnHost = async (runner: TaskRunner, taskRun: TaskRun, invocation: 
   const { chain, task, begun } = taskRun;
   const { where } = invocation;
   const prefetch: Invocation['prefetch'] = from => prefetchRequests(runner, taskRun, from);
-  const lead: Invocation['lead'] = async (steps, foresight) => {
-    const company = taskRun.company();
-    if (company === 'not yet') chain?.lookFurther(where);
-    if (typeof company === 'string') return undefined;
-    return chain?.lead(steps, foresight, followersOf(runner, taskRun, company, where), where, runtime);
+  const lead: Invocation['lead'] = async (steps, simulated) => {
+    const chainCandidates = taskRun.chainCandidates();
+    if (chainCandidates === 'not yet') chain?.widenPrefetch(where);
+    if (typeof chainCandidates === 'string') return undefined;
+    return chain?.lead(steps, simulated, chainedTasksAfter(runner, taskRun, chainCandidates, where), where, runtime);
   };
   const ahead = { ...(runner.context.options.window > 1 && { prefetch }), ...(chain && { lead }) };
   return chain?.answer(task, begun) ?? converge({ ...invocation, ...ahead }, runtime);

@@ -42,7 +42,7 @@ export const moduleRuntime = (runner: TaskRunner, taskRun: TaskRun, scope: Layer
       return context.measure(host.name)({ on: 'wait' }, async () => {
         if (!check) return permits.acquire(act);
         const answer = permits.wouldAcquire(act);
-        await (options.overseer?.guards?.(host, answer) ?? answer);
+        await (options.interceptor?.guards?.(host, answer) ?? answer);
       });
     },
   };

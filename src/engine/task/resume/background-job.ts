@@ -4,7 +4,7 @@ import type { Result } from '../../result/result.ts';
 import type { Execution } from './step-name.ts';
 
 /** The job that `async` with `poll: 0` has left to go on by itself. */
-export const leftJobOf = ({ taskRun: { task } }: Execution, { fields }: Result): string | undefined =>
+export const backgroundJobOf = ({ taskRun: { task } }: Execution, { fields }: Result): string | undefined =>
   task.async && fields['finished'] === 0 ? String(fields['ansible_job_id']) : undefined;
 
 /** Only the result of a command that runs on the host follows from what the host has of the job. */

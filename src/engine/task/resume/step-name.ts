@@ -1,4 +1,4 @@
-import { isForeign, type ModuleDefinition } from '../../../model/catalog.ts';
+import { isThirdParty, type ModuleDefinition } from '../../../model/catalog.ts';
 import { KplayError } from '../../../model/errors.ts';
 import { SpeculationRejected } from '../../../ansible/template/io.ts';
 import type { LayeredScope } from '../../../ansible/vars/layered.ts';
@@ -31,17 +31,17 @@ const EVALUATED: ReadonlySet<string> = new Set([
   'set_stats',
   'validate_argument_spec',
 ]);
-const BY_TIME_OR_CHANCE = /\bnow *\(|\| *(?:[\w.]+\.)?(?:random\w*|shuffle|strftime)\b|\b(?:pipe|lines|random_choice)\\?["']/;
+const NONDETERMINISTIC = /\bnow *\(|\| *(?:[\w.]+\.)?(?:random\w*|shuffle|strftime)\b|\b(?:pipe|lines|random_choice)\\?["']/;
 
 export const isEvaluated = ({ definition }: Execution): boolean => definition.kind === 'action' && EVALUATED.has(definition.name);
 /** A set_fact that would come to something else a second time. */
-export const setsByChance = ({ definition, taskRun }: Execution): boolean =>
+export const isNondeterministic = ({ definition, taskRun }: Execution): boolean =>
   definition.name === 'set_fact' &&
-  [...taskRun.task.args.values()].some(({ value }) => typeof value === 'string' && BY_TIME_OR_CHANCE.test(value));
+  [...taskRun.task.args.values()].some(({ value }) => typeof value === 'string' && NONDETERMINISTIC.test(value));
 
 /** Would a second run do its work a second time? Of what others wrote nobody knows. */
 export const isCommand = ({ definition, args }: Execution): boolean => {
-  if (definition.kind !== 'module') return isForeign(definition);
+  if (definition.kind !== 'module') return isThirdParty(definition);
   if (definition.name === 'uri') return !/^(?:GET|HEAD|OPTIONS)$/i.test(String(args['method']));
   return definition.reconnection !== undefined || (definition.checkMode === 'skip' && definition.reach === 'world');
 };

@@ -7,11 +7,11 @@ import type { RerunReason } from '../../journal/rerun-prompts.ts';
 import { execute } from '../modules/execute.ts';
 import { guardClientFor } from '../modules/runtime.ts';
 import { failure, isChanged, isFailed, isHidden, isSkipped, isUnreachable, type Result } from '../../result/result.ts';
-import { AFRESH, type Start } from '../stages/retry.ts';
+import { FIRST_ATTEMPT, type Start } from '../stages/retry.ts';
 import { contentAfter, isEdit } from '../journal-edits.ts';
 import { assumedResult, endingOf, resultOf } from './recorded-result.ts';
-import { changesByActing, type Execution, isEvaluated, isNoLog, setsByChance, stepName } from './step-name.ts';
-import { adoptJob, canAdopt, leftJobOf } from './background-job.ts';
+import { changesByActing, type Execution, isEvaluated, isNoLog, isNondeterministic, stepName } from './step-name.ts';
+import { adoptJob, canAdopt, backgroundJobOf } from './background-job.ts';
 
 type Attempts = (start: Start) => Promise<Result>;
 
@@ -20,7 +20,7 @@ type Attempts = (start: Start) => Promise<Result>;
  * registers, handlers, rescues and includes come out as they did.
  */
 export const journalled = async (execution: Execution, journal: Journal, attempts: Attempts): Promise<Result> => {
-  if (isEvaluated(execution) && !setsByChance(execution)) return await attempts(AFRESH);
+  if (isEvaluated(execution) && !isNondeterministic(execution)) return await attempts(FIRST_ATTEMPT);
   return await new Step(execution, journal, isNoLog(execution)).take(attempts);
 };
 
@@ -85,7 +85,7 @@ class Step {
     return ended && resultOf(this.#journal.secrets, this.#execution.taskRun.task, ended);
   }
   async #replay(result: Result): Promise<Result> {
-    const job = leftJobOf(this.#execution, result);
+    const job = backgroundJobOf(this.#execution, result);
     if (job !== undefined) await adoptJob(this.#execution, job);
     this.#journal.end(this.#name);
     return { ...result, isReplayed: true };
@@ -133,7 +133,7 @@ class Step {
       await journal.intend(name);
       const { definition, taskRun } = this.#execution;
       // These begin their work where no act is seen.
-      if (taskRun.task.async || definition.kind === 'foreign-action') journal.acting(name.host, taskRun.task);
+      if (taskRun.task.async || definition.kind === 'action-plugin') journal.acting(name.host, taskRun.task);
     };
     await announce();
     const between: Start['between'] = async delay => {
@@ -162,7 +162,7 @@ class Step {
     return result;
   }
   #ending(result: Result): StepResult {
-    const job = leftJobOf(this.#execution, result);
+    const job = backgroundJobOf(this.#execution, result);
     const isLost = job !== undefined && !canAdopt(this.#execution, job);
     return endingOf(this.#journal.secrets, this.#execution.taskRun.task, result, this.#hides(result) || isLost);
   }

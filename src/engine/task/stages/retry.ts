@@ -1,5 +1,5 @@
 import type { LayeredScope } from '../../../ansible/vars/layered.ts';
-import { judge, unmet, withResult } from '../../evaluate/conditions.ts';
+import { applyResultConditions, firstFalseCondition, withResult } from '../../evaluate/conditions.ts';
 import { isChanged, isFailed, isUnreachable, type Result } from '../../result/result.ts';
 import type { TaskRun } from '../execution.ts';
 import type { TaskRunner } from '../run-task.ts';
@@ -13,7 +13,7 @@ export interface Start {
   /** Is given the delay between two attempts, to await it. */
   readonly between: (delay: () => Promise<void>) => Promise<void>;
 }
-export const AFRESH: Start = { attempts: 0, hasChanged: false, between: delay => delay() };
+export const FIRST_ATTEMPT: Start = { attempts: 0, hasChanged: false, between: delay => delay() };
 
 /** One attempt, or as many as `until` and `retries` ask for, each judged by `changed_when` and `failed_when`. */
 export const withRetries = async (
@@ -30,10 +30,10 @@ export const withRetries = async (
     const raw = await once();
     if (raw.isFinal || raw.unevaluated) return raw;
     const added = { ...(attempts > 1 && { attempts: attempt }), ...(start.hasChanged && !isFailed(raw) && { changed: true }) };
-    const result = judge(task, scope, isUnreachable(raw) ? raw : { ...raw, fields: { ...raw.fields, ...added } }, templar);
+    const result = applyResultConditions(task, scope, isUnreachable(raw) ? raw : { ...raw, fields: { ...raw.fields, ...added } }, templar);
     if (isChanged(result)) result.note?.();
     if (attempts === 1 || isUnreachable(result)) return result;
-    const good = task.until ? unmet(task.until, withResult(task, scope, result), templar) === undefined : !isFailed(result);
+    const good = task.until ? firstFalseCondition(task.until, withResult(task, scope, result), templar) === undefined : !isFailed(result);
     if (good) return result;
     // Ansible leaves the last attempt out: `retries: 2` makes three attempts and reports two.
     if (attempt === attempts) return { ...result, fields: { ...result.fields, attempts: attempts - 1, failed: true } };

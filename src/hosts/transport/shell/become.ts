@@ -1,4 +1,4 @@
-import { reasonIn } from '../../../model/text/reason.ts';
+import { failureReason } from '../../../model/text/reason.ts';
 import type { Become } from '../../../model/session.ts';
 import { remoteShellCommand } from '../../shell/remote-shell.ts';
 import { raw, sh } from '../../shell/sh.ts';
@@ -50,7 +50,7 @@ export const becomeFailure = (
     return { message: `This host's su asks for passwords only on a terminal.`, hint: 'Use become_method: sudo, or log in as root.' };
   if (password === undefined && PASSWORD_NEEDED.test(output))
     return { message: `${method} to ${user} needs a password.`, hint: 'Give it with -K or ansible_become_password.' };
-  const message = `${method} to ${user} failed: ${reasonIn(output)}`;
+  const message = `${method} to ${user} failed: ${failureReason(output)}`;
   if (/I'm afraid I can't do that/.test(output))
     return { message, hint: `The host's sudoers must let the login user run commands as ${user}.` };
   // Both translate their messages, so a request for a password may not have been recognized.

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Clock } from '../../../model/clock.ts';
 import { KplayError } from '../../../model/errors.ts';
-import { reasonIn } from '../../../model/text/reason.ts';
+import { failureReason } from '../../../model/text/reason.ts';
 import type { Address, Connection } from '../../../model/session.ts';
 import { connectionOver } from '../connection.ts';
 import type { HostKeyPolicy } from './host-keys.ts';
@@ -93,5 +93,5 @@ const explainError = ({ name, host, password }: Address, error: KplayError): Kpl
         : 'The openssh connection types no passwords: use a key.';
     return new KplayError('E_AUTH', `ssh could not log in to ${name} (${host}).`, { ...facts, hint });
   }
-  return new KplayError('E_CONNECT', `ssh cannot reach ${name} (${host}): ${reasonIn(output) || error.message}`, facts);
+  return new KplayError('E_CONNECT', `ssh cannot reach ${name} (${host}): ${failureReason(output) || error.message}`, facts);
 };

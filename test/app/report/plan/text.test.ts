@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import type { Plan, Prospect } from '../../../../src/model/plan.ts';
+import type { Plan, Prediction } from '../../../../src/model/plan.ts';
 import { planText } from '../../../../src/app/report/plan/text.ts';
 
 const VIEW = { color: false, cwd: '/p', showsAll: false };
 const at = (line: number) => ({ file: '/p/site.yml', line, col: 7 });
-const planOf = (hosts: readonly string[], tasks: Record<string, readonly Prospect[]>): Plan => ({
+const planOf = (hosts: readonly string[], tasks: Record<string, readonly Prediction[]>): Plan => ({
   hosts,
   tasks: Object.entries(tasks).map(([name, prospects], i) => ({
     id: `1 ${i}`,
@@ -17,14 +17,14 @@ const planOf = (hosts: readonly string[], tasks: Record<string, readonly Prospec
   })),
 });
 const fleet = Array.from({ length: 5000 }, (_, i) => `node-${String(i + 1).padStart(4, '0')}.example.org`);
-const mode = (hosts: readonly string[], path: string, before = '0644'): Prospect => ({
+const mode = (hosts: readonly string[], path: string, before = '0644'): Prediction => ({
   state: 'changes',
   hosts,
   changes: [{ path, key: 'mode', before, after: '0600' }],
 });
 
 test('5,000 hosts take a few lines', () => {
-  const waits: Prospect = { state: 'unknown', until: { task: 'key', at: at(1) }, changes: [], hosts: fleet };
+  const waits: Prediction = { state: 'unknown', until: { task: 'key', at: at(1) }, changes: [], hosts: fleet };
   const plan = planOf(fleet, {
     key: fleet.map(host => mode([host], `/etc/${host}.key`)),
     quiet: [{ state: 'nothing', changes: [], hosts: fleet }],
