@@ -14,15 +14,14 @@ bundle() {
 bundle src/cli/bundle.ts --outdir=$new/cli --metafile=$new/meta.json --format=cjs --entry-names='[name]-[hash]' --out-extension:.js=.cjs \
   --external:'*.node' --external:age-encryption --alias:cpu-features=./none.node --external:chokidar --alias:yaml=./node_modules/yaml/browser/index.js \
   --define:import.meta.dirname=__dirname --define:import.meta.filename=__filename --define:import.meta.url=__filename
-node scripts/write-notices.ts $new/meta.json >$new/THIRD-PARTY-NOTICES.txt
-rm $new/meta.json
 code=$(basename $new/cli/bundle-*.cjs)
 bundle src/cli/main.ts src/cli/daemon.ts --outdir=$new/cli --format=esm --splitting --external:./bundle.ts "--define:BUNDLE=\"$code\""
 
-bundle scripts/write-help.ts scripts/write-for-editors.ts --outdir=$new/help --format=esm --splitting --packages=external
+bundle scripts/write-help.ts scripts/write-for-editors.ts scripts/write-notices.ts --outdir=$new/help --format=esm --splitting --packages=external
 node $new/help/write-help.js $new/cli/help
 node $new/help/write-for-editors.js $new
-rm -r $new/help
+node $new/help/write-notices.js $new/meta.json >$new/THIRD-PARTY-NOTICES.txt
+rm -r $new/help $new/meta.json
 cp src/lab/kubernetes/*.go src/ansible/python/*.py src/cli/editors/completion/kplay.* $new/cli
 
 rm -rf dist.old

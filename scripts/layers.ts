@@ -1,94 +1,67 @@
-interface Room {
-  readonly holds: string;
-  /** What its files may import besides each other. */
+interface Layer {
+  readonly summary: string;
+  /** Its top-level directories in src, if not just the one of its name. */
+  readonly directories?: readonly string[];
+  /** The directories of src that it may import, beside its own. */
   readonly imports: readonly string[];
 }
 
-/** The folders of src. Imports lead one way, which test/architecture.test.ts sees to; docs/contributing/architecture.md is drawn from this. */
-export const ROOMS: Readonly<Record<string, Room>> = {
-  model: { holds: 'what all others agree on: modules, probes, events, errors', imports: [] },
-  http: { holds: 'an HTTP client over any stream', imports: ['model'] },
-  value: { holds: "Python's values and operators, taint", imports: ['model'] },
-  vault: { holds: 'Ansible Vault', imports: ['model'] },
-  shell: { holds: 'shell text, safely quoted; the protocol with a remote shell', imports: ['model'] },
-  yaml: { holds: 'YAML with places, as Ansible reads it', imports: ['model', 'value', 'vault'] },
-  python: {
-    holds: 'what others wrote for Ansible: plugins, run here, and modules, run on hosts',
-    imports: ['model', 'value', 'vault', 'yaml', 'shell'],
+const PROTOCOLS = ['hosts/shell', 'hosts/probes', 'hosts/http'];
+
+/** The layers of src, lowest first. test/architecture.test.ts enforces this table, and the architecture page is drawn from it. */
+export const LAYERS: Readonly<Record<string, Layer>> = {
+  model: { summary: 'shared types: modules, probes, events, errors', imports: [] },
+  hosts: { summary: 'what runs on hosts: shell scripts, probes, SSH, HTTP', imports: ['model'] },
+  ansible: {
+    summary: 'the Ansible language: YAML, Jinja, variables, playbooks, inventories',
+    directories: ['ansible', 'inventory'],
+    imports: ['model', 'hosts/shell', 'cluster'],
   },
-  template: { holds: 'Jinja2: templates, filters, tests, lookups', imports: ['model', 'value', 'vault', 'python', 'cluster'] },
-  inventory: { holds: 'inventories, host patterns', imports: ['model', 'value', 'vault', 'yaml'] },
-  vars: { holds: 'variables by precedence', imports: ['model', 'value', 'vault', 'yaml', 'inventory'] },
-  playbook: { holds: 'playbooks and roles, compiled and checked', imports: ['model', 'value', 'vault', 'yaml', 'vars'] },
-  probes: { holds: 'read-only questions to a host', imports: ['model', 'shell'] },
-  kubernetes: { holds: "a client of Kubernetes' API", imports: ['model', 'value', 'yaml', 'shell', 'probes', 'http'] },
-  etcd: { holds: "a client of etcd's API", imports: ['model', 'probes', 'http'] },
   cluster: {
-    holds: "the runbooks' decisions: variables, artifacts, preflight checks",
-    imports: ['model', 'shell', 'probes', 'http'],
+    summary: 'decisions about the cluster: preflight, health, versions, guards; clients of etcd and Kubernetes',
+    imports: ['model', ...PROTOCOLS, 'ansible/value', 'ansible/yaml'],
   },
   tasks: {
-    holds: 'modules: copy, apt, docker_run …',
-    imports: ['model', 'value', 'vault', 'shell', 'probes', 'kubernetes', 'etcd', 'cluster'],
+    summary: 'modules: copy, apt, k8s, docker_run …',
+    imports: ['model', ...PROTOCOLS, 'ansible/value', 'ansible/vault', 'cluster'],
   },
-  transport: { holds: 'connections: ssh, local, kept ones', imports: ['model', 'shell'] },
-  guard: { holds: 'who may be taken down now', imports: ['model', 'etcd'] },
   engine: {
-    holds: 'runs plays over hosts',
-    imports: ['model', 'value', 'vault', 'template', 'inventory', 'vars', 'playbook', 'shell', 'guard', 'http'],
+    summary: 'runs plays on hosts; journals and plans',
+    imports: ['model', ...PROTOCOLS, 'ansible', 'inventory', 'cluster/guard'],
   },
-  plan: {
-    holds: 'what a run would do, and runs that are held to it',
-    imports: ['model', 'value', 'vars', 'playbook', 'probes', 'engine'],
+  lab: { summary: 'disposable hosts and a mirror, for tests and demos', imports: ['model', 'hosts/shell', 'cluster'] },
+  app: {
+    summary: 'the application: settings, runs, reports, operator, shards, connection daemon',
+    imports: ['model', 'hosts', 'ansible', 'inventory', 'cluster', 'tasks', 'engine', 'lab'],
   },
-  shards: {
-    holds: 'one run in many pods, each with a part of the hosts',
-    imports: ['model', 'vault', 'playbook', 'kubernetes', 'engine'],
-  },
-  operate: { holds: 'keeps clusters as objects of Kubernetes declare them', imports: ['model', 'kubernetes'] },
-  logs: { holds: 'log lines, from the store or from hosts', imports: ['model', 'shell', 'http', 'kubernetes'] },
-  galaxy: { holds: 'roles and collections, fetched and installed', imports: ['model', 'value', 'yaml', 'template'] },
-  report: { holds: 'events as text, JSON, a web page', imports: ['model'] },
-  lab: { holds: 'throwaway hosts on this machine', imports: ['model', 'shell', 'cluster'] },
   cli: {
-    holds: 'the command line; puts all others together',
-    imports: [
-      'model',
-      'value',
-      'vault',
-      'yaml',
-      'python',
-      'template',
-      'inventory',
-      'vars',
-      'playbook',
-      'tasks',
-      'transport',
-      'engine',
-      'plan',
-      'shards',
-      'guard',
-      'galaxy',
-      'report',
-      'lab',
-      'shell',
-      'kubernetes',
-      'operate',
-      'logs',
-      'cluster',
-    ],
+    summary: 'parses the command line and prints',
+    imports: ['model', 'hosts/shell', 'ansible', 'inventory', 'cluster', 'tasks', 'engine', 'lab', 'app'],
   },
 };
 
-/** Every room, and arrows to those that it imports, as https://mermaid.js.org draws them. An arrow that others lead around is left out. */
-export const roomsDrawing = (): string => {
-  const boxes = Object.entries(ROOMS).map(([name, { holds }]) => `  ${name}["<b>${name}</b><br>${holds}"]`);
-  const arrows = Object.entries(ROOMS).flatMap(([name, { imports }]) =>
-    imports.filter(to => !imports.some(between => leadsTo(between, to))).map(to => `  ${name} --> ${to}`),
-  );
+export const directoriesOf = (layer: string): readonly string[] => LAYERS[layer]?.directories ?? [layer];
+
+/** The layer of a path below src. */
+export const layerOf = (path: string): string | undefined =>
+  Object.keys(LAYERS).find(layer => directoriesOf(layer).includes(path.split('/')[0] ?? ''));
+
+export const importedLayers = (layer: string): readonly string[] => [
+  ...new Set(LAYERS[layer]?.imports.flatMap(directory => layerOf(directory) ?? [])),
+];
+
+const reaches = (from: string, to: string, seen = new Set([from])): boolean =>
+  importedLayers(from).some(next => next === to || (!seen.has(next) && reaches(next, to, seen.add(next))));
+
+/** For https://mermaid.js.org. An arrow that other arrows imply is left out. */
+const drawing = (): string => {
+  const boxes = Object.entries(LAYERS).map(([name, { summary }]) => `  ${name}["<b>${directoriesOf(name).join(', ')}</b><br>${summary}"]`);
+  const arrows = Object.keys(LAYERS).flatMap(name => {
+    const imported = importedLayers(name);
+    return imported.filter(to => !imported.some(via => via !== to && reaches(via, to))).map(to => `  ${name} --> ${to}`);
+  });
   return ['```mermaid', 'flowchart TD', ...boxes, ...arrows, '```'].join('\n');
 };
-const leadsTo = (from: string, to: string): boolean => (ROOMS[from]?.imports ?? []).some(next => next === to || leadsTo(next, to));
 
-/** The page with a new drawing in the place of the old one. */
-export const withDrawing = (page: string): string => page.replace(/```mermaid\n[^]*?\n```/, roomsDrawing);
+/** The page with its drawing brought up to date. */
+export const withDrawing = (page: string): string => page.replace(/```mermaid\n[^]*?\n```/, drawing);

@@ -39,7 +39,18 @@ afterAll(() => rmSync(root, { recursive: true, force: true }));
 test('holds what runs, what ships and what explains it, and nothing else', () => {
   const folders = new Set(packed.map(path => path.replace(/\/.*/, '')));
   folders.delete('LICENSE');
-  expect([...folders].toSorted()).toEqual(['CHANGELOG.md', 'README.md', 'SECURITY.md', 'bin', 'dist', 'docs', 'inventories', 'node_modules', 'package.json', 'playbooks']);
+  expect([...folders].toSorted()).toEqual([
+    'CHANGELOG.md',
+    'README.md',
+    'SECURITY.md',
+    'bin',
+    'dist',
+    'docs',
+    'inventories',
+    'node_modules',
+    'package.json',
+    'playbooks',
+  ]);
   for (const path of [
     'bin/kplay',
     'dist/cli/main.js',

@@ -1,7 +1,6 @@
 import { hash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
-import type { ParsedKey } from 'ssh2';
-import type { Ssh2 } from '../../../hosts/transport/ssh/credentials.ts';
+import { readAgentKeys, type Ssh2 } from '../../../hosts/transport/ssh/credentials.ts';
 import type { Hop } from '../../../hosts/transport/ssh/hop.ts';
 import type { Route } from '../../../hosts/transport/ssh/route.ts';
 
@@ -47,11 +46,3 @@ const digestOf = (file: string): Promise<string> =>
     text => hash('sha256', text, 'base64'),
     (error: NodeJS.ErrnoException) => String(error.code),
   );
-
-/** The public keys that an agent offers, or its error. */
-const readAgentKeys = (socket: string, ssh2: Ssh2): Promise<readonly string[]> =>
-  new Promise(resolve => {
-    ssh2.createAgent(socket).getIdentities((error, keys = []) => {
-      resolve(error ? [error.message] : keys.map(key => (key as ParsedKey).getPublicSSH().toString('base64')));
-    });
-  });

@@ -106,3 +106,11 @@ const withPreferredKeys = (agent: BaseAgent, preferred: readonly Buffer[], only:
     },
   });
 };
+
+/** The public keys that an agent offers, or its error. */
+export const readAgentKeys = (socket: string, ssh2: Ssh2): Promise<readonly string[]> =>
+  new Promise(resolve => {
+    ssh2.createAgent(socket).getIdentities((error, keys = []) => {
+      resolve(error ? [error.message] : keys.map(key => (key as ParsedKey).getPublicSSH().toString('base64')));
+    });
+  });
