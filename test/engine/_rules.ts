@@ -9,20 +9,28 @@ import type { Value } from '../../src/ansible/value/value.ts';
 /** Numbers are those of docs/concepts/look-ahead.md. */
 export type Rule = 1 | 2 | 3 | 4 | 5 | 6 | 7 | 8 | 9 | 10 | 11;
 
-const policy = (broken: keyof LookAheadPolicy) => (): Partial<RunOptions> => ({ lookAhead: { ...LOOK_AHEAD_POLICY, [broken]: false } });
+const policy =
+  (broken: keyof LookAheadPolicy) =>
+  ({ mode }: RunOptions): Partial<RunOptions> => ({ mode: { ...mode, lookAhead: { ...LOOK_AHEAD_POLICY, [broken]: false } } });
 
 /** A run that breaks one rule: its policy says so, or what it is given behaves as if it did. */
 export const BREAKS: Readonly<Record<Rule, (given: RunOptions, host: TemplateIo) => Partial<RunOptions>>> = {
-  1: (_given, host) => ({ templar: new Believing(host) }),
+  1: ({ project }, host) => ({ project: { ...project, templar: new Believing(host) } }),
   2: policy('actsVoidTheirTarget'),
   3: policy('actsMayVoidAll'),
   4: policy('onlyLocal'),
   5: policy('ages'),
-  6: (_given, host) => ({ templar: new Careless(host) }),
+  6: ({ project }, host) => ({ project: { ...project, templar: new Careless(host) } }),
   7: policy('withoutEffects'),
   8: policy('stopsAtFlush'),
-  9: ({ playbooks }) => ({
-    playbooks: playbooks.map(playbook => ({ ...playbook, plays: playbook.plays.map(play => ({ ...play, strategy: 'free' as const })) })),
+  9: ({ project }) => ({
+    project: {
+      ...project,
+      playbooks: project.playbooks.map(playbook => ({
+        ...playbook,
+        plays: playbook.plays.map(play => ({ ...play, strategy: 'free' as const })),
+      })),
+    },
   }),
   10: ({ connector }) => ({ connector: withoutEnvironment(connector) }),
   11: ({ connector }) => ({ connector: manyMachines(connector) }),

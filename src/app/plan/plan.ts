@@ -30,11 +30,14 @@ export const makePlan = async (
     if (event.type === 'recap') hosts = Object.keys(event.hosts);
     if (event.type === 'warning') io.emit({ ...event, message: hide(event.message) });
   };
-  const oversee = ({ ask: _ask, factCache, ...given }: InterceptedOptions): InterceptedOptions => ({
+  const oversee = ({ ask: _ask, config: { factCache, ...config }, ...given }: InterceptedOptions): InterceptedOptions => ({
     ...given,
     interceptor: planner,
     // Facts that the plan kept would be there for the run, which then gathers none.
-    ...(factCache && { factCache: { read: host => factCache.read(host), write: () => undefined, remove: () => undefined } }),
+    config: {
+      ...config,
+      ...(factCache && { factCache: { read: host => factCache.read(host), write: () => undefined, remove: () => undefined } }),
+    },
   });
   const checking = { ...settings, check: true, diff: options.diff, profile: false, oversee };
   const planning = options.inputs.record(() => runPlaybooks(checking, { ...io, emit, resultsUnread: true }));

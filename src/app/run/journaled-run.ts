@@ -84,10 +84,10 @@ const writing = async (file: JournalFile, head: Head, options: RunOptions & { re
   }
 };
 
-const headOf = ({ journaling, playbookNames, playbooks, check }: Journaled, { version, extraVars }: RunOptions): Head => {
+const headOf = ({ journaling, playbookNames, playbooks, check }: Journaled, { version, project }: RunOptions): Head => {
   const { run, command, cwd, flags } = journaling;
   const about = { run, time: new Date().toISOString(), version, command, user: userName(), controller: hostname(), cwd };
-  const extraNames = isInFiles(flags) ? [] : [...extraVars.keys()];
+  const extraNames = isInFiles(flags) ? [] : [...project.extraVars.keys()];
   return { type: 'journal', format: FORMAT, ...about, playbookNames, playbooks, check, flags: storedFlags(flags), extraNames };
 };
 

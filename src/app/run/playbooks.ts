@@ -1,4 +1,3 @@
-import { randomBytes } from 'node:crypto';
 import { run } from '../../engine/run/run.ts';
 import type { RunOptions } from '../../engine/options.ts';
 import { DEFAULT_GUARDS } from '../../cluster/guard/required-permits.ts';
@@ -8,24 +7,20 @@ import type { Fields } from '../../model/module.ts';
 import { escapeControls } from '../../model/text/controls.ts';
 import { nearest } from '../../model/text/nearest.ts';
 import { listPlaybook } from '../../ansible/playbook/listing.ts';
-import { type CompileOptions, type Files, filesOf } from '../../ansible/playbook/options.ts';
+import { type Files, filesOf } from '../../ansible/playbook/options.ts';
 import { compilePlaybook } from '../../ansible/playbook/playbook.ts';
 import { unknownTags } from '../../ansible/playbook/select.ts';
 import type { Play, Playbook } from '../../ansible/playbook/types.ts';
-import type { PromptOptions } from '../../model/prompt.ts';
 import { markUnsafe } from '../../ansible/value/unsafe.ts';
 import type { Value } from '../../ansible/value/value.ts';
-import { realClock } from '../clock.ts';
 import { EXIT } from '../exit-codes.ts';
 import type { Io } from '../io.ts';
 import { isInFiles, requireExtraVars } from './journal-settings.ts';
 import { runWithJournal } from './journaled-run.ts';
 import { usesShippedRoles } from '../variables/shipped.ts';
-import { openFactCache } from './fact-cache.ts';
-import { connectionDefaults, connectorOf } from '../connections/connector.ts';
 import { reportInventoryWarnings } from '../project/inventory-warnings.ts';
 import { addAnswers, addExtraVars } from '../settings/secrets.ts';
-import { originOf } from './origin.ts';
+import { runOptions } from './run-options.ts';
 import { Project } from '../project/project.ts';
 import { askPrompts } from './vars-prompt.ts';
 import { StepPrompt } from './step-prompt.ts';
@@ -121,8 +116,10 @@ const checkAndRun = async (settings: RunSettings, project: Project, io: Io, onCo
   using stepper = settings.step ? new StepPrompt(io) : undefined;
   const asGiven = runOptions(settings, project, playbooks, compiled[0]!.options, io);
   const options = isRunbook ? (await import('../variables/typed-variables.ts')).withTypedVariables(asGiven, project.vault) : asGiven;
-  if (settings.flushCache) for (const { name } of project.inventory.match('all', project.limit).hosts) options.factCache?.remove(name);
-  return await start({ ...(settings.oversee?.(options) ?? options), answers, ...(stepper && { confirm: stepper.confirm }) });
+  if (settings.flushCache)
+    for (const { name } of project.inventory.match('all', project.limit).hosts) options.config.factCache?.remove(name);
+  const answered = { ...options, project: { ...options.project, answers }, confirm: stepper?.confirm };
+  return await start(settings.oversee?.(answered) ?? answered);
 };
 
 const startRun = async (options: RunOptions): Promise<number> => {
@@ -171,45 +168,6 @@ const listPlaybooks = (settings: RunSettings, project: Project, playbooks: reado
   return 0;
 };
 
-/** Options that have the same name in the engine are passed on as they are. */
-const runOptions = (
-  settings: Settings & Pick<Partial<RunSettings>, 'asksGuards'>,
-  project: Project,
-  playbooks: readonly Playbook[],
-  compile: CompileOptions,
-  { emit, resultsUnread, signal, terminal, daemon, version }: Io,
-): RunOptions => ({
-  ...settings,
-  run: randomBytes(6).toString('hex'),
-  version,
-  origin: originOf(settings, project.extraVars.keys()),
-  playbooks,
-  inventory: project.inventory,
-  refreshInventory: () => project.refreshInventory(),
-  playbookPython: () => project.ansible.found?.python,
-  varsPlugins: project.varsPlugins,
-  varsRoot: settings.varsRoot === 'playbook_dir' ? 'bottom' : settings.varsRoot,
-  sources: settings.inventory,
-  extraVars: project.extraVars,
-  selection: settings,
-  limit: project.limit,
-  ...(settings.limit !== undefined && { limitText: settings.limit }),
-  connection: connectionDefaults(settings),
-  ...openFactCache(settings, emit),
-  resultsUnread,
-  compile,
-  files: compile.files,
-  catalog: project.catalog,
-  templar: project.templar,
-  connector: connectorOf(settings, { emit, terminal, ...(daemon && { daemon }) }),
-  ...(terminal.stdin && { ask: (question: string, isShown: boolean, end?: PromptOptions) => terminal.ask(question, !isShown, end) }),
-  clock: realClock,
-  guards: new Map(Object.entries(settings.guards)),
-  overrides: new Set(settings.overrides),
-  emit,
-  signal,
-});
-
 /** `kplay exec`: compiles and runs a playbook of one task. */
 export const runTask = async (settings: Settings, hosts: string, task: Fields, io: Io): Promise<number> => {
   const project = new Project(settings);
@@ -228,7 +186,7 @@ export const runTask = async (settings: Settings, hosts: string, task: Fields, i
   const { playbook, diagnostics } = compilePlaybook(file, options);
   if (diagnostics.length > 0) io.diagnose(diagnostics);
   if (diagnostics.some(({ severity }) => severity === 'error')) return EXIT.doesNotParse;
-  return startRun({ ...runOptions(settings, project, [playbook], options, io), adHoc: true });
+  return startRun(runOptions({ ...settings, adHoc: true }, project, [playbook], options, io));
 };
 
 /** `kplay exec --list-hosts`. */

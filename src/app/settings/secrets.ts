@@ -1,4 +1,4 @@
-import type { RunOptions } from '../../engine/options.ts';
+import type { RunProject } from '../../engine/options.ts';
 import { KplayError } from '../../model/errors.ts';
 import { isFields } from '../../model/json.ts';
 import type { Plain } from '../../model/module.ts';
@@ -52,7 +52,7 @@ const valuesIn = (text: string, file: string): Plain => {
 const plainOf = (value: Value): Plain => toPlain(withCiphertext(value));
 
 /** Any value that was typed after `-e` may be a secret; in files only what looks like one. */
-export const addExtraVars = (secrets: Secrets, extraVars: RunOptions['extraVars'], isInFiles: boolean): void => {
+export const addExtraVars = (secrets: Secrets, extraVars: RunProject['extraVars'], isInFiles: boolean): void => {
   for (const [name, value] of extraVars) {
     const plain = plainOf(value);
     if (namesSecret(name) || !isInFiles) secrets.add(`-e ${name}`, plain, namesSecret(name) ? 'given' : 'possible');
@@ -65,6 +65,6 @@ const underSecretNames = (value: Plain): readonly Plain[] => {
   return isFields(value) ? Object.entries(value).flatMap(([key, item]) => (mayNameSecret(key) ? [item] : underSecretNames(item))) : [];
 };
 
-export const addAnswers = (secrets: Secrets, answers: NonNullable<RunOptions['answers']>): void => {
+export const addAnswers = (secrets: Secrets, answers: NonNullable<RunProject['answers']>): void => {
   for (const [prompt, answer] of answers) secrets.add(`prompt ${prompt.name}`, plainOf(answer), prompt.private ? 'given' : 'possible');
 };

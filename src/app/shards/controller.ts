@@ -78,7 +78,7 @@ export const coordinateOverStreams = async (
       SSH_AUTH_SOCK: undefined,
     },
     resultsUnread: options.resultsUnread === true,
-    inventoryDigest: inventoryDigest(options.inventory),
+    inventoryDigest: inventoryDigest(options.project.inventory),
   };
   const shards = streams.map((stream, at) => ({
     channel: new MessageStream<ToShard, FromShard>(stream, stream, options.clock),

@@ -12,7 +12,7 @@ export interface ShardHandle {
   readonly channel: MessageStream<ToShard, FromShard>;
   readonly assignment: Partition;
 }
-export interface CoordinatorOptions extends Pick<RunOptions, 'run' | 'origin' | 'inventory' | 'emit' | 'clock' | 'signal' | 'secrets'> {
+export interface CoordinatorOptions extends Pick<RunOptions, 'run' | 'origin' | 'project' | 'emit' | 'clock' | 'signal' | 'secrets'> {
   /** A shard has decrypted something, which reports must hide. */
   readonly onDecrypted: (opened: OpenedText) => void;
 }
@@ -22,7 +22,8 @@ export interface CoordinatorOptions extends Pick<RunOptions, 'run' | 'origin' | 
  * those end their task and begin no other. Gives the exit code; throws what has ended the first such shard, after the recap.
  */
 export const coordinate = async (shards: readonly ShardHandle[], options: CoordinatorOptions): Promise<number> => {
-  const { clock, signal, inventory } = options;
+  const { clock, signal } = options;
+  const { inventory } = options.project;
   const began = clock.tick();
   let hasBegun = false;
   const stats = collectStats(event => {

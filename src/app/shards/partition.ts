@@ -8,10 +8,10 @@ import type { Partition } from './controller-client.ts';
  * permits as in any run.
  */
 export const partitionHosts = (
-  { inventory, limit, guards }: Pick<RunOptions, 'inventory' | 'limit' | 'guards'>,
+  { project: { inventory }, selection: { limit }, guards }: Pick<RunOptions, 'project' | 'selection' | 'guards'>,
   most: number,
 ): readonly Partition[] => {
-  const groups = [...guards.keys()].flatMap(name => inventory.groups.get(name) ?? []);
+  const groups = [...guards.byGroup.keys()].flatMap(name => inventory.groups.get(name) ?? []);
   const guarded = new Set(groups.flatMap(group => inventory.hostsOf(group)));
   const { hosts } = inventory.match('all', limit);
   const first = hosts.filter(host => guarded.has(host));
@@ -23,8 +23,8 @@ export const partitionHosts = (
 };
 
 /** Throws E_USAGE for the first thing that shards could not do as one process does. What includes bring is seen only in its turn. */
-export const requireShardable = ({ playbooks, catalog, selection, factCache }: RunOptions): void => {
-  if (factCache) throw unsupportedInShards('keeping facts in files (fact_caching)');
+export const requireShardable = ({ project: { playbooks, catalog }, selection, config }: RunOptions): void => {
+  if (config.factCache) throw unsupportedInShards('keeping facts in files (fact_caching)');
   for (const play of playbooks.flatMap(({ plays }) => plays)) {
     const tasks = everyTask([play]).filter(task => isSelected(task, selection));
     const refusal = shardErrorOfPlay(play) ?? tasks.map(task => shardErrorOfTask(task, catalog)).find(Boolean);

@@ -52,7 +52,7 @@ const runAssignment = (
     if ((hasBegun ||= event.type === 'run-start')) channel.send({ type: 'event', event });
   };
   const oversee = (options: InterceptedOptions): InterceptedOptions => {
-    if (inventoryDigest(options.inventory) !== assignment.inventoryDigest)
+    if (inventoryDigest(options.project.inventory) !== assignment.inventoryDigest)
       throw new KplayError('E_INVENTORY', `shard ${assignment.index} reads other hosts or groups in the inventory than the controller`, {
         hint: MISSING_FILE_HINT,
       });

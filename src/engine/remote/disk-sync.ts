@@ -3,7 +3,7 @@ import { KplayError } from '../../model/errors.ts';
 import type { Step } from '../../model/module.ts';
 import type { Become, Response } from '../../model/session.ts';
 import { raw, sh } from '../../hosts/shell/sh.ts';
-import type { RunOptions } from '../options.ts';
+import type { FlatOptions } from '../options.ts';
 import { becomeKey, type ExecutionContext, type Targets } from './targets.ts';
 
 /** What an act has written, and the user who did, as others may not be allowed to read it. No paths: anywhere on the machine's disks. */
@@ -59,7 +59,7 @@ const scriptFor = (all: readonly UnsyncedWrite[]): string => {
 
 interface Syncing {
   readonly targets: Targets;
-  readonly options: Pick<RunOptions, 'signal' | 'emit'>;
+  readonly options: Pick<FlatOptions, 'signal' | 'emit'>;
 }
 
 /**

@@ -12,7 +12,7 @@ import { HostEnded, PlayEnded } from '../host/control-flow.ts';
 import type { HostState } from '../state/host-state.ts';
 import { failure } from '../result/result.ts';
 import type { Inventory } from '../../inventory/inventory.ts';
-import type { RunOptions } from '../options.ts';
+import type { FlatOptions } from '../options.ts';
 import { TaskRunner } from '../task/run-task.ts';
 import type { Variables } from '../state/variables.ts';
 import { ShardBarrier } from '../host/shard-barrier.ts';
@@ -150,7 +150,7 @@ const bareTask = (play: Play): Task => ({
 const gathers = (
   { gatherFacts }: Play,
   resolved: (keyword: Located | undefined) => Value | undefined,
-  { gathering }: RunOptions,
+  { gathering }: FlatOptions,
 ): boolean => (gatherFacts ? truthy(resolved(gatherFacts)) : gathering !== 'explicit');
 
 /** The play's own first task. */

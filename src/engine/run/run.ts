@@ -11,7 +11,7 @@ import { runPlay } from './play.ts';
 import { startingAt } from './start-at.ts';
 import { RerunUndecided } from '../journal/rerun-prompts.ts';
 import { LOOK_AHEAD_POLICY } from '../look-ahead-policy.ts';
-import type { RunOptions } from '../options.ts';
+import type { FlatOptions, RunOptions } from '../options.ts';
 import { Targets } from '../remote/targets.ts';
 import { syncDisks } from '../remote/disk-sync.ts';
 
@@ -24,7 +24,16 @@ export const EXIT = { ok: 0, failed: 2, unreachable: 4, unanswered: 6, interrupt
  */
 export const run = async (given: RunOptions): Promise<{ readonly exitCode: number }> => {
   const stats = collectStats(given.emit);
-  const options = { ...given, emit: untilEnd(stats.emit) };
+  const options = {
+    ...given,
+    ...given.project,
+    ...given.selection,
+    ...given.mode,
+    ...given.config,
+    guards: given.guards.byGroup,
+    overrides: given.guards.overrides,
+    emit: untilEnd(stats.emit),
+  };
   const { clock, emit, playbooks } = options;
   const started = clock.tick();
   const states = new Map<string, HostState>();
@@ -63,7 +72,7 @@ export const run = async (given: RunOptions): Promise<{ readonly exitCode: numbe
 };
 
 /** Handlers that an earlier sitting notified, and that this one had no place for. */
-const warnOfPendingHandlers = ({ journal, emit }: RunOptions): void => {
+const warnOfPendingHandlers = ({ journal, emit }: FlatOptions): void => {
   for (const [title, pending] of Map.groupBy(journal?.resumed?.past.notifications.values() ?? [], one => one.title)) {
     const hosts = [...new Set(pending.map(({ on }) => on))].join(', ');
     const cause = 'it is no longer in the playbook, or these hosts did not come to it';
@@ -76,7 +85,7 @@ interface Cut {
   readonly exitCode: number;
   readonly stopped?: Untimed<Event> | undefined;
 }
-const cutBy = (error: unknown, { signal, journal }: RunOptions): Cut | undefined => {
+const cutBy = (error: unknown, { signal, journal }: FlatOptions): Cut | undefined => {
   const known = error instanceof KplayError ? error : undefined;
   const stopped = known?.code === 'E_ROLLING' ? told(known) : undefined;
   if (signal.aborted || known?.code === 'E_INTERRUPTED') return { exitCode: EXIT.interrupted, stopped };
@@ -113,7 +122,7 @@ const runPlays = async (context: RunContext, states: ReadonlyMap<string, HostSta
     options.emit({ type: 'warning', message: `no task is called '${startAt}' (--start-at-task), so nothing was run` });
 };
 
-const contextOf = (given: RunOptions, states: Map<string, HostState>): RunContext => {
+const contextOf = (given: FlatOptions, states: Map<string, HostState>): RunContext => {
   const lookAhead = given.lookAhead ?? LOOK_AHEAD_POLICY;
   const observations = new ObservationCache(given.clock, lookAhead);
   // A lookup's program or request may change a host, or wait until it has changed.
@@ -152,7 +161,7 @@ const told = ({ message, detail = '', hint = '', at }: KplayError): Untimed<Even
 });
 
 /** Hosts that took part, in the inventory's order. */
-const recapOf = ({ inventory }: RunOptions, states: ReadonlyMap<string, HostState>): Record<string, Counts> => {
+const recapOf = ({ inventory }: FlatOptions, states: ReadonlyMap<string, HostState>): Record<string, Counts> => {
   const order = [...new Set([...inventory.hosts.keys(), ...states.keys()])];
   const entries = order.flatMap((name): [string, Counts][] => {
     const state = states.get(name);

@@ -18,7 +18,7 @@ import type { HostState } from './host-state.ts';
 import type { Observer } from '../remote/observer.ts';
 import type { ObservationCache } from '../remote/observation-cache.ts';
 import type { LookAheadPolicy } from '../look-ahead-policy.ts';
-import type { InterceptedOptions } from '../task/interceptor.ts';
+import type { FlatInterceptedOptions } from '../task/interceptor.ts';
 import type { Targets } from '../remote/targets.ts';
 import { OMIT } from '../../ansible/value/omit.ts';
 import type { Value } from '../../ansible/value/value.ts';
@@ -32,7 +32,7 @@ const YIELD_INTERVAL_MS = 50;
 
 /** What all plays of one run share. */
 export class RunContext {
-  readonly options: InterceptedOptions;
+  readonly options: FlatInterceptedOptions;
   readonly lookAhead: LookAheadPolicy;
   readonly targets: Targets;
   readonly templating: Templating;
@@ -66,7 +66,7 @@ export class RunContext {
   #tasks = 0;
   #yieldedAtMs = 0;
 
-  constructor(options: InterceptedOptions, parts: Pick<RunContext, 'lookAhead' | 'targets' | 'observations' | 'observer' | 'hosts'>) {
+  constructor(options: FlatInterceptedOptions, parts: Pick<RunContext, 'lookAhead' | 'targets' | 'observations' | 'observer' | 'hosts'>) {
     this.options = options;
     this.checks = new ArgumentCache(options.catalog.thirdParty);
     this.addresses = new Addresses(options.connection);

@@ -5,7 +5,7 @@ import { KplayError } from '../../model/errors.ts';
 import { ANSIBLE_CORE } from '../../model/semantics.ts';
 import { lineageOf, withDependencies } from '../../ansible/playbook/compilation.ts';
 import { holdsTemplate } from '../../ansible/playbook/fields.ts';
-import type { RunOptions } from '../options.ts';
+import type { FlatOptions } from '../options.ts';
 import type { Selection } from '../../ansible/playbook/select.ts';
 import type { Play, Role, Task } from '../../ansible/playbook/types.ts';
 import { type Scope, TaintTracker } from '../../ansible/value/scope.ts';
@@ -302,7 +302,7 @@ export class Variables {
 }
 
 /** Where group_vars and host_vars are, besides the inventory's: beside the playbook, or as `playbook_vars_root` says in folders that a task came through. */
-const foldersOf = (root: RunOptions['varsRoot'], playFolder: string, task: Task | undefined): readonly string[] => {
+const foldersOf = (root: FlatOptions['varsRoot'], playFolder: string, task: Task | undefined): readonly string[] => {
   const [first = playFolder, ...rest] = (root ?? 'top') === 'top' ? [] : (task?.folders ?? []);
   return root === 'all' ? [first, ...rest] : [first];
 };

@@ -1,7 +1,7 @@
 import type { Node, Task } from '../../ansible/playbook/types.ts';
 import { SpeculationRejected } from '../../ansible/template/io.ts';
 import type { VariableSources } from '../../ansible/vars/precedence.ts';
-import type { RunOptions } from '../options.ts';
+import type { FlatOptions, RunOptions } from '../options.ts';
 import type { execute } from './modules/execute.ts';
 import type { HostState } from '../state/host-state.ts';
 import type { Result } from '../result/result.ts';
@@ -48,6 +48,7 @@ export interface TaskInterceptor {
   /** Takes the answer of a check's guards: their names, or E_GUARD. */
   guards?(host: HostState, answer: Promise<readonly string[]>): Promise<void>;
 }
+export type FlatInterceptedOptions = FlatOptions & Pick<InterceptedOptions, 'interceptor'>;
 export interface InterceptedOptions extends RunOptions {
   readonly interceptor?: TaskInterceptor;
 }

@@ -73,9 +73,9 @@ test('members of a guarded group go down one at a time, and all shards go on beh
   const hosts = { n1: 'n1', h1: 'h1', n2: 'n2', h2: 'h2', n3: 'n3', h3: 'h3' };
   const guarded = { guard: 'etcd_quorum', when: "'h' in inventory_hostname", block: [set('down'), set('up')] };
   const run: Options['run'] = options => {
-    options.inventory.addGroup('etcds');
-    for (const name of ['h1', 'h2', 'h3']) options.inventory.addHost(name, { group: 'etcds' });
-    options.inventory.reconcile();
+    options.project.inventory.addGroup('etcds');
+    for (const name of ['h1', 'h2', 'h3']) options.project.inventory.addHost(name, { group: 'etcds' });
+    options.project.inventory.reconcile();
     expect(partitionHosts(options, 3).map(part => part.hosts)).toEqual([['h1', 'h2', 'h3'], ['n1'], ['n2', 'n3']]);
     return inShards(3)(options);
   };
@@ -112,7 +112,7 @@ test('any text comes through, however many shards are asked for', async () => {
   const msg = 'a\u2028b\u2029c\rd\ne\u0085';
   const { outcomes } = await runOn(new World(1), plays([{ debug: { msg: '{{ text }}' } }]), {
     hosts: HOSTS,
-    run: options => inShards(2 ** 40)({ ...options, extraVars: new Map([['text', msg]]) }),
+    run: options => inShards(2 ** 40)({ ...options, project: { ...options.project, extraVars: new Map([['text', msg]]) } }),
   });
   expect(outcomes.filter(line => line.includes(JSON.stringify(msg)))).toHaveLength(4);
 });
