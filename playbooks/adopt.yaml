@@ -1,41 +1,42 @@
-# Takes over a cluster that kubeadm or kubespray has made and that runs: writes its inventory, and keeps what runs as it is. Any one master is enough to begin with.
+# Adopts a running cluster that kubeadm or kubespray installed: writes its inventory and leaves its components unchanged. One control plane
+# node is enough to start from.
 #   kplay run adopt.yaml -i 10.0.0.11, -e inventory=inventories/prod
-- name: see what runs
+- name: Discover the cluster
   hosts: all
   gather_facts: false
   any_errors_fatal: true
   tasks:
-    - name: ask the cluster
+    - name: Discover the nodes and etcd members
       include_role:
         name: adopt
         tasks_from: discover
 
-- name: see how it is set up
+- name: Inspect the hosts
   hosts: etcds:masters:nodes
   gather_facts: false
   any_errors_fatal: true
   tasks:
-    - name: look at each host
+    - name: Collect the host's manifests and etcd settings
       include_role:
         name: adopt
         tasks_from: inspect-host
 
-- name: keep it
+- name: Write the inventory
   hosts: masters
   gather_facts: false
   any_errors_fatal: true
   tasks:
-    - name: write its inventory
+    - name: Fetch the CAs and write the inventory
       include_role:
         name: adopt
         tasks_from: write-inventory
 
-# site.yaml does the same, and finds it done.
-- name: see that it works
+# site.yaml runs the same smoke test, so its first run changes nothing.
+- name: Run the smoke test
   hosts: masters:nodes
   gather_facts: false
   tasks:
-    - name: ask for a page from every node
+    - name: Request a test page from every node
       include_role:
         name: adopt
         tasks_from: smoke-test

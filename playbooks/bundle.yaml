@@ -1,4 +1,5 @@
-# Downloads the cluster's images and release files into a directory, for hosts without internet access (docs/guides/offline-installation.md). Connects to no host.
+# Downloads the cluster's images and release files into a directory, for an air-gapped installation
+# (docs/guides/offline-installation.md). Connects to no host.
 #   kplay bundle -i inventories/prod [-e kube_version=…] [--arch amd64,arm64] OUTPUT
 - name: Write a bundle
   hosts: masters

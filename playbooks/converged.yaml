@@ -1,10 +1,11 @@
-# Tells Prometheus that the nightly run has ended, and how. Without metrics in the inventory it asks no host. docs/guides/platform/metrics.md
+# Reports the exit code of the nightly run to Prometheus (docs/guides/platform/metrics.md). Connects to no host unless
+# the platform has metrics.
 #   kplay converge upkeep.yaml --afterwards converged.yaml
-- name: tell how the nightly run ended
+- name: Report the nightly run
   hosts: "{{ groups['masters'] | default([]) | first | default('!all') }}"
   gather_facts: false
   tasks:
-    - name: let Prometheus know
+    - name: Publish the run's exit code to Prometheus
       include_role:
         name: metrics
         tasks_from: job

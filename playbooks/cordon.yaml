@@ -1,20 +1,20 @@
-# Keeps new pods off nodes; what runs there stays.
+# Marks nodes as unschedulable. Running pods are not evicted.
 #   kplay run cordon.yaml -e node=n4        or --limit n4,n5
-- name: cordon
+- name: Cordon the nodes
   hosts: "{{ node | default('masters:nodes') }}"
   gather_facts: false
   tasks:
-    - name: make sure that somebody named the nodes
+    - name: Check that the nodes were selected explicitly
       include_role:
         name: cordon
         tasks_from: require-nodes
 
-    - name: find the API
+    - name: Find an API server that is ready
       include_role:
         name: cluster
         tasks_from: api
 
-    - name: cordon
+    - name: Cordon the node
       include_role:
         name: cordon
         tasks_from: cordon

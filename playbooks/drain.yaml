@@ -1,21 +1,21 @@
-# Takes nodes out of service: cordons them, and evicts what runs there, one node at a time.
+# Takes nodes out of service, one at a time: cordons each node and evicts its pods.
 #   kplay run drain.yaml -e node=n4        or --limit n4,n5
-- name: drain
+- name: Drain the nodes
   hosts: "{{ node | default('masters:nodes') }}"
   gather_facts: false
   serial: 1
   tasks:
-    - name: make sure that somebody named the nodes
+    - name: Check that the nodes were selected explicitly
       include_role:
         name: cordon
         tasks_from: require-nodes
 
-    - name: find the API
+    - name: Find an API server that is ready
       include_role:
         name: cluster
         tasks_from: api
 
-    - name: drain
+    - name: Drain the node
       include_role:
         name: cordon
         tasks_from: drain

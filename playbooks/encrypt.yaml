@@ -1,24 +1,27 @@
-# From now on etcd, and every snapshot of it, has Secrets only encrypted: docs/guides/certificates.md. Each API server is restarted twice, one at a time.
+# Enables encryption at rest for Secrets, in etcd and in later snapshots (docs/guides/certificates.md). Each API server
+# is restarted twice, one at a time.
 #   kplay run encrypt.yaml
-- name: make a key
+- name: Create the encryption key
   hosts: masters
   gather_facts: false
   any_errors_fatal: true
   roles:
     - cluster
   tasks:
-    - name: refuse to leave an API server out
+    - name: Check that the run includes every API server
       assert:
         that: ansible_play_hosts is superset(groups['masters']) and kube_pattern != 'adopted'
-        fail_msg: encrypt.yaml needs all masters, so no --limit, and API servers that kplay has set up. Nothing was changed
+        fail_msg: >-
+          encrypt.yaml must reconfigure every API server. Run it without --limit, on a cluster that kplay has installed
+          and not adopted. Nothing was changed.
         quiet: true
       run_once: true
 
-    - name: be the controller that has the cluster's keys
+    - name: Check the cluster's CAs and certificates
       include_role:
         name: pki
 
-    - name: make it
+    - name: Generate the encryption key on the controller
       guard: none
       shell: umask 077 && mkdir -p encryption && cd encryption && head -c 32 /dev/urandom | base64 >new && sync new && mv new key
       args:
@@ -28,7 +31,7 @@
       become: false
       run_once: true
 
-- name: all API servers can read what is encrypted
+- name: Enable decryption on the API servers
   hosts: masters
   gather_facts: false
   any_errors_fatal: true
@@ -36,12 +39,12 @@
     - pki
     - masters
 
-- name: all API servers encrypt what they write
+- name: Enable encryption on the API servers
   hosts: masters
   gather_facts: false
   any_errors_fatal: true
   pre_tasks:
-    - name: know that they may
+    - name: Record that all API servers can decrypt Secrets
       copy:
         content: ''
         dest: "{{ pki_dir }}/encryption/read-by-all"
@@ -54,7 +57,7 @@
     - pki
     - masters
 
-- name: encrypt what was written before
+- name: Encrypt the existing Secrets
   hosts: masters
   gather_facts: false
   any_errors_fatal: true
@@ -63,8 +66,8 @@
   roles:
     - cluster
   tasks:
-    # An API server stores only those anew that it has read unencrypted. The others keep their version, and nobody who watches them is told.
-    - name: write each Secret as it is
+    # The API server rewrites only Secrets that are stored unencrypted. The others keep their resourceVersion and trigger no watch event.
+    - name: Rewrite every Secret to encrypt it
       shell: |
         set -e
         {% if kube_upstream %}
@@ -79,7 +82,7 @@
         [ "$(versions)" = "$before" ] || echo written
       register: encrypt_written
       changed_when: encrypt_written.stdout != ''
-      # One may be changed or deleted between reading and writing.
+      # A Secret may be changed or deleted between the read and the write.
       until: encrypt_written is succeeded
       retries: 5
       delay: 2

@@ -1,10 +1,10 @@
-# A snapshot of etcd from one healthy member: verified, and kept on that member and on the controller.
+# Saves a snapshot from one healthy etcd member, verifies it, and keeps it on that member and on the controller.
 #   kplay run etcd-backup.yaml
-- name: back etcd up
+- name: Back up etcd
   hosts: etcds
   any_errors_fatal: true
   tasks:
-    - name: back up
+    - name: Save a snapshot from a healthy etcd member
       include_role:
         name: etcd
         tasks_from: backup

@@ -1,41 +1,41 @@
-# A member of etcd that lost its disk or its host is made anew, under its name.
-#   kplay run etcd-replace.yaml -e member=h2        and -e force=true where it is healthy
-- name: make sure that the member can be replaced
+# Recreates an etcd member, under the same name, after its disk or its host was lost.
+#   kplay run etcd-replace.yaml -e member=h2        add -e force=true if the member is healthy
+- name: Check the etcd cluster
   hosts: etcds
   any_errors_fatal: true
   vars:
     etcd_lost: "{{ member | default('') }}"
     etcd_forced: "{{ force | default(false) }}"
   tasks:
-    - name: refuse to guess
+    - name: Check that the member to replace is specified
       assert:
         that: etcd_lost in groups['etcds']
-        fail_msg: "which member? -e member=… names one of {{ groups['etcds'] | join(', ') }}"
+        fail_msg: Specify the etcd member to replace with -e member=NAME, one of {{ groups['etcds'] | join(', ') }}.
       run_once: true
 
-    - name: ask the cluster
+    - name: Check that the etcd member can be replaced
       include_role:
         name: etcd
         tasks_from: check-replace
 
-    - name: snapshot before anything is touched
+    - name: Save an etcd snapshot before the first change
       include_role:
         name: etcd
         tasks_from: snapshot
       when: inventory_hostname == groups['etcds'] | difference([member]) | first
 
-# Removed before it is added: the quorum of three is two, but of four it would be three.
-- name: replace the member
+# Remove the member before adding its replacement: the quorum of three members is two, but that of four is three.
+- name: Replace the etcd member
   hosts: "{{ member | default('etcds') }}"
   vars:
     etcd_source: "{{ groups['etcds'] | difference([member]) | first }}"
   tasks:
-    - name: leave
+    - name: Remove the old etcd member
       include_role:
         name: etcd
         tasks_from: leave
 
-    - name: join
+    - name: Add the new etcd member
       include_role:
         name: etcd
         tasks_from: join

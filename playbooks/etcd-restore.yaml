@@ -1,25 +1,28 @@
-# etcd lost its quorum for good, or its data is to be turned back: all members begin anew with one snapshot.
-#   kplay run etcd-restore.yaml                        says what there is to restore
-#   kplay run etcd-restore.yaml -e snapshot=etcd-….db  or a member that has the data: -e snapshot=h3
-- name: see what there is
+# Restores all etcd members from one snapshot, after a permanent loss of quorum or to return to earlier data.
+#   kplay run etcd-restore.yaml                        lists what can be restored
+#   kplay run etcd-restore.yaml -e snapshot=etcd-….db  or the current data of a member: -e snapshot=h3
+- name: Select the snapshot
   hosts: etcds
   any_errors_fatal: true
   tasks:
-    - name: see what can be restored
+    - name: List the snapshots that can be restored
       include_role:
         name: etcd
         tasks_from: list-snapshots
 
-    - name: refuse to guess
+    - name: Check that a snapshot is specified
       assert:
         that: snapshot | default('') != ''
-        fail_msg: "which one? All that was written after it is lost. -e snapshot=… names one of these. {{ etcd_choices | join('; ') or 'There is none' }}"
+        fail_msg: >-
+          Specify what to restore with -e snapshot=NAME. Everything written after that snapshot is lost. Available: {{
+          etcd_choices | join('; ') or 'none' }}
       run_once: true
 
-    - name: refuse to begin another one in the middle
+    - name: Check that no other restore was interrupted
       assert:
         that: etcd_interrupted_restore in ['', snapshot]
-        fail_msg: "{{ etcd_interrupted_restore }} is being restored, and that was cut off: end it first, with -e snapshot={{ etcd_interrupted_restore }}"
+        fail_msg: >-
+          The restore of {{ etcd_interrupted_restore }} was interrupted. Finish it first with -e snapshot={{ etcd_interrupted_restore }}
       run_once: true
 
     - name: Check that the snapshot exists
@@ -30,8 +33,8 @@
         etcd_chosen: "{{ snapshot }}"
       when: etcd_interrupted_restore == ''
 
-# Hosts that were installed anew have nothing yet.
-- name: have what a member needs
+# A reinstalled host has no container runtime and no certificates.
+- name: Prepare the etcd hosts
   hosts: etcds
   gather_facts: false
   any_errors_fatal: true
@@ -41,42 +44,42 @@
     - role: pki
       when: groups['masters'] | default([]) | length > 0
 
-- name: prepare, beside what runs
+- name: Prepare the restored data
   hosts: etcds
   any_errors_fatal: true
   tasks:
-    - name: prepare
+    - name: Prepare the restored data beside the current data
       when: etcd_interrupted_restore == ''
       block:
-        - name: have the image
+        - name: Pull the etcd image
           include_role:
             name: etcd
             tasks_from: pull
 
-        - name: have the snapshot
+        - name: Copy the snapshot to every etcd member
           include_role:
             name: etcd
             tasks_from: distribute-snapshot
           vars:
             etcd_chosen: "{{ snapshot }}"
 
-        - name: make the new data
+        - name: Restore the snapshot into a new data directory
           include_role:
             name: etcd
             tasks_from: restore-data
           vars:
             etcd_chosen: "{{ snapshot }}"
 
-# One that serves on would show what is turned back, and let others act on it.
-- name: end all API servers
+# A running API server would serve cached objects that the restore discards, and clients would act on them.
+- name: Stop the API servers
   hosts: masters
   gather_facts: false
   any_errors_fatal: true
   tasks:
-    - name: nobody has a quorum to lose
+    - name: Stop all API servers at once
       guard: none
       block:
-        - name: end the API server
+        - name: Stop the API server
           include_role:
             name: component
             tasks_from: remove
@@ -84,29 +87,29 @@
             component_name: kube-apiserver
             component_pattern: none
 
-- name: begin anew
+- name: Restore etcd
   hosts: etcds
   any_errors_fatal: true
   tasks:
-    - name: all members at once
+    - name: Restart all etcd members at once
       guard: none
       block:
-        - name: begin with the new data
+        - name: Start the etcd member with the restored data
           include_role:
             name: etcd
             tasks_from: start-restored
 
-        - name: remember which cluster it is now
+        - name: Record the new etcd cluster ID
           include_role:
             name: etcd
             tasks_from: record-cluster-id
 
-# They would go on with what they have seen, of which some never was.
-- name: have those that remember the old data begin anew, too
+# These components cache objects that the restored data may not contain.
+- name: Restart the API clients
   hosts: masters:nodes
   gather_facts: false
   tasks:
-    - name: end them, and whoever runs them starts them again
+    - name: Restart the components that cache API objects
       include_role:
         name: component
         tasks_from: terminate
@@ -116,11 +119,11 @@
 - import_playbook: k8s.yaml
   when: groups['masters'] | default([]) | length > 0
 
-- name: know that it is done
+- name: Finish the restore
   hosts: etcds
   gather_facts: false
   tasks:
-    - name: forget that it was under way
+    - name: Mark the restore as finished
       include_role:
         name: etcd
         tasks_from: finish-restore

@@ -1,13 +1,13 @@
-# The runbook of a cluster, layer by layer; each layer has a tag. site.yaml is all of it.
+# Installs or reconciles a cluster, layer by layer. Each layer has a tag. site.yaml runs all of them.
 #   kplay run --limit=etcds -i inventories/cd-prod k8s.yaml --tags etcd
-- name: make sure that the hosts can be a cluster
+- name: Run the preflight checks
   hosts: etcds:masters:nodes
   gather_facts: false
   tags: preflight
   roles:
     - role: preflight
       when: groups['masters'] | default([]) | length > 0
-  # Only a host that is new to the cluster is changed before these checks have their own turn.
+  # The pki and etcd roles repeat these checks. Only a host that is new to the cluster would be changed before those roles run.
   tasks:
     - name: Check the CAs and etcd before a new host is changed
       when: ansible_play_hosts | map('extract', hostvars, 'preflight_facts') | select('defined') | selectattr('member', 'eq', 'no') | list | length > 0
@@ -18,13 +18,13 @@
             name: pki
             tasks_from: checks
 
-        - name: Check the members of etcd
+        - name: Check the etcd members
           include_role:
             name: etcd
             tasks_from: checks
           when: "'etcds' in group_names"
 
-- name: container runtime
+- name: Install the container runtime
   hosts: etcds:masters:nodes
   gather_facts: false
   tags: runtime
@@ -32,7 +32,7 @@
     - role: runtime
       when: kube_pattern != 'adopted'
 
-- name: certificates
+- name: Issue the certificates
   hosts: etcds:masters:nodes
   gather_facts: false
   tags: pki
@@ -40,25 +40,25 @@
     - role: pki
       when: groups['masters'] | default([]) | length > 0
   tasks:
-    - name: start anew who has read another kubeconfig
+    - name: Restart the controllers whose kubeconfig was renewed
       include_role:
         name: component
         tasks_from: restart-stale-controllers
       when: kube_pattern | default('') == 'adopted' and inventory_hostname in groups['masters']
 
-- name: etcd
+- name: Install etcd
   hosts: etcds
   gather_subset: ['!all', network]
   tags: etcd
   roles:
     - etcd
 
-- name: masters behind one address
+- name: Install the control plane
   hosts: masters
   gather_facts: false
   tags: masters
   pre_tasks:
-    - name: have someone who runs pods
+    - name: Start the kubelet before the control plane pods
       include_role:
         name: node
         tasks_from: bootstrap-kubelet
@@ -68,7 +68,7 @@
       tags: loadbalancer
     - masters
 
-- name: nodes
+- name: Install the kubelet and the pod network
   hosts: masters:nodes
   gather_facts: false
   tags: nodes
@@ -77,15 +77,15 @@
     - role: flannel
       tags: network
 
-# CoreDNS comes up beside the page of the smoke test, which waits for both.
-- name: services of the cluster
+# CoreDNS starts in parallel with the pods of the smoke test, which waits for both.
+- name: Install CoreDNS
   hosts: masters
   gather_facts: false
   tags: dns
   roles:
     - coredns
 
-- name: smoke test
+- name: Run the smoke test
   hosts: masters:nodes
   gather_facts: false
   tags: smoke

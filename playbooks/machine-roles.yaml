@@ -1,15 +1,15 @@
-# Roles of your own, those that the inventory's machine_roles names for each host, in its order.
+# Applies your own roles: those in each host's machine_roles, in that order.
 #   kplay run machine-roles.yaml
 #   kplay run machine-roles.yaml -e on=h4,h5
-- name: give hosts roles of their own
+- name: Apply the machine roles
   hosts: "{{ on | default('all') }}"
   gather_facts: false
   tasks:
-    - name: gather the facts that they may use
+    - name: Gather facts for the machine roles
       setup:
       when: machine_roles is defined
 
-    - name: run them
+    - name: Apply the roles in machine_roles
       include_role:
         name: "{{ machine_role }}"
       loop: "{{ machine_roles | default([]) }}"

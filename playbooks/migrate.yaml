@@ -1,6 +1,7 @@
-# Moves a cluster from kube_defaults 1 to 2: upstream's images and release files, containerd 2, the systemd cgroup driver. See docs/guides/migrate-to-upstream-images.md.
+# Migrates a cluster from kube_defaults 1 to 2: upstream images and release files, containerd 2 and the systemd cgroup driver
+# (docs/guides/migrate-to-upstream-images.md).
 #   kplay run migrate.yaml        after kube_defaults=2 was set in the inventory
-- name: Check that the cluster can be migrated
+- name: Check the migration
   hosts: etcds:masters:nodes
   gather_facts: false
   any_errors_fatal: true
@@ -13,7 +14,7 @@
         name: migrate
         tasks_from: checks
 
-- name: Migrate the hosts, one at a time
+- name: Migrate the hosts
   hosts: etcds:masters:nodes
   gather_subset: ['!all', network]
   vars: *vars
@@ -32,7 +33,7 @@
   roles:
     - migrate
 
-# All at once: with two VRRP modes, two hosts hold the VIP, and clients lose it when the one in their ARP cache lets go.
+# All at once: while the VRRP modes differ, two hosts have the VIP, and clients lose it when the host in their ARP cache releases it.
 - name: Switch keepalived to unicast VRRP
   hosts: masters
   gather_facts: false

@@ -1,22 +1,23 @@
-# Reboots hosts, one at a time: drained, with the permits of all that goes down with it, and the next one only when this one is back in health.
+# Reboots hosts, one at a time. Each host is drained and holds the permits for all of its components. The next host
+# starts when the previous one is healthy.
 #   kplay run reboot.yaml                        every host of the cluster
 #   kplay run reboot.yaml -e node=n4             or --limit n4,n5
-- name: reboot
+- name: Reboot the hosts
   hosts: "{{ node | default('etcds:masters:nodes') }}"
   gather_facts: false
   rolling:
     gate:
-      - name: the master is healthy
+      - name: Check that the control plane node is healthy
         include_role:
           name: masters
           tasks_from: healthy
         when: inventory_hostname in groups['masters']
-      - name: the node is healthy
+      - name: Check that the node is healthy
         include_role:
           name: node
           tasks_from: healthy
         when: inventory_hostname in groups['masters'] + groups['nodes'] | default([])
-      - name: Ceph has recovered
+      - name: Wait until Ceph has recovered
         include_role:
           name: ceph
           tasks_from: host
@@ -24,12 +25,12 @@
           ceph_state: recovered
         when: "'cephs' in group_names"
   tasks:
-    - name: find the API
+    - name: Find an API server that is ready
       include_role:
         name: cluster
         tasks_from: api
 
-    - name: wait until Ceph can spare it
+    - name: Wait until Ceph can tolerate the loss of the host
       include_role:
         name: ceph
         tasks_from: host
@@ -37,26 +38,26 @@
         ceph_state: spare
       when: "'cephs' in group_names"
 
-    - name: drain it
+    - name: Drain the node
       include_role:
         name: cordon
         tasks_from: drain
       when: inventory_hostname in groups['masters'] + groups['nodes'] | default([])
 
-    # The API that was found may be this host's own.
-    - name: take it down and wait for it
+    # The API server that was found above may be on this host, so it is looked up again after the reboot.
+    - name: Reboot the host under its guards
       guard: etcd_quorum, apiserver, node_drained
       block:
-        - name: reboot
+        - name: Reboot the host
           reboot:
             reboot_timeout: 300
 
-    - name: find the API again
+    - name: Find an API server that is ready after the reboot
       include_role:
         name: cluster
         tasks_from: api
 
-    - name: give it back
+    - name: Uncordon the node
       include_role:
         name: cordon
         tasks_from: uncordon

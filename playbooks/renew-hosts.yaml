@@ -1,53 +1,53 @@
-# Certificates on all hosts as the controller has them, and whoever reads them only at its start is started anew, one at a time. A part of renew.yaml.
-- name: give the hosts their certificates
+# Part of renew.yaml. Distributes the certificates, then restarts, one host at a time, the components that cannot reload them.
+- name: Distribute the certificates
   hosts: etcds:masters:nodes
   gather_facts: false
   any_errors_fatal: true
   roles:
     - pki
 
-- name: start anew who reads them only at its start
+- name: Restart the affected components
   hosts: etcds:masters:nodes
   gather_facts: false
   max_fail_percentage: 0
   tasks:
-    - name: see who that is
+    - name: Find the components that have stale certificates
       include_role:
         name: component
         tasks_from: find-stale-processes
 
-    - name: members of etcd
+    - name: Restart etcd under its guard
       guard: etcd_quorum
       when: "'etcd' in component_stale_processes.stdout_lines"
       block:
-        - name: start it anew
+        - name: Restart etcd to load its certificates
           include_role:
             name: component
             tasks_from: restart-process
           vars:
             component_process: etcd
 
-    - name: API servers
+    - name: Restart the API server under its guard
       guard: apiserver
       when: "'kube-apiserver' in component_stale_processes.stdout_lines"
       block:
-        - name: start it anew
+        - name: Restart the API server to load its certificates
           include_role:
             name: component
             tasks_from: restart-process
           vars:
             component_process: kube-apiserver
 
-    - name: those that nobody misses for a moment
+    - name: Restart the components that need no guard
       guard: none
       block:
-        - name: have what balances read them
+        - name: Reload HAProxy to load its certificates
           include_role:
             name: component
             tasks_from: reload
           when: "'haproxy' in component_stale_processes.stdout_lines"
 
-        - name: start it anew
+        - name: Restart the other components to load their certificates
           include_role:
             name: component
             tasks_from: restart-process

@@ -1,19 +1,21 @@
-# Certificates before they end, and after; all of them; or the authorities that sign them, while nobody notices.
+# Renews expiring or expired certificates, renews all certificates, or rotates the CAs without downtime.
 #   kplay run renew.yaml                         those with fewer than pki_renew_days left
-#   kplay run renew.yaml -e renew=all            every one
-#   kplay run renew.yaml -e renew=authorities    new authorities, and every one by them
-- name: trust new authorities beside the old ones
+#   kplay run renew.yaml -e renew=all            all certificates
+#   kplay run renew.yaml -e renew=authorities    rotate the CAs and reissue all certificates
+- name: Prepare the renewal
   hosts: etcds:masters:nodes
   gather_facts: false
   any_errors_fatal: true
   tasks:
-    # Kubelets and hosts that join have their own ways to know them there.
-    - name: refuse to change authorities that somebody else has set up
+    # In an adopted cluster, kubelets and joining hosts get the CA through mechanisms that kplay does not manage.
+    - name: Check that the CAs to rotate are not those of an adopted cluster
       assert:
         that: renew | default('') != 'authorities' or kube_pattern | default('') != 'adopted'
-        fail_msg: "kplay does not change the authorities of a cluster that it has adopted; renew=all renews what they have issued. Nothing was changed"
+        fail_msg: >-
+          kplay cannot rotate the CAs of an adopted cluster. To renew the certificates that they have issued, use -e
+          renew=all. Nothing was changed.
 
-    - name: make them, and trust both
+    - name: Create the new CAs and trust them beside the old ones
       include_role:
         name: pki
         tasks_from: rotate-ca
@@ -21,7 +23,7 @@
         pki_step: trusted
       when: renew | default('') == 'authorities'
 
-    - name: know whether authorities change
+    - name: Check whether a CA rotation is in progress
       include_role:
         name: pki
         tasks_from: rotation-state
@@ -31,12 +33,12 @@
     pki_all: "{{ renew | default('') == 'all' }}"
     pki_foreign: "{{ 'replace' if renew_is_rotating else 'refuse' }}"
 
-- name: let the new key sign the tokens of service accounts
+- name: Rotate the service account key
   hosts: etcds:masters:nodes
   gather_facts: false
   any_errors_fatal: true
   tasks:
-    - name: take over
+    - name: Sign service account tokens with the new key
       include_role:
         name: pki
         tasks_from: rotate-ca
@@ -48,21 +50,21 @@
   when: renew_is_rotating and renew_has_next_ca
   vars: *vars
 
-# Pods read at their start whom to trust, and get a token by the new key.
-- name: let the new authorities sign
+# Pods read the CA bundle only at startup. The restart also gives them tokens that the new key has signed.
+- name: Switch to the new CAs
   hosts: etcds:masters:nodes
   gather_facts: false
   any_errors_fatal: true
   tasks:
-    - name: take over
+    - name: Switch the cluster to the new CAs
       when: renew_is_rotating and renew_has_next_ca
       block:
-        - name: have everything in the cluster trust both
+        - name: Restart the workloads so that they trust both CAs
           include_role:
             name: pki
             tasks_from: restart-workloads
 
-        - name: let the new ones sign
+        - name: Sign certificates with the new CAs
           include_role:
             name: pki
             tasks_from: rotate-ca
@@ -73,12 +75,12 @@
   when: renew_is_rotating
   vars: *vars
 
-- name: forget the old authorities
+- name: Remove the old CAs
   hosts: etcds:masters:nodes
   gather_facts: false
   any_errors_fatal: true
   tasks:
-    - name: trust the new ones only
+    - name: Remove the old CAs from the trust bundles
       include_role:
         name: pki
         tasks_from: rotate-ca
@@ -90,11 +92,11 @@
   when: renew_is_rotating
   vars: *vars
 
-- name: know that it is done
+- name: Finish the renewal
   hosts: etcds:masters:nodes
   gather_facts: false
   tasks:
-    - name: all is as ever
+    - name: Mark the CA rotation as finished
       include_role:
         name: pki
         tasks_from: rotate-ca

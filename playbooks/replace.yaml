@@ -1,7 +1,7 @@
-# A host that is dead, or was installed anew, is made what it was: a member of etcd, a master, a node. Which one it is makes no difference.
-#   kplay run replace.yaml -e lost=h1            under its own name
-#   kplay run replace.yaml -e lost=h1 -e by=h7   by another host, which the inventory has in its place
-- name: make sure that the host can be replaced
+# Replaces any dead or reinstalled host in all of its roles: etcd member, control plane node, worker.
+#   kplay run replace.yaml -e lost=h1            under the same name
+#   kplay run replace.yaml -e lost=h1 -e by=h7   with another host, which takes its place in the inventory
+- name: Check the replacement
   hosts: "{{ replace_by or 'all' }}"
   gather_facts: false
   any_errors_fatal: true
@@ -9,15 +9,15 @@
     replace_by: "{{ by | default(lost) | default('') }}"
     replace_changes_name: "{{ replace_by != lost | default('') }}"
   tasks:
-    - name: refuse to guess
+    - name: Check that the lost host and its replacement are specified
       assert:
         that: lost is defined and replace_by in groups['all'] and (not replace_changes_name or lost not in groups['all'])
         fail_msg: >-
-          which host? -e lost=… names the one that is gone, and -e by=… the one that takes its place, where that has another name: the inventory has that one instead of
-          the lost one, in the same groups
+          Specify the lost host with -e lost=HOST. If its replacement has another name, add -e by=HOST, and list the replacement in the
+          inventory instead of the lost host, in the same groups.
       run_once: true
 
-    # scale-out.yaml checks the same, but only after the old member is gone.
+    # scale-out.yaml repeats these checks, but only after the old member is removed.
     - name: Check that the cluster runs the inventory's version
       include_role:
         name: cluster
@@ -34,7 +34,7 @@
         name: pki
         tasks_from: checks
 
-    - name: refuse to replace a host that works by another one
+    - name: Check that the lost node is dead
       include_role:
         name: node
         tasks_from: check-dead
@@ -42,15 +42,15 @@
         node_lost: "{{ lost }}"
       when: replace_changes_name
 
-- name: take its member out of etcd
+- name: Remove the lost etcd member
   hosts: "etcds,!{{ replace_by or 'all' }}"
   any_errors_fatal: true
   vars: *vars
   tasks:
-    - name: take it out
+    - name: Remove the lost host from etcd
       when: replace_by in groups['etcds']
       block:
-        - name: ask the other members
+        - name: Check that the etcd member can be replaced
           include_role:
             name: etcd
             tasks_from: check-replace
@@ -58,15 +58,15 @@
             etcd_lost: "{{ lost }}"
             etcd_forced: "{{ not replace_changes_name }}"
 
-        - name: remove what does not work
+        - name: Remove the etcd member if it is unhealthy
           when: replace_is_dead and inventory_hostname == ansible_play_hosts[0]
           block:
-            - name: snapshot before anything is touched
+            - name: Save an etcd snapshot before the first change
               include_role:
                 name: etcd
                 tasks_from: snapshot
 
-            - name: remove the member
+            - name: Remove the lost member from the etcd cluster
               include_role:
                 name: etcd
                 tasks_from: membership
@@ -76,16 +76,16 @@
                 etcd_peer_host: "{{ hostvars[lost].node_address | default(hostvars[lost].ansible_host) | default(lost) }}"
                 etcd_source: "{{ inventory_hostname }}"
       vars:
-        # One that is well, as after a run that was cut off, stays.
+        # A healthy member stays: an interrupted run may have replaced it already.
         replace_is_dead: "{{ etcd_membership.members | selectattr('name', 'equalto', lost) | rejectattr('healthy') | list | length > 0 }}"
 
-- name: forget a Node that does not come back
+- name: Delete the lost node
   hosts: "{{ replace_by or 'all' }}"
   gather_facts: false
   vars: *vars
   tasks:
-    # With the Node go its pods, and others get their volumes.
-    - name: see that it writes to no volume
+    # Deleting the Node deletes its pods, and their volumes are then attached to other nodes.
+    - name: Block the lost node's access to Ceph volumes
       include_role:
         name: storage
         tasks_from: fence
@@ -93,7 +93,7 @@
         storage_lost: "{{ lost }}"
       when: replace_changes_name and 'storage' in platform_parts | default([])
 
-    - name: delete it
+    - name: Delete the Node of the lost host
       k8s:
         state: absent
         kind: Node

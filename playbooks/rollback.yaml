@@ -1,21 +1,21 @@
-# Back to the versions of before, in the reverse order of upgrade.yaml, while the cluster can still go back: one API server, one member of etcd must
-# have been left at the old version.
+# Rolls back to the previous versions, in the reverse order of upgrade.yaml. This is possible only while at least one API server and one
+# etcd member still run the previous version.
 #   kplay run rollback.yaml -e etcd_version=3.5.35 -e kube_version=1.33.13
-- name: make sure that there is a way back
+- name: Check the control plane rollback
   hosts: masters
   gather_facts: false
   any_errors_fatal: true
   tasks:
-    - name: ask the API servers
+    - name: Check that the API servers can be rolled back
       include_role:
         name: masters
         tasks_from: prepare-upgrade
 
-- name: make sure that etcd has a way back
+- name: Check the etcd rollback
   hosts: etcds
   any_errors_fatal: true
   tasks:
-    - name: ask the cluster
+    - name: Check that etcd can be rolled back
       include_role:
         name: etcd
         tasks_from: prepare-upgrade

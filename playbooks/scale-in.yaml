@@ -1,77 +1,80 @@
-# Hosts leave the cluster, with all they are in it. They are wiped last, when nothing needs them any more: see docs/guides/add-and-remove-nodes.md.
+# Removes hosts from the cluster, in all of their roles, and wipes them last, when nothing depends on them
+# (docs/guides/add-and-remove-nodes.md).
 #   kplay run scale-in.yaml -e leaving=h6        or -e leaving=h6,h7
-- name: make sure that the hosts can leave
+- name: Check the hosts to remove
   hosts: "{{ leaving | default('all') }}"
   gather_facts: false
   any_errors_fatal: true
   tasks:
-    - name: refuse to guess
+    - name: Check that the hosts to remove are specified
       assert:
         that: leaving | default('') != '' and scale_hosts | difference(groups['all']) | length == 0
-        fail_msg: "which hosts? -e leaving=… names hosts, not groups, of the inventory: {{ leaving | default('nobody') }}"
+        fail_msg: >-
+          Specify the hosts to remove with -e leaving=HOST[,HOST]. They must be hosts of the inventory, not groups.
+          Specified: {{ leaving | default('none') }}
       run_once: true
       vars:
         scale_hosts: "{{ (leaving | default('')).split(',') }}"
 
-    - name: refuse to leave nobody behind
+    - name: Check that a control plane and etcd remain
       assert:
         that:
           - groups['masters'] | difference(scale_hosts) | length > 0
           - groups['etcds'] | difference(scale_hosts) | length > 1 or groups['etcds'] | intersect(scale_hosts) | length == 0
-        fail_msg: "a master and two members of etcd must stay, at the least; teardown.yaml takes down a whole cluster"
+        fail_msg: At least one control plane node and two etcd members must remain. To remove the whole cluster, run teardown.yaml.
       run_once: true
       vars:
         scale_hosts: "{{ leaving.split(',') }}"
 
-    - name: find the API
+    - name: Find an API server that is ready
       include_role:
         name: cluster
         tasks_from: api
 
-    - name: see whether it is a Node still
+    - name: Check whether the host still has a Node
       k8s_info:
         kind: Node
         name: "{{ node_name | default(inventory_hostname) }}"
       delegate_to: "{{ cluster_master }}"
       register: scale_node
 
-- name: drain
+- name: Drain the nodes
   hosts: "{{ leaving | default('all') }}"
   gather_facts: false
   any_errors_fatal: true
   serial: 1
   tasks:
-    - name: drain
+    - name: Drain the node
       include_role:
         name: cordon
         tasks_from: drain
       when: scale_node.resources | length > 0
 
-- name: leave etcd, one member after the other
+- name: Remove the etcd members
   hosts: "{{ leaving | default('all') }},&etcds"
   serial: 1
   max_fail_percentage: 0
   tasks:
-    - name: find a member that takes requests
+    - name: Find a healthy etcd member
       include_role:
         name: etcd
         tasks_from: find-healthy-member
       vars:
         etcd_excluded_hosts: "{{ leaving.split(',') }}"
 
-    - name: leave
+    - name: Remove the member from the etcd cluster
       include_role:
         name: etcd
         tasks_from: membership
       vars:
         etcd_member_state: absent
 
-- name: leave Kubernetes
+- name: Delete the nodes
   hosts: "{{ leaving | default('all') }}"
   gather_facts: false
   any_errors_fatal: true
   tasks:
-    - name: wait until no volume is attached
+    - name: Wait until no volume is attached to the node
       k8s_info:
         api_version: storage.k8s.io/v1
         kind: VolumeAttachment
@@ -81,7 +84,7 @@
       retries: "{{ scale_detach_tries | default(60) }}"
       delay: 2
 
-    - name: delete the Node
+    - name: Delete the Node
       k8s:
         state: absent
         kind: Node
@@ -89,36 +92,36 @@
         wait: true
       delegate_to: "{{ cluster_master }}"
 
-    - name: remember that nothing needs the host any more
+    - name: Record that the host can be wiped
       set_fact:
         wipe_allowed: true
 
-- name: masters that need not know them any more
+- name: Reconfigure the control plane
   hosts: "masters,!{{ leaving | default('all') | replace(',', ',!') }}"
   gather_facts: false
   serial: 1
   max_fail_percentage: 0
   tasks:
-    - name: balance over those that stay
+    - name: Remove the leaving hosts from the load balancer
       include_role:
         name: loadbalancer
       when: groups['masters'] | intersect(leaving.split(',')) | length > 0
 
-    - name: use the members of etcd that stay
+    - name: Remove the leaving etcd members from the API server's endpoints
       include_role:
         name: masters
         tasks_from: apiserver
       when: groups['etcds'] | intersect(leaving.split(',')) | length > 0
 
-- name: wipe
+- name: Wipe the hosts
   hosts: "{{ leaving | default('all') }}"
   gather_facts: false
   tasks:
-    - name: wipe the host
+    - name: Wipe the host
       include_role:
         name: wipe
 
-    - name: say what is left to do
+    - name: Report the next step
       debug:
-        msg: "{{ leaving }} left the cluster: now take it out of the inventory"
+        msg: "Removed from the cluster: {{ leaving }}. Now remove these hosts from the inventory."
       run_once: true

@@ -1,14 +1,15 @@
-# Hosts that the inventory has and the cluster does not, join it. Nobody else is touched but who must know them: see docs/guides/add-and-remove-nodes.md.
+# Adds hosts that are in the inventory but not yet in the cluster. On the other hosts, only the configuration that lists the new ones
+# changes (docs/guides/add-and-remove-nodes.md).
 #   kplay run scale-out.yaml -e new=h7        or -e new=h7,h8
-- name: make sure that the new hosts can join
+- name: Check the new hosts
   hosts: "{{ new | default('all') }}"
   gather_facts: false
   any_errors_fatal: true
   pre_tasks:
-    - name: refuse to guess
+    - name: Check that the hosts to add are specified
       assert:
         that: new is defined
-        fail_msg: "which hosts? -e new=… names those that the inventory has and the cluster does not"
+        fail_msg: Specify the hosts to add with -e new=HOST[,HOST]. They must be in the inventory and not yet in the cluster.
       run_once: true
 
     - name: Check that the cluster runs the inventory's version
@@ -24,7 +25,7 @@
         name: pki
         tasks_from: checks
 
-- name: Open the firewalls of the other hosts to the new ones
+- name: Open the firewalls
   hosts: "etcds:masters:nodes,!{{ new | default('all') | replace(',', ',!') }}"
   gather_facts: false
   ignore_unreachable: true
@@ -44,24 +45,24 @@
       when: kube_upstream or inventory_hostname in groups['masters'] + groups['nodes'] | default([])
     - pki
 
-- name: etcd, one member after the other
+- name: Add the etcd members
   hosts: "{{ new | default('all') }},&etcds"
   serial: 1
   max_fail_percentage: 0
   tasks:
-    - name: find a member that takes requests
+    - name: Find a healthy etcd member
       include_role:
         name: etcd
         tasks_from: find-healthy-member
       vars:
         etcd_excluded_hosts: "{{ new.split(',') }}"
 
-    - name: join
+    - name: Add the member to the etcd cluster
       include_role:
         name: etcd
         tasks_from: join
 
-- name: Introduce the new control plane nodes to keepalived
+- name: Update the VRRP peers
   hosts: "masters,!{{ new | default('all') | replace(',', ',!') }}"
   gather_facts: false
   any_errors_fatal: true
@@ -72,12 +73,12 @@
         tasks_from: peers
       when: groups['masters'] | intersect(new.split(',')) | length > 0
 
-- name: new masters
+- name: Install the new control plane nodes
   hosts: "{{ new | default('all') }},&masters"
   gather_facts: false
   any_errors_fatal: true
   pre_tasks:
-    - name: have someone who runs pods
+    - name: Start the kubelet before the control plane pods
       include_role:
         name: node
         tasks_from: bootstrap-kubelet
@@ -86,24 +87,24 @@
     - loadbalancer
     - masters
 
-- name: masters that must know them
+- name: Reconfigure the control plane
   hosts: "masters,!{{ new | default('all') | replace(',', ',!') }}"
   gather_facts: false
   serial: 1
   max_fail_percentage: 0
   tasks:
-    - name: balance over the new masters
+    - name: Add the new control plane nodes to the load balancer
       include_role:
         name: loadbalancer
       when: groups['masters'] | intersect(new.split(',')) | length > 0
 
-    - name: use the new members of etcd
+    - name: Add the new etcd members to the API server's endpoints
       include_role:
         name: masters
         tasks_from: apiserver
       when: groups['etcds'] | intersect(new.split(',')) | length > 0
 
-- name: new nodes
+- name: Join the new nodes
   hosts: "{{ new | default('all') }}"
   gather_facts: false
   any_errors_fatal: true
@@ -117,7 +118,7 @@
     - role: smoke
       when: scale_node
   tasks:
-    - name: give it the cluster's volumes
+    - name: Set up the cluster's storage on the new node
       include_role:
         name: storage
         tasks_from: joined

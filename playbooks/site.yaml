@@ -1,2 +1,2 @@
-# A cluster from bare hosts: every layer of k8s.yaml, in order.
+# Installs a cluster on bare hosts, or reconciles an existing one: every layer of k8s.yaml, in order.
 - import_playbook: k8s.yaml

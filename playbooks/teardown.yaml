@@ -1,40 +1,40 @@
-# Takes a cluster down and off all of its hosts, after a last snapshot. Docker, containerd and the authorities on the controller stay.
-#   kplay run teardown.yaml -e cluster=<its name>        and -e backup=none where no snapshot is wanted
-- name: make sure that this cluster is meant
+# Saves a last snapshot, then removes the cluster from all of its hosts. Docker, containerd and the CAs on the controller are kept.
+#   kplay run teardown.yaml -e cluster=NAME        add -e backup=none to skip the snapshot
+- name: Confirm the teardown
   hosts: etcds:masters:nodes
   gather_facts: false
   any_errors_fatal: true
   tasks:
-    - name: see what there is
+    - name: Find the cluster's components on the host
       include_role:
         name: wipe
         tasks_from: inspect
 
-    - name: refuse a cluster that nobody named
+    - name: Check that the teardown is confirmed
       include_role:
         name: wipe
         tasks_from: confirm
 
-- name: keep what it knows
+- name: Save a last snapshot
   hosts: etcds
   any_errors_fatal: true
   tasks:
-    - name: ask which cluster it is
+    - name: Check the etcd cluster ID
       include_role:
         name: etcd
         tasks_from: check-cluster-id
       when: wipe_has_etcd
 
-    - name: back it up
+    - name: Back up etcd before the teardown
       include_role:
         name: etcd
         tasks_from: backup
       when: backup | default('') != 'none' and wipe_has_etcd
 
-- name: take it down
+- name: Wipe the hosts
   hosts: etcds:masters:nodes
   gather_facts: false
   tasks:
-    - name: wipe
+    - name: Wipe the host
       include_role:
         name: wipe

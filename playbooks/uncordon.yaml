@@ -1,20 +1,20 @@
-# Makes nodes what they were before kplay cordoned or drained them; one that an operator had cordoned stays so (-e uncordon_force=true).
+# Uncordons nodes that kplay has cordoned or drained. A node that was cordoned by other means stays cordoned, unless uncordon_force=true.
 #   kplay run uncordon.yaml -e node=n4        or --limit n4,n5
-- name: uncordon
+- name: Uncordon the nodes
   hosts: "{{ node | default('masters:nodes') }}"
   gather_facts: false
   tasks:
-    - name: make sure that somebody named the nodes
+    - name: Check that the nodes were selected explicitly
       include_role:
         name: cordon
         tasks_from: require-nodes
 
-    - name: find the API
+    - name: Find an API server that is ready
       include_role:
         name: cluster
         tasks_from: api
 
-    - name: uncordon
+    - name: Uncordon the node
       include_role:
         name: cordon
         tasks_from: uncordon

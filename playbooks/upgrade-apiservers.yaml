@@ -1,37 +1,37 @@
-# API servers to kube_version, one by one, out of the load balancers and back. A part of upgrade.yaml.
-- name: make sure that the masters can be upgraded
+# Part of upgrade.yaml. Upgrades the API servers to kube_version, one at a time, each taken out of the load balancers meanwhile.
+- name: Prepare the API server upgrade
   hosts: masters
   gather_facts: false
   any_errors_fatal: true
   tasks:
-    - name: ask the API servers
+    - name: Check the API servers and pull their new images
       include_role:
         name: masters
         tasks_from: prepare-upgrade
 
-- name: upgrade the API servers, one at a time
+- name: Upgrade the API servers
   hosts: masters
   gather_facts: false
   rolling:
     gate:
-      - name: the master is healthy
+      - name: Check that the control plane node is healthy
         include_role:
           name: masters
           tasks_from: healthy
     rollback:
-      - name: go back to what ran before
+      - name: Roll back the API server
         include_role:
           name: masters
           tasks_from: apiserver
         vars:
           kube_release: "{{ masters_version_before }}"
   tasks:
-    - name: upgrade the API server
+    - name: Upgrade the API server
       include_role:
         name: masters
         tasks_from: apiserver
 
-    - name: make sure that it is what was asked for
+    - name: Verify the API server's version
       include_role:
         name: masters
         tasks_from: verify-version

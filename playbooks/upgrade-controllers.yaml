@@ -1,16 +1,16 @@
-# Controller managers and schedulers to kube_version; never newer than any API server. A part of upgrade.yaml.
-- name: make sure that the masters can be upgraded
+# Part of upgrade.yaml. Upgrades the controller managers and schedulers to kube_version. They must never be newer than any API server.
+- name: Prepare the controller upgrade
   hosts: masters
   gather_facts: false
   any_errors_fatal: true
   tasks:
-    - name: ask the API servers
+    - name: Check the API servers and pull the new images
       include_role:
         name: masters
         tasks_from: prepare-upgrade
 
-    # In a check the API servers, whose turn came before, are still what they were.
-    - name: refuse controllers that are too new or too old for an API server
+    # In check mode the API servers have not been upgraded.
+    - name: Check the version skew between the controllers and the API servers
       include_role:
         name: versions
         tasks_from: beside
@@ -24,24 +24,24 @@
           {{ cluster_running.values() | unique | sort | join(', ') }}
       when: not ansible_check_mode
 
-- name: upgrade controller managers and schedulers, one at a time
+- name: Upgrade the controllers
   hosts: masters
   gather_facts: false
   rolling:
     gate:
-      - name: the master is healthy
+      - name: Check that the control plane node is healthy
         include_role:
           name: masters
           tasks_from: healthy
     rollback:
-      - name: go back to what ran before
+      - name: Roll back the controller manager and the scheduler
         include_role:
           name: masters
           tasks_from: controllers
         vars:
           kube_release: "{{ masters_version_before }}"
   tasks:
-    - name: upgrade the controller manager and the scheduler
+    - name: Upgrade the controller manager and the scheduler
       include_role:
         name: masters
         tasks_from: controllers

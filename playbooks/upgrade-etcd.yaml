@@ -1,10 +1,10 @@
-# etcd to etcd_version. One member at a time, followers before the leader; a part of upgrade.yaml.
-# Until the last member runs the new version you can go back: run this again with the old etcd_version.
-- name: make sure that the cluster can be upgraded
+# Part of upgrade.yaml. Upgrades etcd to etcd_version, one member at a time, followers before the leader.
+# Until the last member is upgraded, you can roll back by running this playbook with the previous etcd_version.
+- name: Prepare the etcd upgrade
   hosts: etcds
   any_errors_fatal: true
   tasks:
-    - name: ask the cluster
+    - name: Check that etcd can be upgraded
       include_role:
         name: etcd
         tasks_from: prepare-upgrade
@@ -15,57 +15,57 @@
         tasks_from: lock
       when: kube_defaults | default(1) | int >= 2
 
-    - name: pull the image everywhere, so that the gap is a restart and not a pull
+    - name: Pull the new etcd image before any member restarts
       include_role:
         name: etcd
         tasks_from: pull
 
-    - name: snapshot before anything is touched
+    - name: Save an etcd snapshot before the first change
       include_role:
         name: etcd
         tasks_from: snapshot
       when: etcd_needs_upgrade and inventory_hostname == ansible_play_hosts[0]
 
-- name: upgrade the followers, one at a time
+- name: Upgrade the etcd followers
   hosts: etcds
   rolling:
     gate:
-      - name: the member is healthy
+      - name: Check that the etcd member is healthy
         include_role:
           name: etcd
           tasks_from: healthy
         when: inventory_hostname != etcd_leader
     rollback:
-      - name: go back to what ran before
+      - name: Roll back the etcd member
         include_role:
           name: etcd
           tasks_from: member
         vars:
           etcd_image: "{{ etcd_image_before }}"
   tasks:
-    - name: upgrade a follower
+    - name: Upgrade the etcd follower
       include_role:
         name: etcd
       when: inventory_hostname != etcd_leader
 
-    - name: make sure that it is what was asked for
+    - name: Verify the etcd member's version
       include_role:
         name: etcd
         tasks_from: verify-version
       when: inventory_hostname != etcd_leader and not ansible_check_mode
 
-# With the last member the cluster's version rises, and there is no way back: so nothing is rolled back here.
-- name: upgrade the leader last
+# Upgrading the last member raises the cluster version, which cannot be undone, so this play has no rollback.
+- name: Upgrade the etcd leader
   hosts: etcds
   rolling:
     gate:
-      - name: the member is healthy
+      - name: Check that the etcd member is healthy
         include_role:
           name: etcd
           tasks_from: healthy
         when: inventory_hostname == etcd_leader
   tasks:
-    - name: upgrade the leader
+    - name: Upgrade the etcd leader
       include_role:
         name: etcd
       when: inventory_hostname == etcd_leader

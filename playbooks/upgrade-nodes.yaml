@@ -1,15 +1,16 @@
-# Kubelets and kube-proxies to kube_version: a canary first, then batch by batch (-e upgrade_batch=25%), each node drained. A part of upgrade.yaml.
-- name: make sure that the nodes can be upgraded
+# Part of upgrade.yaml. Upgrades the kubelets and kube-proxy to kube_version: one canary node, then batches (-e
+# upgrade_batch=25%). Each node is drained first.
+- name: Prepare the node upgrade
   hosts: masters:nodes
   gather_facts: false
   any_errors_fatal: true
   tasks:
-    - name: ask the API
+    - name: Check the nodes and download the new version
       include_role:
         name: node
         tasks_from: prepare-upgrade
 
-- name: upgrade the nodes
+- name: Upgrade the nodes
   hosts: masters:nodes
   gather_facts: false
   rolling:
@@ -17,56 +18,56 @@
     batch: "{{ upgrade_batch | default(1) }}"
     unavailable: "{{ hostvars.values() | selectattr('nodes_down', 'defined') | map(attribute='nodes_down') | flatten | unique }}"
     gate:
-      - name: the node is healthy
+      - name: Check that the node is healthy
         include_role:
           name: node
           tasks_from: healthy
     soak: "{{ upgrade_soak | default(10) }}"
     rollback:
-      - name: drain it again
+      - name: Drain the node for the rollback
         include_role:
           name: cordon
           tasks_from: drain
-      - name: go back to what ran before
+      - name: Roll back the kubelet and kube-proxy
         include_role:
           name: node
           tasks_from: components
         vars:
           kube_release: "{{ node_version_before }}"
-      - name: see whether it is healthy
+      - name: Check that the node is healthy after the rollback
         include_role:
           name: node
           tasks_from: healthy
-      - name: give it back
+      - name: Uncordon the node
         include_role:
           name: cordon
           tasks_from: uncordon
   tasks:
-    - name: upgrade a node
+    - name: Drain and upgrade the node
       when: node_running_version not in ['', kube_version]
       block:
-        - name: drain it
+        - name: Drain the node
           include_role:
             name: cordon
             tasks_from: drain
 
-        - name: upgrade it
+        - name: Upgrade the kubelet and kube-proxy
           include_role:
             name: node
 
-        - name: make sure that it is what was asked for
+        - name: Verify the kubelet's version
           include_role:
             name: node
             tasks_from: verify-version
           when: not ansible_check_mode
 
-        - name: make sure that it is healthy
+        - name: Check that the node is healthy after the upgrade
           include_role:
             name: node
             tasks_from: healthy
           when: not ansible_check_mode
 
-        - name: give it back
+        - name: Uncordon the node
           include_role:
             name: cordon
             tasks_from: uncordon

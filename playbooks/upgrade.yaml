@@ -1,18 +1,19 @@
-# Rolling upgrade: only the version variables change. etcd first, then the masters, then the nodes; what runs the version already is left alone.
+# Rolling upgrade to the inventory's versions: etcd, then the control plane, then the nodes. Components that already
+# run the target version are skipped.
 #   kplay run upgrade.yaml -e etcd_version=3.5.35 -e kube_version=1.34.4
-#   kplay run upgrade.yaml --limit etcds|masters|nodes      that layer only, also where a host is of several
-- name: make sure that an upgrade comes to its end
+#   kplay run upgrade.yaml --limit etcds|masters|nodes      only that layer, even on hosts that are in several groups
+- name: Run the upgrade preflight checks
   hosts: masters:nodes
   gather_facts: false
   any_errors_fatal: true
   tasks:
-    - name: look for what it would trip over
+    - name: Check the hosts, certificates, removed APIs and webhooks
       include_role:
         name: preflight
         tasks_from: upgrade
       when: ansible_limit | default('') != 'etcds'
 
-    # The API servers' own turn comes only after etcd was upgraded.
+    # Check now: the API server upgrade starts only after etcd has been upgraded.
     - name: Check that the API servers can be upgraded
       include_role:
         name: masters

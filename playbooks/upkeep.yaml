@@ -1,4 +1,4 @@
-# What a cluster needs though nobody has changed it: drift is repaired, certificates are renewed, and who reads them at its start is started anew.
+# Routine maintenance: repairs drift, renews certificates, and restarts the components that cannot reload them.
 #   kplay run upkeep.yaml
 - import_playbook: site.yaml
 

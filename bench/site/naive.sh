@@ -54,7 +54,7 @@ bash "$here/certificates.sh" "$scratch/pki" "$network"
 cat >"$scratch/settings" <<END
 network=$network registry=$registry kubernetes=$kubernetes vip=$vip pki=/etc/kubernetes/pki
 END
-phase certificates
+phase 'Issue the certificates'
 
 for host in $all; do
   tar -c -C "$scratch" pki settings -C "$here" runtime.sh master.sh node.sh |
@@ -63,7 +63,7 @@ for host in $all; do
 done
 for pid in "${copying[@]}"; do wait "$pid"; done
 on "$all" 'cd /etc/kubernetes && . ./settings && . ./runtime.sh'
-phase 'container runtime'
+phase 'Install the container runtime'
 
 on "$nodes" "docker pull -q $kubernetes && docker pull -q $registry/root/flannel:0.26.7" &
 pulling=$!
@@ -71,17 +71,17 @@ on "$masters" 'cd /etc/kubernetes && . ./settings && . ./master.sh'
 wait $pulling
 patiently curl -sf -m 2 --cacert "$scratch/pki/ca.crt" "https://$vip:8443/readyz"
 patiently apply access.yaml
-phase 'masters behind one address'
+phase 'Install the control plane'
 
 on "$all" 'cd /etc/kubernetes && . ./settings && . ./node.sh'
 patiently everyone_is_there
 kubectl wait --for=condition=Ready node --all --timeout=300s >/dev/null
-phase nodes
+phase 'Install the kubelet and the pod network'
 
 apply work.yaml >/dev/null
 kubectl wait --for=condition=Available deployment --all -A --timeout=300s >/dev/null
-phase 'services of the cluster'
+phase 'Install CoreDNS'
 
 on "$all" 'for i in $(seq 60); do curl -sf -m 5 http://10.96.0.80/ && exit; sleep 0.2; done; exit 1'
 for host in $all; do grep -q '^web-' "$scratch/$host.log"; done
-phase 'smoke test'
+phase 'Run the smoke test'

@@ -52,7 +52,7 @@ describe.runIf(process.env['KPLAY_LAB'])('a cluster', () => {
 
   test('nodes are cordoned, drained and given back as they were', { timeout: 10 * MINUTES }, async () => {
     const running = (node: string): Promise<string> => kubectl(`get pods -A --field-selector spec.nodeName=${node} -o name`);
-    expect(told(await kplay('drain.yaml'))).toContain('which nodes?');
+    expect(told(await kplay('drain.yaml'))).toContain('Specify the nodes');
     for (const _ of [1, 2]) expect(told(await kplay('cordon.yaml', '-e', 'node=h4'))).toBe('');
     expect(await unschedulable()).toBe('h4');
     expect(told(await kplay('drain.yaml', '--limit', 'h4,h5'))).toBe('');
@@ -115,30 +115,30 @@ describe.runIf(process.env['KPLAY_LAB'])('a cluster', () => {
   test('of ten things damaged by hand the next run repairs exactly these', { timeout: 10 * MINUTES }, async () => {
     const run = (component: string): string => `docker inspect -f '{{json .Config.Cmd}}' ${component} | tr -d '[]"' | tr , ' '`;
     const damages: readonly (readonly [Host, string, string])[] = [
-      ['h4', 'rm /etc/kubernetes/pki/kubelet.crt', 'certificates'],
-      ['h3', 'chmod 644 /etc/kubernetes/admin.conf', 'kubeconfig of the administrator'],
+      ['h4', 'rm /etc/kubernetes/pki/kubelet.crt', "Issue the host's certificates"],
+      ['h3', 'chmod 644 /etc/kubernetes/admin.conf', 'Write the admin kubeconfig'],
       [
         'h2',
         `set -- $(${run('kube-scheduler')}); image=$(docker inspect -f '{{.Config.Image}}' kube-scheduler); docker rm -f kube-scheduler
 docker run -d --restart=always --name kube-scheduler --net=host -v /etc/kubernetes:/etc/kubernetes:ro $image "$@" --v=3`,
-        'run kube-scheduler in docker',
+        'Run kube-scheduler in Docker',
       ],
-      ['h5', 'docker rm -f kube-proxy', 'run kube-proxy in docker'],
-      ['h1', 'docker stop haproxy', 'run haproxy in docker'],
-      ['h6', 'echo "# by hand" >>/etc/kubernetes/kubelet.yaml', 'write what the kubelet reads'],
-      ['h5', 'rm -r /etc/containerd/certs.d', 'make a folder for what containerd knows of the registry'],
-      ['h5', 'true', 'let containerd pull from the registry'],
-      ['h4', 'echo >/etc/cni/net.d/10-flannel.conflist', 'tell the runtime'],
-      ['h6', 'systemctl -q disable docker', 'run containerd and Docker'],
+      ['h5', 'docker rm -f kube-proxy', 'Run kube-proxy in Docker'],
+      ['h1', 'docker stop haproxy', 'Run haproxy in Docker'],
+      ['h6', 'echo "# by hand" >>/etc/kubernetes/kubelet.yaml', 'Write the configuration of the kubelet'],
+      ['h5', 'rm -r /etc/containerd/certs.d', "Create containerd's directory for the registry"],
+      ['h5', 'true', "Write containerd's hosts.toml for the registry"],
+      ['h4', 'echo >/etc/cni/net.d/10-flannel.conflist', 'Write the CNI configuration'],
+      ['h6', 'systemctl -q disable docker', 'Start and enable containerd and Docker'],
       [
         'h1',
         'docker exec kube-apiserver kubectl --kubeconfig /etc/kubernetes/admin.conf delete clusterrolebinding kplay-apiserver-to-kubelets',
-        'let API servers speak to kubelets',
+        "Apply the RBAC rules of the API server's kubelet client",
       ],
       [
         'h1',
         'docker exec kube-apiserver kubectl --kubeconfig /etc/kubernetes/admin.conf -n kube-system scale deployment coredns --replicas=1',
-        'run CoreDNS',
+        'Apply the CoreDNS manifests',
       ],
     ];
     const [version = ''] = (await kubectl(`get nodes -o jsonpath='{.items[0].status.nodeInfo.kubeletVersion}'`)).split('v').slice(1);
@@ -146,7 +146,7 @@ docker run -d --restart=always --name kube-scheduler --net=host -v /etc/kubernet
     const repair = await kplay('site.yaml', '-e', `kube_version=${version}`);
     expect(told(repair)).toBe('');
     // An object of the cluster is applied by whichever master comes first.
-    const repaired = changedBy(repair).map(line => line.replace(/^h[23] (?=let API servers|run CoreDNS)/, 'h1 '));
+    const repaired = changedBy(repair).map(line => line.replace(/^h[23] (?=Apply the RBAC rules|Apply the CoreDNS)/, 'h1 '));
     expect(repaired.toSorted()).toEqual(damages.map(([host, , task]) => `${host} ${task}`).toSorted());
     expect(changedBy(await kplay('site.yaml', '-e', `kube_version=${version}`))).toEqual([]);
   });

@@ -67,7 +67,7 @@ describe.runIf(process.env['KPLAY_LAB'])('drills', () => {
     const before = await untouched(['h1']);
     const { run, asked, load } = await watched(() => kplay('upgrade.yaml', '--limit', 'masters', '-e', 'kube_version=1.33.99'));
     expect(run.rc).toBe(2);
-    expect(told(run)).toMatch(/is Kubernetes v1\.34\.4, and not v1\.33\.99[^]*was rolled back and is healthy/);
+    expect(told(run)).toMatch(/contains Kubernetes v1\.34\.4, not v1\.33\.99[^]*was rolled back and is healthy/);
     expect(await untouched(['h1'])).toEqual(before);
     expect(await on('h1', `docker inspect -f '{{.Config.Image}}' kube-apiserver`)).toMatch(/v1\.33\.13$/);
     expect([asked.failed, load.lost]).toEqual([[], []]);
@@ -77,7 +77,7 @@ describe.runIf(process.env['KPLAY_LAB'])('drills', () => {
     const before = await everywhere(MASTERS, `docker inspect -f '{{.Id}} {{.Config.Image}}' etcd`);
     const { run, load } = await watched(() => kplay('upgrade.yaml', '--limit', 'etcds', '-e', 'etcd_version=3.5.99'));
     expect(run.rc).toBe(2);
-    expect(told(run)).toMatch(/is etcd 3\.6\.16, and not 3\.5\.99[^]*was rolled back and is healthy/);
+    expect(told(run)).toMatch(/contains etcd 3\.6\.16, not 3\.5\.99[^]*was rolled back and is healthy/);
     const after = await everywhere(MASTERS, `docker inspect -f '{{.Id}} {{.Config.Image}}' etcd`);
     expect(after.filter((line, index) => line !== before[index])).toHaveLength(1);
     expect(after.map(line => line.split(' ')[1])).toEqual(before.map(line => line.split(' ')[1]));
@@ -146,7 +146,7 @@ describe.runIf(process.env['KPLAY_LAB'])('drills', () => {
     await everywhere(MASTERS, 'docker start kube-apiserver');
     for (const run of runs) {
       expect(run.rc).toBe(2);
-      expect(told(run)).toContain('takes requests, so nobody can tell what runs where');
+      expect(told(run)).toContain('so the state of the cluster is unknown');
       expect(changedBy(run)).toEqual([]);
     }
   });

@@ -100,7 +100,7 @@ describe.runIf(process.env['KPLAY_LAB'])('what is lost', () => {
       const moved = (text: string): string =>
         text.replace(`h1 ansible_host=${NETWORK}.11\n`, `h7 ansible_host=${NETWORK}.17\n`).replace(/^h1\n/m, 'h7\n');
       await lab('up', '1', '--docker', '--from', '7');
-      expect(told(await kplayWith(moved, 'replace.yaml', '-e', 'lost=h1', '-e', 'by=h7'))).toContain('h1 works');
+      expect(told(await kplayWith(moved, 'replace.yaml', '-e', 'lost=h1', '-e', 'by=h7'))).toContain('h1 is still running');
       await lab('down', 'h1');
       expect(told(await kplayWith(moved, 'replace.yaml', '-e', 'lost=h1', '-e', 'by=h7'))).toBe('');
       // Names of members that are only read at the founding follow with the next site.yaml (docs/guides/add-and-remove-nodes.md).
@@ -123,7 +123,7 @@ describe.runIf(process.env['KPLAY_LAB'])('what is lost', () => {
       await kubectl('create configmap kept -n default', 'h3');
       await lose('h1', 'h2');
       const asked = await kplay('etcd-restore.yaml');
-      expect(told(asked)).toMatch(/which one\?.* h3: the data of this member, at revision \d+/);
+      expect(told(asked)).toMatch(/Specify what to restore.* h3: the current data of this member, at revision \d+/);
       expect(changedBy(asked)).toEqual([]);
       const run = await kplay('etcd-restore.yaml', '-e', 'snapshot=h3');
       expect(told(run)).toBe('');

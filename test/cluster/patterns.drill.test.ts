@@ -36,17 +36,17 @@ describe.runIf(process.env['KPLAY_LAB'])('every runbook in every pattern', () =>
 
     test.for<[playbook: string, args: readonly string[], why: string | RegExp]>([
       ['site.yaml', ['-e', 'kube_version=1.35.4'], 'upgrades go one minor version at a time'],
-      ['drain.yaml', [], 'which nodes?'],
-      ['cordon.yaml', [], 'which nodes?'],
-      ['uncordon.yaml', [], 'which nodes?'],
-      ['scale-out.yaml', [], 'which hosts?'],
-      ['scale-in.yaml', ['-e', 'leaving=h1,h2,h3'], 'a master and two members of etcd must stay'],
+      ['drain.yaml', [], 'Specify the nodes'],
+      ['cordon.yaml', [], 'Specify the nodes'],
+      ['uncordon.yaml', [], 'Specify the nodes'],
+      ['scale-out.yaml', [], 'Specify the hosts to add'],
+      ['scale-in.yaml', ['-e', 'leaving=h1,h2,h3'], 'one control plane node and two etcd members must remain'],
       ['etcd-replace.yaml', ['-e', 'member=h2'], 'h2 is healthy'],
       ['upgrade.yaml', ['-e', 'kube_version=1.32.1'], 'upgrades go one minor version at a time'],
       ['rollback.yaml', ['-e', 'kube_version=1.32.1'], 'upgrades go one minor version at a time'],
       ['reboot.yaml', ['-e', 'node=h4', '-e', 'drain_timeout=soon'], 'wait_timeout'],
-      ['teardown.yaml', [], 'all of it will be gone'],
-      ['teardown.yaml', ['-e', 'cluster=another'], 'all of it will be gone'],
+      ['teardown.yaml', [], 'teardown.yaml destroys all of it'],
+      ['teardown.yaml', ['-e', 'cluster=another'], 'teardown.yaml destroys all of it'],
     ])('%s refuses %j', { timeout: 5 * MINUTES }, async ([playbook, args, why]) => {
       const refused = await run(playbook, ...args);
       expect(refused.rc).toBe(2);

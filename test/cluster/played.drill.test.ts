@@ -80,7 +80,7 @@ describe.runIf(process.env['KPLAY_LAB'])(`${NODES} nodes that kwok plays`, { tim
     await kubectl('label node played-1 first=yes');
     await runPods('first', 20);
     const drain = await kplay('drain.yaml', '-e', 'node=played-1');
-    expect([told(drain), changedBy(drain)]).toEqual(['', ['played-1 drain the node']]);
+    expect([told(drain), changedBy(drain)]).toEqual(['', ['played-1 Drain the node']]);
     tell('drain', drain);
     expect(await kubectl('get pods --field-selector spec.nodeName=played-1 -o name')).toBe('');
   });

@@ -153,11 +153,11 @@ test('kubeconfigs name files that are there; the administrator holds its own', a
 
   const moved = await run(dir, '--json', '-e', 'kube_vip=10.0.0.100', '--limit', 'm1');
   expect(changed(moved)).toEqual([
-    'm1 certificates: apiserver',
-    'm1 kubeconfigs: kubelet',
-    'm1 kubeconfigs: kube-proxy',
-    'm1 kubeconfigs: flannel',
-    'm1 kubeconfig of the administrator',
+    "m1 Issue the host's certificates: apiserver",
+    'm1 Write the kubeconfigs: kubelet',
+    'm1 Write the kubeconfigs: kube-proxy',
+    'm1 Write the kubeconfigs: flannel',
+    'm1 Write the admin kubeconfig',
   ]);
 });
 
@@ -215,7 +215,7 @@ test('a cluster keeps the name and the authorities it was founded with, whatever
   const refused = await from('there/elsewhere');
   expect([refused.code, refused.stdout]).toEqual([
     2,
-    expect.stringContaining('the hosts are of the cluster prod, and its authorities are not in'),
+    expect.stringContaining('The hosts belong to the cluster prod, but its CAs are not in'),
   ]);
   expect(existsSync(join(dir, 'there/pki'))).toBe(false);
   await unchanged('there/elsewhere', '-e', `pki_dir=${dir}/here/pki/production`);

@@ -102,7 +102,7 @@ describe.runIf(process.env['KPLAY_LAB'])('the case study: all of the platform on
     renameSync(key, `${key}.away`);
     const refused = await kplay('site.yaml');
     renameSync(`${key}.away`, key);
-    expectRefusal(refused, 'the masters encrypt Secrets');
+    expectRefusal(refused, 'The API servers encrypt Secrets');
   });
 
   test('everything on', async () => {

@@ -137,7 +137,7 @@ describe.runIf(process.env['KPLAY_LAB'])('the registry', { timeout: 20 * MINUTES
     test('--check tells what would be done, and does nothing', async () => {
       const run = await platform('--check');
       expect(told(run)).toBe('');
-      expect(changedBy(run).join('\n')).toContain('run kplay-registry');
+      expect(changedBy(run).join('\n')).toContain('Run kplay-registry');
       await expectNothingLeft();
     });
 

@@ -152,7 +152,7 @@ describe('storage', { timeout: 40 * MINUTES }, () => {
     expect(await writersThrough('client killed', node => on(node, 'kill -KILL $(pidof ceph-fuse)'))).toHaveLength(1);
     await on('h1', 'systemctl stop cephfs');
     await expect(on('h1', 'mkdir /mnt/cephfs/mine')).rejects.toThrow('not permitted');
-    expect(changedBy(await platform('--limit', 'h1'))).toEqual(['h1 run the unit of cephfs']);
+    expect(changedBy(await platform('--limit', 'h1'))).toEqual(['h1 Run the unit of cephfs']);
   });
 
   test('a node that is not heard of and still writes is fenced before its pod moves', async () => {

@@ -79,7 +79,7 @@ test('a disk that was lost is none, whoever else is down', async () => {
   on(second, 'docker stop etcd');
   const silent = await converge();
   expect([silent.rc, changedBy(silent)], told(silent)).toEqual([2, []]);
-  expect(told(silent)).toContain(`etcd on ${second} does not say whether it ever had: start it there`);
+  expect(told(silent)).toContain(`etcd on ${second} does not respond, so a lost disk cannot be ruled out. Start etcd there`);
 
   on(second, 'docker rm -f etcd; rm -rf /var/etcd/data');
   const quorum = await converge();
@@ -89,7 +89,7 @@ test('a disk that was lost is none, whoever else is down', async () => {
   on(first, 'docker stop etcd; rm -rf /var/etcd/data');
   const all = await converge();
   expect([all.rc, changedBy(all)], told(all)).toEqual([2, []]);
-  expect(told(all)).toContain('no member has data in /var/etcd/data, but there was a cluster');
+  expect(told(all)).toContain('No etcd member has data in /var/etcd/data, but a cluster existed');
   const anew = await converge('-e', 'etcd_anew=true');
   expect(anew.rc, told(anew)).toBe(0);
 });

@@ -38,7 +38,7 @@ describe('what founding refuses, with nothing changed', () => {
   test('an even number of members', async () => {
     const run = await kplay('-i', inventory([first, second]), 'k8s.yaml', '--tags', 'etcd');
     expect(run.rc).toBe(2);
-    expect(told(run)).toContain('2 members bear no more failures than 1');
+    expect(told(run)).toContain('2 members: they tolerate no more failures than 1');
     expect(changedBy(run)).toEqual([]);
     nothingThere();
   });
@@ -75,7 +75,7 @@ describe('what founding refuses, with nothing changed', () => {
     onTestFinished(() => void on(second, 'rm /usr/local/bin/date'));
     const run = await converge();
     expect(run.rc).toBe(2);
-    expect(told(run)).toMatch(/the clock of \S+ is (59|6\d) s ahead of the controller's/);
+    expect(told(run)).toMatch(/The clock of \S+ is (59|6\d) s ahead of the controller's/);
     expect(changedBy(run)).toEqual([]);
     nothingThere();
   });
@@ -138,7 +138,7 @@ describe('a cluster of three', () => {
     await put(first, 'kept', 'yes');
     on(second, 'docker rm -f etcd >/dev/null');
     const run = await converge();
-    expect(changedBy(run), told(run)).toEqual([`${second} run etcd in docker`]);
+    expect(changedBy(run), told(run)).toEqual([`${second} Run etcd in Docker`]);
     await healthy(...MEMBERS);
     expect(await get(second, 'kept')).toBe('yes');
     expect(changedCounts(await converge())).toEqual(NOTHING);

@@ -42,7 +42,7 @@ test('a member that lost its disk is made anew, and the others do not notice', a
   for (const args of [[], ['-e', 'member=h2']]) {
     const refused = await replace(...args);
     expect([refused.rc, changedBy(refused)], told(refused)).toEqual([2, []]);
-    expect(told(refused)).toMatch(args.length === 0 ? /which member\?/ : /h2 is healthy: nothing was changed/);
+    expect(told(refused)).toMatch(args.length === 0 ? /Specify the etcd member to replace/ : /h2 is healthy\..*Nothing was changed/);
   }
   const before = containers();
   on('h2', 'docker stop etcd; rm -rf /var/etcd/data');
@@ -68,12 +68,10 @@ test('a healthy one is replaced by force, and its data is kept; a cluster is tor
   expect(replaced.rc, told(replaced)).toBe(0);
   expect(on('h3', 'ls -d /var/etcd/data.*/member | wc -l')).toBe('1');
 
-  expect(told(await run('teardown.yaml', '-e', 'cluster=other'))).toContain('this is the cluster scratch');
-  expect(told(await run('teardown.yaml', '-e', 'cluster=scratch', '-e', 'etcd_record=/nowhere'))).toContain(
-    'nothing says which one was founded',
-  );
+  expect(told(await run('teardown.yaml', '-e', 'cluster=other'))).toContain('This is the cluster scratch');
+  expect(told(await run('teardown.yaml', '-e', 'cluster=scratch', '-e', 'etcd_record=/nowhere'))).toContain('no ID is recorded');
   expect(told(await run('teardown.yaml', '-e', 'cluster=scratch', '-e', 'cluster_id=1'))).toContain(
-    `is cluster ${recorded()}, but the one that was founded is 1`,
+    `has the cluster ID ${recorded()}, but the expected ID is 1`,
   );
   expect(containers()).toHaveLength(HOSTS.length);
 

@@ -113,9 +113,9 @@ test('before the last member there is a way back', async () => {
 const stepOf = ({ task, host, status }: Outcome): readonly string[] => {
   if (status !== 'ok' && status !== 'changed') return [];
   if (task.action === 'docker_image') return ['pull'];
-  if (task.name === 'run etcd in docker') return [`run ${host}`];
-  if (task.name === 'save a snapshot') return ['snapshot'];
-  return task.name === 'wait until the member is healthy' ? [`healthy ${host}`] : [];
+  if (task.name === 'Run etcd in Docker') return [`run ${host}`];
+  if (task.name === 'Save the etcd snapshot') return ['snapshot'];
+  return task.name === 'Wait until the etcd member is healthy' ? [`healthy ${host}`] : [];
 };
 
 test('a rolling upgrade under load: followers first, one at a time, no acknowledged write lost', async () => {

@@ -3,7 +3,7 @@
 # known where kubeadm keeps them.
 set -eu
 pki=$1 program=$2
-pid=$(pidof -s "$program") || { echo "no $program runs here" >&2; exit 1; }
+pid=$(pidof -s "$program") || { echo "$program is not running on this host" >&2; exit 1; }
 
 # Flags come from the command line, or from the environment: --data-dir=…, ETCD_DATA_DIR=…
 flag() {
@@ -24,7 +24,7 @@ if [ "$program" = etcd ]; then
   unit=$(grep -m 1 -o '[^/]*[.]service$' "/proc/$pid/cgroup" || echo 'no unit')
   data=$(flag data-dir)
   if [ "$unit" != etcd.service ] || [ -z "$data" ]; then
-    echo "etcd is started by $unit${data:+, with its data in $data}: kplay keeps one that a unit etcd.service runs with --data-dir or ETCD_DATA_DIR" >&2
+    echo "etcd is started by $unit${data:+, with its data in $data}. kplay can adopt etcd only if the unit etcd.service runs it with --data-dir or ETCD_DATA_DIR" >&2
     exit 1
   fi
   path=$(readlink "/proc/$pid/exe")

@@ -1,13 +1,13 @@
-# Whose cluster is it, and which hosts does it have?
-- name: refuse to write over an inventory
+# Detects which installer set up the cluster, and adds the cluster's hosts to the in-memory inventory.
+- name: Check that the inventory file is specified and does not exist
   assert:
     that: inventory is defined and adopt_file is not exists
     fail_msg: >-
-      {{ adopt_file ~ ' is there already: remove it, or give another name' if inventory is defined else 'say which inventory to write: -e inventory=inventories/prod' }}.
-      Nothing was changed
+      {{ adopt_file ~ ' already exists. Remove it, or choose another name' if inventory is defined else 'Specify the inventory file to
+      write: -e inventory=inventories/prod' }}. Nothing was changed.
   run_once: true
 
-- name: see who has set it up
+- name: Detect the Kubernetes distribution
   guard: none
   shell: |
     for name in k3s k0s rke2 kubelite; do ! pidof $name $name-server >/dev/null || { echo $name; exit; }; done
@@ -16,23 +16,24 @@
   changed_when: false
   check_mode: false
 
-- name: refuse what cannot be kept as it is
+- name: Check that the API server runs as a static pod
   assert:
     that: adopt_installer.stdout == 'pods'
     fail_msg: >-
-      {{ adopt_other ~ ' runs here, and its components are parts of one program: kplay can drain its nodes, and cannot keep its components. Found a cluster with
-      site.yaml, and move what runs there' if adopt_other else inventory_hostname ~ ' has no API server that a kubelet runs
-      (/etc/kubernetes/manifests/kube-apiserver.yaml): name a master' }}. Nothing was changed
+      {{ 'This host runs ' ~ adopt_other ~ ', which has all components in one program: kplay can drain its nodes but
+      cannot manage its components. Install a new cluster with site.yaml and move the workloads there' if adopt_other
+      else inventory_hostname ~ ' has no API server in a static pod (/etc/kubernetes/manifests/kube-apiserver.yaml).
+      Specify a control plane node with -i' }}. Nothing was changed.
   vars:
     adopt_other: "{{ {'k3s': 'k3s', 'k0s': 'k0s', 'rke2': 'RKE2', 'kubelite': 'MicroK8s'}[adopt_installer.stdout] | default('') }}"
 
-- name: ask for its nodes
+- name: List the Nodes
   k8s_info:
     kind: Node
   register: adopt_nodes
   run_once: true
 
-- name: ask where etcd runs
+- name: List the etcd pods
   k8s_info:
     kind: Pod
     namespace: kube-system
@@ -40,15 +41,15 @@
   register: adopt_members
   run_once: true
 
-# Where no kubelet runs it, the API server says where it is.
-- name: see whom the API server asks
+# If etcd does not run in static pods, the API server's flags show where it runs.
+- name: Get the API server's etcd endpoints
   guard: none
   shell: tr '\0' '\n' <"/proc/$(pidof -s kube-apiserver)/cmdline" | sed -n 's/^--etcd-servers=//p' | tr , '\n' | sed 's|^[a-z]*://||; s|:[0-9]*$||; s/[][]//g'
   register: adopt_etcd_endpoints
   changed_when: false
   run_once: true
 
-- name: know the hosts
+- name: Add the cluster's hosts to the inventory
   add_host:
     name: "{{ item.name }}"
     groups: "{{ item.groups }}"

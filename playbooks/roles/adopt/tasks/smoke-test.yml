@@ -1,4 +1,4 @@
-- name: ask for it
+- name: Run the smoke test on the adopted cluster
   include_role:
     name: smoke
   vars:
@@ -6,7 +6,7 @@
     kube_web_image: "{{ adopt_web_image }}"
     kube_web_args: "{{ adopt_web_args }}"
 
-- name: say what to type next
+- name: Report the next step
   debug:
-    msg: "{{ inventory }} is written. See that nothing changes: kplay run site.yaml -i {{ inventory }} --check --diff"
+    msg: "Wrote {{ inventory }}. To verify that kplay would change nothing: kplay run site.yaml -i {{ inventory }} --check --diff"
   run_once: true

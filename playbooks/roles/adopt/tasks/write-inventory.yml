@@ -1,5 +1,5 @@
-# On the controller: the authorities, without which nothing can be renewed, and last the inventory. A run that was cut off before that is simply run again.
-- name: make a folder that only its owner reads
+# Fetches the CAs, which renewals need, and writes the inventory last, so that an interrupted run can be repeated.
+- name: Create the PKI directory on the controller
   file:
     path: "{{ adopt_pki }}/etcd"
     state: directory
@@ -8,7 +8,7 @@
   become: false
   run_once: true
 
-- name: have the authorities
+- name: Fetch the CAs and the service account key
   fetch:
     src: /etc/kubernetes/pki/{{ item }}
     dest: "{{ adopt_pki }}/{{ item }}"
@@ -17,7 +17,7 @@
   delegate_to: "{{ groups['etcds'][0] if item is match('etcd/') else inventory_hostname }}"
   run_once: true
 
-- name: make an administrator's certificate, and keep the keys from others
+- name: Issue the admin certificate and restrict access to the keys
   include_role:
     name: pki
     tasks_from: authority
@@ -25,20 +25,20 @@
     pki_dir: "{{ adopt_pki }}"
     cluster_pki_name: "{{ adopt_name }}"
 
-- name: allow what kplay asks for
+- name: Apply the RBAC rules that kplay needs
   include_role:
     name: masters
     tasks_from: rbac
 
-- name: see what nodes call the cluster, and its names
+- name: Read the kubelet's configuration and kubeconfig
   slurp:
     src: "{{ item }}"
   loop: [/var/lib/kubelet/config.yaml, /etc/kubernetes/kubelet.conf]
   register: adopt_read
   run_once: true
 
-# A master's own files name the API server beside it.
-- name: see where the API is for all
+# A control plane node's own kubeconfigs may point at its local API server.
+- name: Get the cluster's API endpoint from cluster-info
   k8s_info:
     kind: ConfigMap
     namespace: kube-public
@@ -46,7 +46,7 @@
   register: adopt_info
   run_once: true
 
-- name: write the inventory
+- name: Write the inventory file
   template:
     src: inventory.j2
     dest: "{{ adopt_file }}"

@@ -3,7 +3,7 @@ adopt_name: "{{ adopt_file | basename }}"
 adopt_manifests_dir: "{{ adopt_file | dirname }}/adopted/{{ adopt_name }}"
 adopt_pki: "{{ adopt_file | dirname }}/pki/{{ adopt_name }}"
 
-# What the first master's files say: containers, and flags by name.
+# The containers in the manifests of the first control plane node and the first etcd member, and their flags by name.
 adopt_apiserver: "{{ (lookup('file', adopt_manifests_dir ~ '/' ~ groups['masters'][0] ~ '/kube-apiserver.yaml') | from_yaml).spec.containers[0] }}"
 adopt_controllers: "{{ (lookup('file', adopt_manifests_dir ~ '/' ~ groups['masters'][0] ~ '/kube-controller-manager.yaml') | from_yaml).spec.containers[0] }}"
 adopt_etcd: "{{ (lookup('file', adopt_manifests_dir ~ '/' ~ groups['etcds'][0] ~ '/etcd.yaml') | from_yaml).spec.containers[0] }}"

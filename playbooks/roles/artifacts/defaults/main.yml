@@ -1,4 +1,4 @@
-# One URL prefix for all of upstream's hosts, and prefixes for single source hosts, which win (docs/guides/mirrors-and-proxies.md).
+# One URL prefix for all upstream hosts, and prefixes for individual hosts, which take precedence (docs/guides/mirrors-and-proxies.md).
 artifact_mirror: ''
 artifact_mirrors: {}
 # A PEM file on the controller, trusted beside the system's CAs.
@@ -10,6 +10,6 @@ artifact_no_proxy: []
 # A directory on the controller that `kplay bundle` wrote (docs/guides/offline-installation.md).
 artifact_bundle: ''
 
-# What is locked, checked and bundled.
+# The artifacts that are locked, checked and bundled.
 artifacts_images: "{{ kube_needed_images | default(kube_upstream_images.values() | list) }}"
 artifacts_files: [containerd, runc, crictl, cni-plugins, kubelet, kubectl]

@@ -1,8 +1,8 @@
-# Asks, and changes nothing.
-- name: refuse a backup that nobody could open, or everybody
+# Changes nothing.
+- name: Check that either backup_recipients or backup_passphrase is set
   assert:
     that: (backup_passphrase == '') != (backup_recipients | length == 0)
     fail_msg: >-
-      a backup has the keys of the cluster's authorities, so it is encrypted: backup_recipients names public keys (age-keygen makes a pair; keep the identity where
-      neither the cluster nor this machine is), or backup_passphrase says a passphrase, from a vault
+      A backup contains the cluster's CA keys and must be encrypted. Set either backup_recipients to age public keys, or backup_passphrase
+      in a vault, but not both. age-keygen creates a key pair; store the identity outside the cluster and this controller.
   run_once: true

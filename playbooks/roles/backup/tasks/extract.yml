@@ -1,17 +1,17 @@
-# What backup.yaml has sealed, put where a run looks for it. The hosts are new, and the cluster is what it was.
-- name: open it on the controller
+# Extracts a backup into the places where the runbooks expect the CAs and the snapshot. The cluster keeps its name on the new hosts.
+- name: Extract the backup on the controller
   delegate_to: localhost
   run_once: true
   become: false
   block:
-    - name: make a folder that goes again
+    - name: Create a temporary directory for the backup
       tempfile:
         state: directory
         suffix: .backup
       register: backup_stage
       changed_when: false
 
-    - name: open it
+    - name: Decrypt the backup
       age:
         src: "{{ backup }}"
         dest: "{{ backup_stage.path }}/all.tar"
@@ -20,38 +20,39 @@
         identity: "{{ lookup('file', backup_identity_file) | regex_search('AGE-SECRET-KEY-.*') if backup_identity_file else omit }}"
       no_log: true
 
-    - name: unpack it
+    - name: Unpack the backup archive
       guard: none
       shell: mkdir all && tar -xf all.tar -C all && rm all.tar && ls all
       args:
         chdir: "{{ backup_stage.path }}"
       register: backup_contents
 
-    - name: know what the cluster is called
+    - name: Read the names of the cluster and the snapshot from the backup
       set_fact:
         cluster_bootstrap_name: "{{ lookup('file', backup_stage.path ~ '/all/cluster') }}"
         backup_snapshot: "{{ backup_contents.stdout_lines | select('match', 'etcd-.*[.]db$') | first }}"
 
-    - name: refuse other authorities in their place
+    - name: Check that pki_dir contains no other CAs
       assert:
         that: pki_dir is not directory or lookup('file', pki_dir ~ '/ca.crt', errors='ignore') == lookup('file', backup_stage.path ~ '/all/pki/ca.crt', errors='ignore')
-        fail_msg: "{{ pki_dir }} has other authorities than the backup: move it away, or say another place with pki_dir. Nothing was changed"
+        fail_msg: >-
+          {{ pki_dir }} contains other CAs than the backup. Move that directory away, or set pki_dir to another path. Nothing was changed.
 
-    - name: put the authorities back
+    - name: Restore the CAs from the backup
       guard: none
       shell: mkdir -p {{ pki_dir | dirname | quote }} && cp -a all/pki {{ pki_dir | quote }}
       args:
         chdir: "{{ backup_stage.path }}"
         creates: "{{ pki_dir }}/ca.crt"
 
-    - name: put the snapshot back
+    - name: Copy the snapshot out of the backup
       guard: none
       shell: mkdir -p {{ etcd_backup_to | quote }} && cp {{ backup_snapshot | quote }} {{ etcd_backup_to | quote }}/
       args:
         chdir: "{{ backup_stage.path }}/all"
         creates: "{{ etcd_backup_to }}/{{ backup_snapshot }}"
   always:
-    - name: leave nothing unsealed
+    - name: Remove the backup's unencrypted temporary files
       file:
         path: "{{ backup_stage.path }}"
         state: absent

@@ -1,33 +1,33 @@
-# The snapshot etcd_snapshot_file, the authorities, what was founded, and the inventory, in one file that only its owner can open.
-- name: know what the cluster is called
+# Writes the snapshot etcd_snapshot_file, the PKI directory (CAs and etcd cluster ID) and the inventory into one encrypted file.
+- name: Determine the cluster's name
   include_role:
     name: pki
     tasks_from: cluster-name
 
-- name: give it a name
+- name: Choose the backup's file name
   set_fact:
     backup_file: "{{ backup_name }}"
   run_once: true
 
-- name: seal it on the controller
+- name: Write the backup on the controller
   delegate_to: localhost
   run_once: true
   become: false
   block:
-    - name: make a folder for backups
+    - name: Create the backup directory on the controller
       file:
         path: "{{ backup_to }}"
         state: directory
         mode: '0700'
 
-    - name: make a folder that goes again
+    - name: Create a temporary directory for the backup
       tempfile:
         state: directory
         suffix: .backup
       register: backup_stage
       changed_when: false
 
-    - name: put together what a new controller needs
+    - name: Archive the snapshot, the CAs and the inventory
       guard: none
       shell: |
         set -e
@@ -44,7 +44,7 @@
         tar -chf all.tar -C all .
       changed_when: false
 
-    - name: seal it
+    - name: Encrypt the backup
       age:
         src: "{{ backup_stage.path }}/all.tar"
         dest: "{{ backup_to }}/{{ backup_file }}"
@@ -52,14 +52,14 @@
         passphrase: "{{ backup_passphrase or omit }}"
       no_log: true
   always:
-    - name: leave nothing unsealed
+    - name: Remove the backup's unencrypted temporary files
       file:
         path: "{{ backup_stage.path }}"
         state: absent
       changed_when: false
       when: backup_stage.path is defined
 
-- name: take old ones away
+- name: Prune old backups on the controller
   include_tasks: prune.yml
   args:
     apply:
@@ -68,7 +68,7 @@
   vars:
     backup_prune_dir: "{{ backup_to }}"
 
-- name: keep copies elsewhere
+- name: Copy the backup to the backup hosts
   include_tasks: copy-to-host.yml
   args:
     apply:
@@ -77,7 +77,7 @@
   loop_control:
     loop_var: backup_host
 
-- name: let Prometheus know
+- name: Report the successful backup to Prometheus
   include_role:
     name: metrics
     tasks_from: job
@@ -86,6 +86,8 @@
     metrics_exit_code: 0
   when: "'metrics' in platform_parts | default([])"
 
-- name: say where it is
+- name: Report the backup's location
   debug:
-    msg: "{{ backup_file }}: in {{ backup_to }} on the controller{{ ', in ' ~ backup_dir ~ ' on ' ~ [backup_on] | flatten | join(', ') if backup_on else ', and nowhere else: a group [backups] names hosts that keep copies' }}"
+    msg: >-
+      {{ backup_file }}: in {{ backup_to }} on the controller{{ ', in ' ~ backup_dir ~ ' on ' ~ [backup_on] | flatten | join(', ') if
+      backup_on else ', and nowhere else. To keep copies, add hosts to the group [backups]' }}

@@ -1,5 +1,5 @@
-# Names end with their time, so the order of names is that of times. The newest ones stay however old they are.
-- name: take old backups away
+# File names end with a timestamp, so they sort by age. The newest backups are kept regardless of their age.
+- name: Delete the backups that are past their retention
   guard: none
   shell: |
     cd {{ backup_prune_dir | quote }} || exit

@@ -1,6 +1,6 @@
-# cluster_running: what the API servers run, by host; those that do not answer are left out. All masters are asked, whatever --limit says: version skew
-# counts them all.
-- name: ask the API servers what they run
+# Sets cluster_running: the version of each API server that responds, by host. All control plane nodes are queried regardless of --limit,
+# because the version skew policy covers all of them.
+- name: Query the version of each API server
   uri:
     url: https://127.0.0.1:{{ kube_api_port }}/version
     use_proxy: false
@@ -16,9 +16,9 @@
   ignore_unreachable: true
   check_mode: false
 
-- name: know it
+- name: Record the versions of the API servers
   set_fact:
     cluster_running: "{{ dict(cluster_responses | map(attribute='item') | zip(cluster_responses | map(attribute='json.gitVersion') | map('regex_replace', '^v', ''))) }}"
   vars:
-    # A bare host has no curl to ask with, and no API server either.
+    # A new host has neither curl nor an API server, so its result has no status.
     cluster_responses: "{{ cluster_versions.results | selectattr('status', 'defined') | selectattr('status', 'eq', 200) }}"

@@ -1,5 +1,5 @@
-# cluster_master: the first master whose API server takes requests. Any of them will do, and none of them is needed.
-- name: ask the masters which one takes requests
+# Sets cluster_master to the first control plane node whose API server is ready, so that no runbook depends on a particular node.
+- name: Probe the readiness of each API server
   uri:
     url: https://127.0.0.1:{{ kube_api_port }}/readyz
     use_proxy: false
@@ -15,14 +15,14 @@
   ignore_unreachable: true
   check_mode: false
 
-- name: choose it
+- name: Select an API server that is ready
   set_fact:
     cluster_master: "{{ cluster_ready.results | selectattr('status', 'defined') | selectattr('status', 'eq', 200) | map(attribute='item') | first | default('') }}"
 
-- name: refuse to act unseen
+- name: Check that at least one API server is ready
   assert:
     that: cluster_master != ''
     fail_msg: >-
-      no API server of {{ groups['masters'] | join(', ') }} takes requests, so nobody can tell what runs where. Nothing was changed. Bring one back
-      first: kplay status shows how
+      No API server is ready on {{ groups['masters'] | join(', ') }}, so the state of the cluster is unknown. Recover one first: `kplay
+      status` shows how. Nothing was changed.
   run_once: true

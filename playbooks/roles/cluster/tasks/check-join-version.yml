@@ -1,4 +1,4 @@
-# Whether hosts can join the running cluster at the inventory's version. Changes nothing.
+# Checks that hosts can join the running cluster at the inventory's version. Changes nothing.
 - name: Find an API server that is ready
   import_tasks: api.yml
 

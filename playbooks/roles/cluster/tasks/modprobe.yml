@@ -1,5 +1,5 @@
-# Docker would make a folder in the place of a program that is not there.
-- name: see whether the host has modprobe
+# Docker would create a directory in place of a bind-mounted program that does not exist.
+- name: Check whether the host has modprobe
   stat:
     path: /sbin/modprobe
     get_checksum: false

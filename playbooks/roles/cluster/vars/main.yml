@@ -21,7 +21,7 @@ kube_layer_images:
   proxy: "{{ kube_images['kube-proxy'] }}"
   network: "{{ flannel_image }}"
   dns: "{{ coredns_image }}"
-# How each program is started in its image: by its name in the user's own images, by its path in upstream's, where some are outside PATH.
+# How each program is started in its image: by name in the user's own images, and by path in upstream's, where some are outside PATH.
 kube_programs: "{{ kube_upstream_programs if kube_upstream else dict(kube_upstream_programs | zip(kube_upstream_programs)) }}"
 kube_upstream_programs:
   kube-apiserver: /usr/local/bin/kube-apiserver
@@ -33,7 +33,7 @@ kube_upstream_programs:
   haproxy: /usr/local/sbin/haproxy
 # An absolute path, because sudo's PATH lacks /usr/local/bin on RHEL.
 kube_ctr: "{{ '/usr/local/bin/ctr' if kube_upstream else 'ctr' }} --namespace k8s.io"
-# The platform's parts still need Docker in every pattern.
+# The platform's parts need Docker in every deployment mode.
 runtime_has_docker: "{{ not kube_upstream or kube_pattern in ['docker', 'systemd-docker'] or platform_parts | default([]) | length > 0 }}"
 # Behind a stub resolver on the loopback, systemd-resolved and NetworkManager keep the real DNS servers in a file of their own.
 kube_resolver_probe: grep -s nameserver /etc/resolv.conf /run/systemd/resolve/resolv.conf /run/NetworkManager/no-stub-resolv.conf || true
@@ -48,7 +48,7 @@ kube_api_cert: "{{ omit if kube_api_is_anonymous else kube_pki ~ '/apiserver-kub
 kube_api_key: "{{ omit if kube_api_is_anonymous else kube_pki ~ '/apiserver-kubelet-client.key' }}"
 kube_api_curl_options: "{{ '' if kube_api_is_anonymous else ' --cert ' ~ kube_api_cert ~ ' --key ' ~ kube_api_key }}"
 
-# Names and addresses of all masters, name before address.
+# The names and addresses of all control plane nodes, as NAME,ADDRESS,NAME,ADDRESS,…
 kube_master_names: >-
   {% for host in groups['masters'] | default([]) -%}
   {{ hostvars[host].node_name | default(host) }},{{ hostvars[host].node_address | default(hostvars[host].ansible_host | default(host)) }}
@@ -57,8 +57,8 @@ kube_master_names: >-
 kube_service_start: "{{ kube_service_cidr | regex_replace('[0-9]+/.*$', '') }}"
 kube_service_offset: "{{ kube_service_cidr.split('/')[0].split('.')[-1] }}"
 
-# How each component proves that it works, in the words of component/templates/probe.sh.j2. An address that no API server is behind is held by nobody;
-# who holds it is told beside.
+# The health check of each component, as shell commands for component/templates/probe.sh.j2. keepalived's check requires the VIP to respond
+# only while the local API server is ready, and prints to stderr whether this host has the VIP.
 kube_master_probes: "{{ kube_all_master_probes | dict2items | rejectattr('key', 'in', kube_unmanaged_components) | items2dict }}"
 kube_node_probes: "{{ kube_all_node_probes | dict2items | rejectattr('key', 'in', kube_unmanaged_components) | items2dict }}"
 kube_all_master_probes:
@@ -75,16 +75,16 @@ kube_all_node_probes:
   kubelet: answers http://127.0.0.1:{{ (node_kubelet_config | default({})).healthzPort | default(10248) }}/healthz
   kube-proxy: answers http://127.0.0.1:{{ ((node_proxy_config | default({})).healthzBindAddress | default(':10256')).split(':') | last }}/healthz
   flannel: runs flanneld
-# Patterns in which the kubelet runs components, and what it does not run even then.
+# The deployment modes in which components run as pods, and the components that run under systemd units regardless.
 kube_runs_pods: "{{ kube_pattern in ['static-pods', 'self-hosted'] }}"
 kube_units: >-
   {{ (['kubelet'] if kube_runs_pods or kube_upstream else []) + (['haproxy'] if kube_pattern == 'self-hosted' else [])
   + (['keepalived'] if kube_pattern == 'self-hosted' or kube_upstream else []) }}
-# Components of layers that are not kplay's.
+# The components of the layers that kplay does not manage.
 kube_unmanaged_components: >-
   {{ {'loadbalancer': ['haproxy', 'keepalived'], 'proxy': ['kube-proxy'], 'network': ['flannel']} | dict2items | rejectattr('key', 'in', kube_layers)
   | map(attribute='value') | flatten + ([] if kube_has_vip else ['keepalived']) }}
-# What each component reads at its start and never again, of the certificates on its host; all others it reads as they are renewed.
+# The certificate files that each component reads only at startup. Components reload all other certificates by themselves.
 kube_read_at_start:
   etcd: [etcd/ca.crt]
   kube-apiserver: [ca.crt, etcd/ca.crt, front-proxy-ca.crt, sa.pub, sa.key]
@@ -94,16 +94,16 @@ kube_read_at_start:
   kubelet: [ca.crt, kubelet.crt]
   kube-proxy: [ca.crt]
   flanneld: [ca.crt]
-# Who did not work when a run asked (role component, tasks_from: ask).
+# The components that failed their last health check (component/tasks/probe.yml).
 component_unhealthy: "{{ (component_probe_result | default({})).stdout_lines | default([]) | map('split', ' ') | map('last') | list }}"
 
-# Where the platform has storage (role storage): CephFS on masters and nodes, and what its client reads.
+# If the platform has storage (role storage): the CephFS mount point on every node, and the client's configuration directory.
 kube_storage: "{{ 'storage' in platform_parts | default([]) }}"
 kube_cephfs: /mnt/cephfs
 kube_cephfs_dir: /etc/kplay-cephfs
-# Of tasks_from: modprobe. What kubelet and controller manager see of their host then, for volumes that are block devices.
+# The host paths that the kubelet and the controller manager need for block volumes. Requires tasks/modprobe.yml.
 kube_storage_reads: "{{ (['/sbin/modprobe'] if cluster_modprobe.stat.exists else []) + ['/lib/modules', '/dev'] if kube_storage else [] }}"
 
-# Of what API servers run (tasks_from: running) and of what is wanted.
+# The minor versions of the target and of the oldest API server (tasks/api-versions.yml).
 kube_wanted_minor: "{{ kube_version.split('.')[1] }}"
 cluster_oldest_minor: "{{ cluster_running.values() | map('split', '.') | map(attribute=1) | map('int') | min }}"

@@ -1,43 +1,43 @@
-# One component in whichever pattern. A caller gives component_name, component_image and component_command (a list), and says what else it
-# needs; how that is given, each pattern knows.
-# An empty component_image means that the program is installed on the host, where it runs under a unit in every pattern.
-# Paths that it reads, that it writes, and that it mounts file systems below, for others to see. They are the host's own, by the same names.
+# Runs one component in any deployment mode. The caller passes component_name, component_image and component_command (a list), and declares
+# the component's needs below; each mode implements them in its own way.
+# An empty component_image means that the program is installed on the host, where it runs under a unit in every mode.
+# Host paths that the component reads, writes, and mounts file systems below (shared propagation). They keep their names in the container.
 component_reads: []
 component_writes: []
 component_shares: []
-# Its own folders that are empty at each start, as after a boot: what a killed process left there (a PID file) must not keep the next one from starting.
+# Directories that are emptied at each start, so that the PID file of a killed process cannot block the next start.
 component_scratch: []
 component_env: {}
-# Of root's powers these beside the usual ones, or all.
+# Linux capabilities in addition to the default ones, or all of them.
 component_capabilities: []
 component_privileged: false
-# Its command runs as under a unit: as root and by itself, whatever user and entrypoint its image has.
+# Run the command as root and without the image's entrypoint, as a unit would.
 component_as_root: "{{ component_is_locked }}"
-# It acts on the host itself: on processes, mounts and control groups that are not its own. Its command is an absolute path.
+# The component manages the host's processes, mounts and cgroups. Its command must be an absolute path.
 component_host: false
-# The API is reached through it, so it cannot be one of the API's objects.
+# The API is reached through the component, so it cannot be a DaemonSet.
 component_before_api: false
-# Without it no object gets its pods, not even its own.
+# No DaemonSet gets its pods without this component, not even its own.
 component_is_control_plane: "{{ component_name in ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'] }}"
-# Seconds it gets to end before it is killed.
+# Seconds between SIGTERM and SIGKILL.
 component_stop_seconds: 10
-# More lines of its unit in pattern `systemd`: User=, MemoryMax=.
+# Additional unit directives in the `systemd` mode: User=, MemoryMax=.
 component_directives: []
-# Hosts that pull side by side; 0: as many as there are forks.
+# How many hosts pull at a time; 0 is as many as there are forks.
 component_pulls_at_once: 0
-# Text that stands for the files the component read at its start: another text is a restart.
+# Text that represents the files that the component reads at startup. The component is restarted when the text changes.
 component_config: ''
-# Of several haproxys the one that reads this file (tasks_from: reload); unset, the cluster's own.
+# Selects the HAProxy that tasks/reload.yml reloads by its configuration file. Empty: the API's load balancer.
 component_file: ''
 
-# Started anew though nothing differs, with nothing left of what it was.
+# Recreate the component even if its configuration is unchanged.
 component_force_restart: "{{ component_name in component_unhealthy }}"
 
-# What runs the pods cannot be one of them.
+# The kubelet cannot be one of its own pods.
 component_pattern: >-
   {{ 'systemd' if component_image | default(none) == '' or component_host and kube_runs_pods or component_before_api and kube_pattern == 'self-hosted' else kube_pattern }}
-# Its host's address, as its command may have it: the pods of an object have one command for all hosts.
+# The host's address and Node name for use in the command. All pods of a DaemonSet share one command.
 component_address: "{{ '$(HOST_ADDRESS)' if component_pattern == 'self-hosted' else node_address }}"
 component_node: "{{ '$(HOST_NAME)' if component_pattern == 'self-hosted' else node_name }}"
-# Where pattern `systemd` unpacks images.
+# The directory into which the `systemd` mode unpacks images.
 component_unpacked: /opt/kplay

@@ -1,32 +1,32 @@
-# A pod that somebody else wrote. Its file is left as it is while it says what is wanted, and nothing is started anew.
-- name: see what the kubelet is told of {{ component_name }}
+# A static pod that another installer wrote. While its manifest has the desired image and flags, it is neither rewritten nor restarted.
+- name: Read the manifest of {{ component_name }}
   slurp:
     src: "{{ kube_dir }}/manifests/{{ component_name }}.yaml"
   register: component_current_manifest
   failed_when: false
   check_mode: false
 
-- name: start anew what does not work
+- name: Restart the unhealthy pod of {{ component_name }}
   include_tasks: restart-pod.yml
   when: component_force_restart
 
-- name: run another {{ component_name }}
+- name: Update the static pod of {{ component_name }}
   when: component_current_manifest.content | default('') | b64decode | from_yaml not in [component_adopted, component_adopted_pod]
   block:
-    - name: pull its image
+    - name: Pull the image of {{ component_name }}
       guard: none
       shell: |
         ! command -v crictl >/dev/null || exec crictl pull {{ component_adopted_image }}
         exec ctr --namespace k8s.io images pull --hosts-dir /etc/containerd/certs.d {{ component_adopted_image }}
 
-    - name: write its pod
+    - name: Write the manifest of {{ component_name }}
       copy:
         content: "{{ component_adopted_pod | to_nice_yaml(indent=2) }}"
         dest: "{{ kube_dir }}/manifests/{{ component_name }}.yaml"
       register: component_run
 
-    - name: wait until the kubelet runs it
+    - name: Wait until the kubelet runs {{ component_name }}
       wait_for:
         path: /var/lib/kubelet/pods/{{ component_adopted_uid }}/containers/{{ component_original_container.name }}
         timeout: 300
-        msg: the kubelet of {{ inventory_hostname }} does not run {{ component_name }} (journalctl -u kubelet there)
+        msg: The kubelet on {{ inventory_hostname }} has not started {{ component_name }}. Run `journalctl -u kubelet` on that host.

@@ -1,14 +1,14 @@
-- name: have its image
+- name: Install the image of {{ component_name }}
   import_tasks: pull.yml
 
 - name: Choose the log rotation for Docker
   include_tasks: log-rotation.yml
   when: component_log_options is not defined
 
-- name: give up another pattern
+- name: Remove {{ component_name }} from other deployment modes
   include_tasks: remove.yml
 
-- name: run {{ component_name }} in docker
+- name: Run {{ component_name }} in Docker
   docker_run:
     command: "{{ lookup('template', 'docker-run.j2') }}"
     recreate: "{{ component_force_restart }}"

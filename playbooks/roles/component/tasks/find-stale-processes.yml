@@ -1,5 +1,5 @@
-# component_stale_processes: processes that began before what they read at their start was written.
-- name: see who was started with other certificates than there are
+# Sets component_stale_processes: the processes that started before a certificate that they read only at startup was written.
+- name: Find the processes that are older than their certificates
   guard: none
   shell: |
     since() { awk -v pid="$1" '{ up = $1; getline line <("/proc/" pid "/stat"); sub(/.*[)] /, "", line); split(line, is, " "); print int(up - is[20] / 100) }' /proc/uptime; }

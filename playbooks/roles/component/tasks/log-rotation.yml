@@ -1,4 +1,4 @@
-# component_log_options: Docker's default log driver has no size limit. Other drivers, and limits in daemon.json, are left alone.
+# Sets component_log_options, because Docker's default log driver has no size limit. Other drivers, and limits in daemon.json, are kept.
 - name: Get Docker's log driver
   shell: grep -qs '"max-size"' /etc/docker/daemon.json || docker info --format {{ '{{.LoggingDriver}}' | quote }}
   guard: none

@@ -1,2 +1,2 @@
-- name: run it as the pattern says
+- name: Deploy {{ component_name }}
   include_tasks: "{{ component_pattern }}.yml"

@@ -1,5 +1,5 @@
-# component_unhealthy: whom of component_probes a run has to start anew.
-- name: ask what runs here whether it works
+# Runs the health checks in component_probes. component_unhealthy then lists the components that need a restart.
+- name: Probe the health of the host's components
   guard: none
   shell: "{{ lookup('template', 'probe.sh.j2') }}"
   vars:

@@ -30,7 +30,8 @@
     mv "$root.new" "$root"
   when: component_pattern == 'systemd' and not component_is_unpacked.stat.exists
 
-# Docker's image IDs cannot be compared with containerd's digests, so the pair is recorded. Without --local, ctr can exit before it has written the end of the archive.
+# Docker's image IDs cannot be compared with containerd's digests, so the pair is recorded. Without --local, ctr can exit before it has
+# written the end of the archive.
 - name: Load the image of {{ component_name }} into Docker
   guard: none
   shell: |

@@ -1,24 +1,24 @@
-# Pulled first, so that the gap is a restart and not a pull. It takes nothing down, so it needs no permit, whoever includes this.
-- name: pull it
+# Images are pulled ahead of a restart to keep the downtime short. A pull stops nothing, so it needs no permit.
+- name: Pull the image of {{ component_name }}
   guard: none
   throttle: "{{ component_pulls_at_once }}"
   when: component_image != ''
   block:
-    - name: pull the image of {{ component_name }}
+    - name: Pull the image of {{ component_name }} into Docker
       docker_image:
         name: "{{ component_image }}"
         source: pull
       when: component_pattern in ['docker', 'systemd-docker'] and not component_is_locked
 
-    - name: give up an unpacked {{ component_name }} that a power cut has left empty
+    - name: Remove an unpacked image of {{ component_name }} that a power failure truncated
       shell: "[ -z \"$(find -L '{{ component_root }}' -name {{ component_command[0] | basename }} -size 0)\" ] || rm -r '{{ component_root }}'"
       args:
         removes: "{{ component_root }}"
       changed_when: false
       when: component_pattern == 'systemd' and component_force_restart
 
-    # The registry is where binaries come from: an image is unpacked once, beside the one that runs. It gets its name when it is on the disk.
-    - name: unpack the image of {{ component_name }}
+    # Binaries come from the image, which is unpacked once, beside the running version. The directory is renamed only when it is on disk.
+    - name: Unpack the image of {{ component_name }}
       shell: |
         set -e
         container=$(docker create {{ component_image }})
@@ -32,7 +32,7 @@
         creates: "{{ component_root }}"
       when: component_pattern == 'systemd' and not component_is_locked
 
-    - name: pull the image of {{ component_name }} to where the kubelet looks
+    - name: Pull the image of {{ component_name }} into containerd
       shell: |
         [ -z "$(ctr --namespace k8s.io images ls -q name=={{ component_image }})" ] || exit 0
         ctr --namespace k8s.io images pull --hosts-dir /etc/containerd/certs.d {{ component_image }}

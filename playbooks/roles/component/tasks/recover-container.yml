@@ -1,5 +1,5 @@
-# A run that was cut off while it replaced the container component_name may have left neither the old one nor the new one at work. It takes nothing down.
-- name: bring {{ component_name }} back where a run was cut off at it
+# A run that was interrupted while it replaced the container may have left neither the old nor the new one running. This stops nothing.
+- name: Recover the container of {{ component_name }} after an interrupted run
   guard: none
   shell: |
     old={{ component_name }}.kplay-old

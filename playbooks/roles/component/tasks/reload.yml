@@ -1,5 +1,6 @@
-# haproxy's first process starts others, which take over its sockets: nobody is refused. Those of before stay until their connections end.
-- name: have haproxy read its files again
+# HAProxy's master process starts new workers, which inherit its sockets, so no connection is refused. The previous
+# workers exit when their connections end.
+- name: Reload HAProxy
   shell: |
     {{ lookup('template', 'own-pids.sh.j2') }}
     # Of several haproxys those that were started with component_file.
@@ -15,6 +16,6 @@
     tries=60
     until new=$(running) && [ -n "$(echo "$new" | tr ' ' '\n' | grep -vxF "$(echo "$old" | tr ' ' '\n')")" ]; do
       tries=$((tries - 1))
-      if [ $tries = 0 ]; then echo 'haproxy was told to, and started no new process' >&2; exit 1; fi
+      if [ $tries = 0 ]; then echo 'HAProxy started no new worker after the reload signal' >&2; exit 1; fi
       sleep 1
     done

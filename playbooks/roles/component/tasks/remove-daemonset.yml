@@ -1,4 +1,4 @@
-- name: know which pod it is
+- name: Find the DaemonSet pod of {{ component_name }}
   k8s_info:
     kind: Pod
     namespace: kube-system
@@ -10,13 +10,13 @@
   retries: 60
   delay: 1
 
-- name: forget its checkpoint
+- name: Remove the checkpoint of {{ component_name }}
   file:
     path: "{{ item }}"
     state: absent
   loop: ["{{ component_checkpoint_file }}", "{{ kube_dir }}/manifests/{{ component_name }}.checkpoint.yaml"]
 
-- name: give up who looks after checkpoints with the last of them
+- name: Remove the checkpoint service if no checkpoint is left
   guard: none
   shell: |
     ls {{ kube_dir }}/*.checkpoint.yaml 2>/dev/null || ! [ -e /etc/systemd/system/kube-checkpoints.service ] || {
@@ -25,7 +25,7 @@
     }
   changed_when: false
 
-- name: have it here no more
+- name: Remove the node's label for {{ component_name }}
   k8s_label:
     name: "{{ node_name }}"
     labels: "{{ {component_label: none} }}"
@@ -35,15 +35,15 @@
   retries: 60
   delay: 1
 
-# Without asking the API, which may have gone with it.
-- name: wait until it has ended
+# Polls the host, because the API may have gone down with this pod.
+- name: Wait until the DaemonSet pod of {{ component_name }} has stopped
   guard: none
   shell: while grep -qs "{{ item.metadata.uid | replace('-', '[-_]') }}" /proc/[0-9]*/cgroup; do sleep 1; done
   loop: "{{ component_pods.resources }}"
   loop_control: { label: "{{ item.metadata.name }}" }
   changed_when: false
 
-- name: see who has it still
+- name: Find the nodes that still run {{ component_name }}
   k8s_info:
     kind: Node
     label_selectors: ["{{ component_label }}"]
@@ -53,7 +53,7 @@
   retries: 60
   delay: 1
 
-- name: forget the object with the last of them
+- name: Delete the unused DaemonSet of {{ component_name }}
   k8s:
     state: absent
     api_version: apps/v1

@@ -1,12 +1,12 @@
-- name: end what is left of {{ component_name }}
+- name: Kill the remaining processes of {{ component_name }}
   shell: |
     {{ lookup('template', 'own-pids.sh.j2') }}
     kill -KILL $(own {{ component_name }} {{ component_name }}d)
   failed_when: false
   changed_when: false
 
-# A kubelet starts what keeps ending later and later, after five minutes in the end, until it is started anew itself. Pods outlive that.
-- name: have the kubelet start {{ component_name }} now
+# The kubelet's crash loop backoff grows to five minutes, and only a restart of the kubelet resets it. Pods keep running meanwhile.
+- name: Restart the kubelet to reset the backoff of {{ component_name }}
   systemd:
     name: kubelet
     state: restarted

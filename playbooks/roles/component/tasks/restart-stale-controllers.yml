@@ -1,8 +1,8 @@
-# On hosts that somebody else has set up, these read their certificate from their kubeconfig, at their start and never again.
-- name: see who has read another one
+# On adopted hosts, these components read the certificate that is embedded in their kubeconfig only at startup.
+- name: Find the components that have stale certificates
   include_tasks: find-stale-processes.yml
 
-- name: start them anew
+- name: Restart the controller manager and the scheduler if their certificates are stale
   include_tasks: restart-process.yml
   loop: "{{ component_stale_processes.stdout_lines | intersect(['kube-controller-manager', 'kube-scheduler']) }}"
   loop_control:

@@ -1,6 +1,6 @@
-# A DaemonSet of the cluster, whose pod on this host is replaced when it is this host's turn. A checkpoint of it stays here (role masters, checkpoints.yml).
-# The API may be away for a moment: its address moves, or what it is reached through was started anew.
-- name: see which pod of {{ component_name }} runs here
+# Runs the component as a DaemonSet, whose pods are replaced host by host. Each host keeps a checkpoint (masters/tasks/checkpoints.yml).
+# API requests are retried, because the VIP may fail over or the load balancer may restart.
+- name: Find the current pod of {{ component_name }}
   k8s_info:
     kind: Pod
     namespace: kube-system
@@ -12,18 +12,18 @@
   retries: 60
   delay: 1
 
-- name: have what it needs
+- name: Prepare the DaemonSet of {{ component_name }}
   guard: none
   block:
-    - name: have its image
+    - name: Install the image of {{ component_name }}
       include_tasks: pull.yml
       when: not component_is_up_to_date
 
-    - name: have a checkpoint, before there is one that has worked
+    - name: Write the initial checkpoint of {{ component_name }}
       copy: "{{ component_checkpoint | combine({'force': false}) }}"
       vars: { component_pattern: static-pods }
 
-    - name: say what {{ component_name }} is
+    - name: Apply the DaemonSet of {{ component_name }}
       k8s:
         template: daemonset.yaml.j2
         force_conflicts: true
@@ -33,16 +33,16 @@
       retries: 60
       delay: 1
 
-- name: give up another pattern
+- name: Remove {{ component_name }} from other deployment modes
   include_tasks: remove.yml
 
-# The other masters may have given up theirs at the same time.
-- name: do not be without it
+# The other control plane nodes may have removed their instances at the same time.
+- name: Run {{ component_name }} from its checkpoint during the switch
   include_tasks: run-checkpoint.yml
   when: component_is_control_plane and (component_as_unit.stat.exists or component_as_pod.stat.exists or component_as_container is changed)
 
-# A kubelet that has just begun registers its Node as soon as it finds the API.
-- name: have it on this host
+# A new kubelet registers its Node as soon as it reaches the API.
+- name: Label the node to run {{ component_name }}
   k8s_label:
     name: "{{ node_name }}"
     labels: "{{ {component_label: 'yes'} }}"
@@ -52,7 +52,7 @@
   retries: 300
   delay: 1
 
-- name: end the pod of before
+- name: Delete the previous pod of {{ component_name }}
   k8s:
     state: absent
     kind: Pod
@@ -66,8 +66,8 @@
   retries: 60
   delay: 1
 
-# The only API server of a cluster takes the API with it. Its checkpoint brings that back.
-- name: wait until the kubelet runs the new one
+# If this is the only API server, the API is down until its checkpoint starts.
+- name: Wait until the new pod of {{ component_name }} is running
   k8s_info:
     kind: Pod
     namespace: kube-system
@@ -80,11 +80,11 @@
   delay: 1
   when: not component_is_up_to_date and not ansible_check_mode
 
-- name: know whether it was started
+- name: Record whether {{ component_name }} was restarted
   set_fact:
     component_run: "{{ {'changed': not component_is_up_to_date} }}"
 
-- name: have a checkpoint of the one that works
+- name: Update the checkpoint of {{ component_name }}
   copy: "{{ component_checkpoint }}"
   vars: { component_pattern: static-pods }
   guard: none

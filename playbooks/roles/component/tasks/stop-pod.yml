@@ -1,11 +1,11 @@
-# Without the API, which may be away. Until somebody starts the kubelet again, nobody starts {{ component_name }}.
-- name: stop who would start it again
+# Stops a self-hosted component without the API, which may be down. The component stays stopped until the kubelet is started again.
+- name: Stop the kubelet and the checkpoint service
   systemd:
     name: "{{ item }}"
     state: stopped
   loop: [kube-checkpoints, kubelet]
 
-- name: end it
+- name: Terminate {{ component_name }}
   shell: |
     {{ lookup('template', 'own-pids.sh.j2') }}
     while kill $(own {{ component_name }}) 2>/dev/null; do sleep 1; done

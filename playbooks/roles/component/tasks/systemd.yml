@@ -1,10 +1,10 @@
-- name: have its image
+- name: Install the image of {{ component_name }}
   import_tasks: pull.yml
 
-- name: give up another pattern
+- name: Remove {{ component_name }} from other deployment modes
   include_tasks: remove.yml
 
-- name: run the binary under a unit
+- name: Run the binary of {{ component_name }} under systemd
   include_tasks: unit.yml
   vars:
     component_service: "{{ lookup('template', 'service.j2') }}"

@@ -1,7 +1,7 @@
-- name: have a checkpoint of {{ component_name }}, before there is one that has worked
+- name: Write the initial checkpoint of {{ component_name }}
   copy: "{{ component_checkpoint | combine({'force': false}) }}"
   vars: { component_pattern: static-pods }
 
-- name: run it where there is no API
+- name: Run {{ component_name }} from its checkpoint to bootstrap the API
   include_tasks: run-checkpoint.yml
   when: masters_is_bootstrap_host

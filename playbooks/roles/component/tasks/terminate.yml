@@ -1,4 +1,4 @@
-# Whatever runs component_processes starts them again.
+# The supervisor of each of component_processes restarts it.
 - name: Terminate {{ component_processes | join(', ') }}
   shell: |
     {{ lookup('template', 'own-pids.sh.j2') }}

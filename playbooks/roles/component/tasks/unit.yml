@@ -1,5 +1,6 @@
-# systemd gives up what starts more than five times in ten seconds, whoever starts it. A unit that did not say so goes on: that is no reason for a restart.
-- name: have {{ component_name }} started again however often it ends
+# By default systemd gives up on a unit that starts more than five times in ten seconds. An older unit without this line is edited in
+# place, which needs no restart.
+- name: Disable the start limit of {{ component_name }}
   lineinfile:
     path: /etc/systemd/system/{{ component_name }}.service
     insertafter: ^\[Unit\]$
@@ -8,20 +9,20 @@
   when: component_as_unit.stat.exists
   register: component_start_limit
 
-- name: write the unit of {{ component_name }}
+- name: Write the unit of {{ component_name }}
   template:
     src: unit.j2
     dest: /etc/systemd/system/{{ component_name }}.service
     mode: '0644'
   register: component_unit
 
-# Each start writes down what it started with. So a run that was killed before the restart is made good by the next one.
-- name: see what {{ component_name }} was started with
+# Each start records a hash of its configuration, so the next run detects a restart that an interrupted run has missed.
+- name: Check which configuration {{ component_name }} was started with
   stat:
     path: /run/kplay.{{ component_name }}
   register: component_started
 
-- name: run the unit of {{ component_name }}
+- name: Run the unit of {{ component_name }}
   systemd:
     name: "{{ component_name }}"
     state: "{{ 'restarted' if component_stale or component_force_restart else 'started' }}"
@@ -30,5 +31,5 @@
   vars:
     component_stale: "{{ component_unit is changed or component_started.stat.checksum | default('') != (component_config_hash ~ '\n') | hash('sha1') }}"
   register: component_run
-  # A check has written no unit that could be looked at.
+  # In check mode a new unit has not been written.
   when: component_as_unit.stat.exists or not ansible_check_mode

@@ -1,5 +1,5 @@
-# What did not work was started anew: does it work now?
-- name: wait until all of it works
+# Waits until the health checks in component_probes pass, and fails with the components that stay unhealthy.
+- name: Wait until the host's components are healthy
   guard: none
   shell: "{{ lookup('template', 'probe.sh.j2') }}"
   vars:
@@ -8,7 +8,9 @@
   register: component_probe_result
   changed_when: false
 
-- name: name what does not work
+- name: Report the components that are still unhealthy
   fail:
-    msg: "{{ component_unhealthy | join(', ') }} on {{ inventory_hostname }} does not work, though it was started anew. Look there: {{ component_log_command }}"
+    msg: >-
+      Unhealthy on {{ inventory_hostname }}: {{ component_unhealthy | join(', ') }}. To read the log, run on that host:
+      {{ component_log_command }}
   when: component_unhealthy | length > 0

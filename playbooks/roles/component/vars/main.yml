@@ -1,4 +1,4 @@
-# Where one that does not work says why.
+# The command that shows the log of the first unhealthy component.
 component_log_command: >-
   {%- if component_unhealthy[0] in kube_units -%} journalctl -u {{ component_unhealthy[0] }}
   {%- elif kube_pattern == 'docker' -%} docker logs {{ component_unhealthy[0] }}
@@ -6,7 +6,7 @@ component_log_command: >-
   {%- else -%} journalctl -u {{ component_unhealthy[0] }}
   {%- endif -%}
 
-# component_command with what kube_flags says of it.
+# component_command with kube_flags applied.
 component_base_command: "{{ component_original_container[component_argv_field] if component_pattern == 'adopted' else component_command }}"
 component_argv: "{{ component_base_command | reject('match', '(' ~ (component_flags_new + component_flags_gone) | map('regex_replace', '(?s)=.*', '') | join('|') ~ ')(=|$)') | list + component_flags_new }}"
 component_flags: "{{ kube_flags[component_name] | default({}) | dict2items }}"
@@ -14,15 +14,15 @@ component_flags_kept: "{{ component_flags | rejectattr('value', 'none') | items2
 component_flags_new: "{{ component_flags_kept.keys() | zip(component_flags_kept.values()) | map('join', '=') | map('regex_replace', '^', '--') | difference(component_base_command) }}"
 component_flags_gone: "{{ component_flags | selectattr('value', 'none') | map(attribute='key') | map('regex_replace', '^', '--') | list }}"
 
-# Pattern `systemd`: the image's files on the host.
+# The `systemd` mode: the image's files on the host.
 component_root: "{{ component_unpacked ~ '/' ~ component_image | basename if component_image else '' }}"
-# Images that the lock file pins reach a host through containerd, in every pattern (role artifacts).
+# Images that the lock file pins reach a host through containerd, in every deployment mode (role artifacts).
 component_is_locked: "{{ kube_upstream and component_image != '' and (component_image in kube_needed_images or not runtime_has_docker) }}"
 
-# Patterns `systemd` and `systemd-docker`: component_service is what they differ in.
+# The `systemd` and `systemd-docker` modes, which differ only in component_service.
 component_config_hash: "{{ (component_service ~ component_config) | hash('sha1') }}"
 
-# Pattern `static-pods`.
+# The `static-pods` mode.
 component_spec: "{{ lookup('template', 'pod.j2') }}"
 component_uid: "{{ (component_spec ~ component_config) | hash('md5') }}"
 component_container_dir: /var/lib/kubelet/pods/{{ component_uid }}/containers/{{ component_name }}
@@ -36,9 +36,9 @@ component_manifest:
     labels: { component: "{{ component_name }}" }
   spec: "{{ component_spec | from_yaml }}"
 
-# Pattern `self-hosted`: an object's label is also that of the nodes that have it.
+# The `self-hosted` mode: a DaemonSet has the same label as the nodes that run it.
 component_label: kplay.dev/{{ component_name }}
-# Who speaks to the API for this host: a master does so itself, so that only its own permit is needed.
+# The host that API requests are delegated to. A control plane node sends its own, so that it needs only its own permit.
 component_api_host: "{{ inventory_hostname if inventory_hostname in groups['masters'] else cluster_master }}"
 component_is_up_to_date: >-
   {{ not component_force_restart and component_pods_before.resources | selectattr('spec.containers.0.image', 'eq', component_image)
@@ -47,7 +47,7 @@ component_is_up_to_date: >-
 component_checkpoint_file: "{{ kube_dir }}/{{ component_name }}.checkpoint.yaml"
 component_checkpoint: { content: "{{ component_manifest | to_nice_yaml(indent=2) }}", dest: "{{ component_checkpoint_file }}", mode: '0644' }
 
-# Pattern `adopted`: the pod as it was found, but for its version and flags.
+# The `adopted` mode: the original pod, with the desired version and flags.
 component_original_pod: "{{ lookup('file', adopted_dir ~ '/' ~ inventory_hostname ~ '/' ~ component_name ~ '.yaml') | from_yaml }}"
 component_original_container: "{{ component_original_pod.spec.containers | selectattr('name', 'eq', component_name) | first | default(component_original_pod.spec.containers[0]) }}"
 component_argv_field: "{{ 'args' if 'args' in component_original_container else 'command' }}"

@@ -1,7 +1,7 @@
-# Who takes nodes out of service, written on them.
+# Recorded on each Node that is cordoned.
 cordon_owner: "{{ lookup('env', 'SUDO_USER') | default(lookup('env', 'USER'), true) | default('kplay', true) }}"
-# Seconds until a node's pods must be gone.
+# Seconds that a drain may take.
 drain_timeout: 300
-# Pods that nothing starts again elsewhere, and those whose local storage is lost: consent to it.
+# Confirm the eviction of pods that no controller recreates, and of pods whose emptyDir data is lost.
 drain_force: false
 drain_delete_emptydir_data: false

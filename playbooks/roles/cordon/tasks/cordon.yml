@@ -1,4 +1,4 @@
-- name: cordon the node
+- name: Cordon the node
   k8s_cordon:
     name: "{{ node_name }}"
     owner: "{{ cordon_owner }}"

@@ -1,4 +1,4 @@
-- name: drain the node
+- name: Drain the node
   k8s_drain:
     name: "{{ node_name }}"
     owner: "{{ cordon_owner }}"

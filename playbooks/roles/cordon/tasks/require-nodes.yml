@@ -1,7 +1,7 @@
-# Which nodes: those that somebody named, and never all of them by omission.
-- name: refuse to take every node for granted
+# An omitted argument must not select every node.
+- name: Check that the nodes are specified
   assert:
     that: node is defined or ansible_limit is defined
-    fail_msg: "which nodes? Name them: -e node=…, or --limit …"
+    fail_msg: Specify the nodes with -e node=HOST or --limit HOSTS.
   run_once: true
   any_errors_fatal: true

@@ -1,4 +1,4 @@
-- name: make the node what it was before
+- name: Uncordon the node
   k8s_uncordon:
     name: "{{ node_name }}"
     force: "{{ uncordon_force | default(false) }}"

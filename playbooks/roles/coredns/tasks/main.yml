@@ -2,7 +2,7 @@
   when: "'dns' in kube_layers"
   run_once: true
   block:
-    # All of them, whatever --limit says, so that every run gives the same Corefile.
+    # Query all of them regardless of --limit, so that every run renders the same Corefile.
     - name: Find the DNS servers of the control plane nodes
       guard: none
       shell: "{{ kube_resolver_probe }}"
@@ -15,10 +15,12 @@
 
     - name: Warn that pods cannot resolve external names
       debug:
-        msg: no control plane node has an IPv4 DNS server that pods can reach, so pods resolve only cluster names. Set coredns_forward to your DNS servers
+        msg: >-
+          No control plane node has an IPv4 DNS server that pods can reach, so pods resolve only cluster names. Set
+          coredns_forward to your DNS servers.
       when: coredns_upstreams == []
 
-    - name: run CoreDNS
+    - name: Apply the CoreDNS manifests
       k8s:
         template: coredns.yaml.j2
         force_conflicts: true

@@ -1,4 +1,4 @@
-- name: wait until it answers
+- name: Wait until CoreDNS is available
   k8s_info:
     kind: Deployment
     api_version: apps/v1

@@ -1,4 +1,4 @@
-- name: run etcd as it was found
+- name: Run the adopted static pod of etcd
   include_role:
     name: component
   vars:
@@ -6,6 +6,6 @@
     component_name: etcd
     component_image: "{{ etcd_image }}"
 
-- name: know whether it was restarted
+- name: Record whether etcd was restarted
   set_fact:
     etcd_run: "{{ component_run }}"

@@ -1,23 +1,23 @@
-# What ran a member that is none any more is given up. Its data stays on the host, under another name.
-- name: see whether a unit runs it
+# Stops a member that is no longer in the cluster. Its data stays on the host under another name.
+- name: Check whether etcd has a systemd unit
   stat:
     path: /etc/systemd/system/etcd.service
   register: etcd_unit
 
-- name: stop its unit
+- name: Stop the etcd unit
   systemd:
     name: etcd
     state: stopped
     enabled: false
   when: etcd_unit.stat.exists
 
-- name: give up its container
+- name: Remove the etcd container
   docker_container:
     name: etcd
     state: absent
   when: not etcd_unit.stat.exists and etcd_variant != 'adopted' and runtime_has_docker
 
-- name: give up its pod
+- name: Remove the static pod of etcd
   include_role:
     name: component
     tasks_from: remove-static-pod
@@ -25,8 +25,8 @@
     component_name: etcd
   when: etcd_variant == 'adopted'
 
-# The data directory itself stays: it may be a mount point or a link to one. On a disk of its own, the old data stays on that disk.
-- name: move its data out of the way
+# The data directory itself stays, because it may be a mount point or a link to one. On a dedicated disk, the old data stays on that disk.
+- name: Move the old etcd data aside
   shell: |
     set -e
     data={{ etcd_data_dir | quote }} stamp={{ ansible_date_time.iso8601_basic_short }}

@@ -1,4 +1,4 @@
-# Whether etcd_chosen names a member or a snapshot that exists. Changes nothing.
+# Checks that etcd_chosen names a member or an existing snapshot. Changes nothing.
 - name: Check whether the member has the snapshot
   stat:
     path: "{{ etcd_backup_dir }}/{{ etcd_chosen }}"
@@ -10,6 +10,8 @@
     that: >-
       etcd_chosen in ansible_play_hosts or ansible_play_hosts | map('extract', hostvars, ['etcd_snapshot_stat', 'stat', 'exists']) is any
       or (etcd_backup_to ~ '/' ~ etcd_chosen) is file or (etcd_backup_legacy ~ '/' ~ etcd_chosen) is file
-    fail_msg: "{{ etcd_chosen }} is neither on a member ({{ etcd_backup_dir }}) nor in {{ etcd_backup_to }}. There are: {{ etcd_choices | join('; ') }}"
+    fail_msg: >-
+      {{ etcd_chosen }} is neither on a member ({{ etcd_backup_dir }}) nor in {{ etcd_backup_to }}. Available: {{
+      etcd_choices | join('; ') }}
     quiet: true
   run_once: true

@@ -1,5 +1,6 @@
-# May the members go to etcd_version? Those that run say what they are; of one that is silent, its container or its unit knows.
-- name: see what the silent ones would run
+# Checks that the members can change to etcd_version. Running members report their version; that of a stopped member is
+# read from its container or unit.
+- name: Get the image of each unresponsive etcd member
   guard: none
   shell: |
     docker inspect --format {{ '{{.Config.Image}}' | quote }} etcd 2>/dev/null ||
@@ -13,16 +14,16 @@
   ignore_unreachable: true
   when: etcd_running | length < etcd_members | length
 
-- name: leave the version of somebody else's unit to them
+- name: Check that third-party etcd units keep their version
   assert:
     that: etcd_variant != 'foreign' or etcd_running | difference([etcd_wanted]) | length == 0
     fail_msg: >-
-      etcd runs {{ etcd_running | unique | join(', ') }} under units that somebody else wrote, and kplay does not change what they run: upgrade one member at a time as it was
-      installed, then say so in the inventory (etcd_version). Nothing was changed
+      etcd runs {{ etcd_running | unique | join(', ') }} under units that another installer wrote, and kplay does not upgrade those.
+      Upgrade one member at a time with that installer, then set etcd_version in the inventory. Nothing was changed.
   run_once: true
   any_errors_fatal: true
 
-- name: refuse a version that the cluster cannot go to
+- name: Check etcd_version against the upgrade policy
   include_role:
     name: versions
     tasks_from: step
@@ -33,7 +34,7 @@
     versions_subject: >-
       {{ 'the cluster is at minor version ' ~ (versions_running | map('split', '.') | map(attribute=1) | map('int') | min) ~ ' (its members run '
       ~ versions_running | unique | join(', ') ~ ') and' if versions_running else 'a new cluster' }} cannot go to {{ etcd_version }}
-    # What is called by no version may be anything, and is there to be repaired.
+    # An image whose tag is not a version is ignored, so that the run can repair that member.
     etcd_unresponsive: >-
       {{ etcd_installed_images.results | default([]) | selectattr('stdout_lines', 'defined') | map(attribute='stdout_lines') | flatten
       | map('regex_replace', '^.*:v?', '') | select('match', '[0-9]+[.][0-9]+[.][0-9]+') | list }}

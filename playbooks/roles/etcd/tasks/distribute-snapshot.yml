@@ -1,15 +1,15 @@
-# The snapshot etcd_chosen, on the controller and on every member: a file of either, or a member whose data of now is meant.
-- name: take one of a member that has the data
+# Copies the snapshot etcd_chosen to the controller and to every member. It names a file on either, or a member whose current data is used.
+- name: Use the current data of the selected member
   when: etcd_chosen == inventory_hostname
   block:
-    - name: snapshot
+    - name: Take a snapshot of the selected etcd member
       include_tasks: snapshot.yml
 
-    - name: know what it is called
+    - name: Record the name of the new snapshot
       set_fact:
         etcd_chosen_file: "{{ etcd_snapshot_file }}"
 
-- name: know which file it is
+- name: Share the snapshot's file name with all members
   set_fact:
     etcd_chosen_file: "{{ (ansible_play_hosts | map('extract', hostvars, 'etcd_chosen_file') | select('defined') | list + [etcd_chosen]) | first }}"
   run_once: true
@@ -25,12 +25,12 @@
     etcd_from: "{{ etcd_backup_legacy }}/{{ etcd_chosen_file }}"
     etcd_to: "{{ etcd_backup_to }}/{{ etcd_chosen_file }}"
 
-- name: see who has it
+- name: Check whether the member has the snapshot
   stat:
     path: "{{ etcd_backup_dir }}/{{ etcd_chosen_file }}"
   register: etcd_snapshot_stat
 
-- name: bring it to the controller
+- name: Fetch the snapshot to the controller
   fetch:
     src: "{{ etcd_backup_dir }}/{{ etcd_chosen_file }}"
     dest: "{{ etcd_backup_to }}/{{ etcd_chosen_file }}"
@@ -40,13 +40,13 @@
     etcd_owner: >-
       {% for host in ansible_play_hosts if hostvars[host].etcd_snapshot_stat.stat.exists %}{% if loop.first %}{{ host }}{% endif %}{% endfor %}
 
-- name: make a folder for snapshots
+- name: Create the snapshot directory
   file:
     path: "{{ etcd_backup_dir }}"
     state: directory
     mode: '0700'
 
-- name: bring it to every member
+- name: Copy the snapshot to the member
   copy:
     src: "{{ etcd_backup_to }}/{{ etcd_chosen_file }}"
     dest: "{{ etcd_backup_dir }}/{{ etcd_chosen_file }}"

@@ -4,27 +4,27 @@
     tasks_from: log-rotation
   when: component_log_options is not defined
 
-- name: see whether a unit runs the member
+- name: Check whether etcd has a systemd unit
   stat:
     path: /etc/systemd/system/etcd.service
   register: etcd_unit
 
-- name: give up the unit
+- name: Remove etcd from systemd
   when: etcd_unit.stat.exists
   block:
-    - name: stop it
+    - name: Stop the etcd unit
       systemd:
         name: etcd
         state: stopped
         enabled: false
 
-    - name: remove it
+    - name: Remove the etcd unit file
       file:
         path: /etc/systemd/system/etcd.service
         state: absent
 
-# A member that was founded a moment ago needs no proof that its image runs.
-- name: run etcd in docker
+# During a bootstrap the health check follows at once, so the container needs no time to settle.
+- name: Run etcd in Docker
   docker_run:
     command: "{{ lookup('template', 'etcd-command.j2') }}"
     recreate: "{{ etcd_force_restart }}"

@@ -1,5 +1,5 @@
-# etcd_source: a member that takes requests, and is none of etcd_excluded_hosts. Any of them will do, and none of them is needed.
-- name: ask the members which one takes requests
+# Sets etcd_source to any healthy member that is not in etcd_excluded_hosts, so that no runbook depends on a particular member.
+- name: Probe the health of the other etcd members
   guard: none
   command: "{{ etcdctl }} endpoint health"
   delegate_to: "{{ item }}"
@@ -11,16 +11,16 @@
   ignore_unreachable: true
   check_mode: false
 
-- name: choose it
+- name: Select a healthy etcd member
   set_fact:
     etcd_source: "{{ etcd_sources.results | selectattr('rc', 'defined') | selectattr('rc', 'eq', 0) | map(attribute='item') | first | default('') }}"
   run_once: true
 
-- name: refuse where etcd agrees on nothing
+- name: Check that at least one etcd member is healthy
   assert:
     that: etcd_source != ''
     fail_msg: >-
-      no member of etcd on {{ etcd_members | difference(etcd_excluded_hosts) | join(', ') }} takes requests, so none can join or leave. Nothing was changed. Bring a
-      quorum back first; where it is lost for good: kplay run etcd-restore.yaml
+      No etcd member on {{ etcd_members | difference(etcd_excluded_hosts) | join(', ') }} is healthy, so members cannot join or leave.
+      Restore the quorum first; if it is permanently lost, run etcd-restore.yaml. Nothing was changed.
   run_once: true
   any_errors_fatal: true

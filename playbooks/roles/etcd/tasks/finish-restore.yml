@@ -1,4 +1,4 @@
-- name: the next restore begins from the beginning
+- name: Remove the restore marker
   file:
     path: "{{ etcd_restore_marker }}"
     state: absent

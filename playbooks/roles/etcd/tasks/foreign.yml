@@ -1,5 +1,6 @@
-# A unit that somebody else wrote, as kubespray does: kplay keeps it running and healthy. What it runs, and how, is theirs to change.
-- name: run the member
+# A unit that another installer, such as kubespray, wrote. kplay keeps it running and healthy, but changes neither its
+# version nor its flags.
+- name: Run the third-party etcd unit
   systemd:
     name: etcd
     state: "{{ 'restarted' if etcd_force_restart else 'started' }}"

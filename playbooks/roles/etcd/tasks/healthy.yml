@@ -1,4 +1,4 @@
-- name: the member is healthy
+- name: Wait until the etcd member reports healthy
   guard: none
   command: "{{ etcdctl }} endpoint health"
   register: etcd_health

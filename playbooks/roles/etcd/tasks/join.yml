@@ -1,53 +1,55 @@
-# The member of this host joins the cluster of etcd_source: as a learner, which has no vote until it has all data. What a run that was stopped
-# has done already is not done again.
-- name: see whether there is data
+# Adds this host to the cluster of etcd_source as a learner, and promotes it when it has caught up. Steps that an
+# interrupted run has completed are skipped.
+- name: Check whether the host has etcd data
   stat:
     path: "{{ etcd_data_dir }}/member"
   register: etcd_member_data
 
-- name: ask who the members are
+- name: List the etcd members
   include_tasks: membership.yml
 
-- name: refuse data that is not this cluster's
+- name: Check that the host has no data from another membership
   assert:
     that: not etcd_is_stale or etcd_replace_data
-    fail_msg: "{{ etcd_data_dir }} on {{ inventory_hostname }} has data, and {{ inventory_hostname }} is no member: move it away if nothing in it is needed any more"
+    fail_msg: >-
+      {{ etcd_data_dir }} on {{ inventory_hostname }} has data, but the host is not an etcd member. If the data is no
+      longer needed, move it away and run again.
 
-- name: move the data of a member that was removed out of the way
+- name: Archive the data of the removed etcd member
   include_tasks: archive-data.yml
   when: etcd_is_stale
 
-- name: refuse a version that does not go with the others'
+- name: Check that etcd_version is compatible with the other members
   include_tasks: check-version-change.yml
   when: etcd_version_differs
 
-- name: pull the image
+- name: Pull the etcd image
   import_tasks: pull.yml
 
-- name: make the data folder
+- name: Create the etcd data directory
   file:
     path: "{{ etcd_data_dir }}"
     state: directory
     mode: '0700'
 
-- name: register it without a vote
+- name: Add the etcd member as a learner
   include_tasks: membership.yml
   vars:
     etcd_member_state: learner
 
-# It must name all that are registered, and nobody else.
-- name: start it
+# The initial cluster must list exactly the registered members.
+- name: Start the new etcd member
   include_tasks: "{{ etcd_variant }}.yml"
   vars:
     etcd_cluster_state: existing
     etcd_members: "{{ groups['etcds'] | intersect(etcd_membership.members | map(attribute='name') | list + [inventory_hostname]) }}"
 
-- name: give it a vote
+- name: Promote the learner to a voting member
   include_tasks: membership.yml
   vars:
     etcd_member_state: voter
 
-- name: wait until the member is healthy
+- name: Wait until the etcd member is healthy
   guard: none
   command: "{{ etcdctl }} endpoint health"
   register: etcd_health

@@ -1,8 +1,8 @@
-# The member of this host leaves the cluster. Its data stays on the host, out of the way.
-- name: remove the member
+# Removes this host's member from the cluster. Its data is archived on the host.
+- name: Remove the member from the etcd cluster
   include_tasks: membership.yml
   vars:
     etcd_member_state: absent
 
-- name: move what it was out of the way
+- name: Stop the etcd member and archive its data
   import_tasks: archive-data.yml

@@ -1,5 +1,5 @@
-# What can be restored: etcd_choices, from the snapshots on members and controller, and the members that run. Asks, and changes nothing.
-- name: ask each member what it has
+# Sets etcd_choices to what can be restored: the snapshots on the members and the controller, and the running members. Changes nothing.
+- name: Get each etcd member's revision
   guard: none
   command: "{{ etcdctl }} endpoint status -w json"
   register: etcd_status
@@ -7,7 +7,7 @@
   failed_when: false
   check_mode: false
 
-- name: see which snapshots it keeps, newest first
+- name: List the snapshots on the member
   guard: none
   shell: |
     cd {{ etcd_backup_dir | quote }} 2>/dev/null || exit 0
@@ -20,7 +20,7 @@
   failed_when: false
   check_mode: false
 
-- name: see which ones the controller keeps
+- name: List the snapshots on the controller
   find:
     paths: "{{ [etcd_backup_to, etcd_backup_legacy] | unique | select('directory') | list or [etcd_backup_to] }}"
     patterns: '*.db'
@@ -30,14 +30,14 @@
   register: etcd_controller_snapshots
   check_mode: false
 
-- name: see whether one is being restored
+- name: Check for an interrupted restore
   slurp:
     src: "{{ etcd_restore_marker }}"
   register: etcd_restore_marker_file
   failed_when: false
   check_mode: false
 
-- name: know what there is to choose from
+- name: Record the snapshots that can be restored
   set_fact:
     etcd_choices: "{{ lookup('template', 'snapshots.j2').splitlines() | map('trim') | reject('equalto', '') | list }}"
     etcd_interrupted_restore: >-

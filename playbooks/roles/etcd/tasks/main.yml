@@ -1,23 +1,23 @@
-- name: Check the members
+- name: Check the etcd members
   import_tasks: checks.yml
 
-# Pulled everywhere before anything is restarted: the gap of a member is a restart and not a pull.
-- name: pull the image
+# All members pull before any of them restarts, to keep each member's downtime short.
+- name: Pull the etcd image
   import_tasks: pull.yml
   vars:
     etcd_pulls_at_once: "{{ 1 if etcd_version_differs else 0 }}"
 
-- name: found the cluster
+- name: Bootstrap the etcd cluster
   include_tasks: bootstrap.yml
   when: etcd_needs_bootstrap
 
-- name: keep the member as it should be
+- name: Reconcile the etcd member
   import_tasks: member.yml
 
-- name: start it anew where it does not answer
+- name: Restart the etcd member if it is unhealthy
   import_tasks: restart-unhealthy.yml
 
-# Also where the run that founded the cluster was killed before it could.
-- name: remember which cluster was founded
+# This also covers a bootstrap that was killed before it recorded the ID.
+- name: Record the etcd cluster ID
   include_tasks: record-cluster-id.yml
   when: etcd_record is not file and not ansible_check_mode

@@ -1,13 +1,13 @@
-# The member with etcd_image and as the templates say, once it may go down for that.
-- name: keep the member as it should be
+# Runs the member with etcd_image and the current configuration. A restart waits for the quorum guard's permit.
+- name: Reconcile the etcd member
   guard: etcd_quorum
   block:
-    - name: run the member
+    - name: Run the etcd member
       include_tasks: "{{ etcd_variant }}.yml"
       vars:
         etcd_cluster_state: existing
 
-    - name: wait until the member is healthy
+    - name: Wait until the etcd member is healthy
       command: "{{ etcdctl }} endpoint health"
       register: etcd_health
       until: etcd_health is succeeded

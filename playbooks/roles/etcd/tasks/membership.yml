@@ -1,5 +1,6 @@
-# Through the member etcd_source: who the members are, and with etcd_member_state what etcd_name, the one of this host, shall be (see the module etcd_member).
-- name: "{{ 'make the member: ' ~ etcd_member_state if etcd_member_state is defined else 'ask who the members are' }}"
+# Lists the members through the member on etcd_source. With etcd_member_state, also brings the member etcd_name into
+# that state (module etcd_member).
+- name: "{{ 'Set the state of the etcd member to ' ~ etcd_member_state if etcd_member_state is defined else 'List the etcd members' }}"
   etcd_member:
     name: "{{ etcd_name if etcd_member_state is defined else omit }}"
     state: "{{ etcd_member_state | default('learner') }}"

@@ -1,17 +1,17 @@
-# Can this cluster be taken to etcd_version? Asks, and changes nothing but what a run was cut off at.
-- name: bring back a member that a run was cut off at
+# Checks that the cluster can change to etcd_version. Changes nothing, except that it recovers a member after an interrupted run.
+- name: Recover the etcd member after an interrupted run
   include_role:
     name: component
     tasks_from: recover-container
   vars:
     component_name: etcd
 
-- name: wait until it is healthy
+- name: Wait until the recovered etcd member is healthy
   include_tasks: healthy.yml
   when: component_recovered is changed
 
-# Every member is asked, whatever --limit says: quorum counts them all.
-- name: ask every member for its health
+# All members are probed regardless of --limit, because all of them count toward the quorum.
+- name: Probe the health of each etcd member
   guard: none
   command: "{{ etcdctl }} endpoint health"
   delegate_to: "{{ item }}"
@@ -22,17 +22,17 @@
   check_mode: false
   failed_when: false
 
-- name: refuse while a member is down
+- name: Check that every etcd member is healthy
   assert:
     that: etcd_down | length == 0
     fail_msg: >-
-      {{ etcd_down | join(', ') }} {{ 'is' if etcd_down | length == 1 else 'are' }} not healthy: upgrading another member could cost the
-      quorum. Bring {{ etcd_down | join(', ') }} back first, then run again. Nothing was changed.
+      {{ etcd_down | join(', ') }} {{ 'is' if etcd_down | length == 1 else 'are' }} not healthy: upgrading another etcd member could lose
+      the quorum. Bring {{ etcd_down | join(', ') }} back first, then run again. Nothing was changed.
   vars:
     etcd_down: "{{ etcd_health.results | selectattr('rc', 'ne', 0) | map(attribute='item') | list }}"
   run_once: true
 
-- name: ask for alarms
+- name: List the etcd alarms
   guard: none
   command: "{{ etcdctl }} alarm list"
   run_once: true
@@ -40,13 +40,13 @@
   changed_when: false
   check_mode: false
 
-- name: refuse while an alarm is raised
+- name: Check that etcd has no alarm
   assert:
     that: etcd_alarms.stdout == ''
-    fail_msg: "clear the alarm first (etcdctl alarm list): {{ etcd_alarms.stdout }}"
+    fail_msg: "etcd has an active alarm: {{ etcd_alarms.stdout }}. Fix its cause, then clear it with `etcdctl alarm disarm`."
   run_once: true
 
-- name: ask every member what it runs
+- name: Get the status of each etcd member
   guard: none
   command: "{{ etcdctl }} endpoint status -w json"
   delegate_to: "{{ item }}"
@@ -56,7 +56,7 @@
   changed_when: false
   check_mode: false
 
-- name: know versions, leader and lag
+- name: Record the etcd versions, leader and replication lag
   set_fact:
     etcd_versions: "{{ etcd_states | map(attribute='version') | list }}"
     etcd_needs_upgrade: "{{ etcd_states | rejectattr('version', 'equalto', etcd_wanted) | list | length > 0 }}"
@@ -69,19 +69,19 @@
   vars:
     etcd_states: "{{ etcd_status.results | map(attribute='stdout') | map('from_json') | map('first') | map(attribute='Status') | list }}"
 
-- name: know what to go back to
+- name: Record the etcd image to roll back to
   set_fact:
     etcd_image_before: "{{ etcd_image | replace(etcd_wanted, etcd_states[etcd_members.index(inventory_hostname)].version) }}"
   vars:
     etcd_states: "{{ etcd_status.results | map(attribute='stdout') | map('from_json') | map('first') | map(attribute='Status') | list }}"
 
-- name: refuse a version that the cluster cannot go to
+- name: Check that etcd can change to etcd_version
   include_tasks: check-version-change.yml
   vars:
     etcd_running: "{{ etcd_versions }}"
 
-- name: refuse to leave a laggard behind
+- name: Check that no etcd member lags behind
   assert:
     that: etcd_lag | int <= 1000
-    fail_msg: a member is {{ etcd_lag }} log entries behind; wait until it has caught up
+    fail_msg: An etcd member is {{ etcd_lag }} log entries behind. Wait until it has caught up, then run again.
   run_once: true

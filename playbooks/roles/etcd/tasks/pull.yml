@@ -1,6 +1,5 @@
-# One at a time where the cluster runs: unpacking an image takes the disk and the processors that the member needs, and a quorum must not be slow at
-# once.
-- name: pull the image
+# One member at a time in a running cluster: unpacking an image competes with etcd for disk and CPU, and must not slow down a quorum.
+- name: Pull the etcd image into Docker
   throttle: "{{ etcd_pulls_at_once }}"
   docker_image:
     name: "{{ etcd_image }}"

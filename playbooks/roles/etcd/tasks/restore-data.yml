@@ -1,21 +1,21 @@
-# What each member will begin with, beside the data that it has. A damaged snapshot ends here, with nothing touched.
-- name: ask whether revisions can be raised
+# Restores the snapshot into a directory beside the member's current data. A damaged snapshot fails here, before anything is changed.
+- name: Check whether the restore can bump the revision
   guard: none
   command: "{{ etcd_tool }} snapshot restore --help"
   register: etcd_help
   changed_when: false
   failed_when: "'data-dir' not in etcd_help.stdout ~ etcd_help.stderr"
 
-# Members of before must not take this cluster for theirs; so it is another one each time, and the same on all members.
-- name: give the cluster a token of its own
+# A new token for each restore, the same on all members, keeps members of the previous cluster from joining this one.
+- name: Generate a new etcd cluster token
   set_fact:
     etcd_new_token: "restored-{{ now(utc=true, fmt='%Y%m%dT%H%M%S') }}"
   run_once: true
 
-# Who watches has seen revisions that the snapshot lacks. Raised above them, and compacted, they have it look again.
-- name: make what the member begins with
+# Watchers have seen revisions that the snapshot lacks. Bumping the revision and marking it compacted makes them list again.
+- name: Build the member's data from the snapshot
   block:
-    - name: restore the snapshot
+    - name: Restore the etcd snapshot
       guard: none
       shell: |
         set -e
@@ -31,12 +31,12 @@
       vars:
         etcd_can_bump_revision: "{{ 'bump-revision' in etcd_help.stdout ~ etcd_help.stderr }}"
   rescue:
-    - name: say what is wrong with it
+    - name: Report why the snapshot cannot be restored
       fail:
-        msg: "{{ etcd_chosen }} cannot be restored: {{ etcd_prepared.stderr_lines | last }}. Nothing was touched"
+        msg: "{{ etcd_chosen }} cannot be restored: {{ etcd_prepared.stderr_lines | last }}. Choose another snapshot. Nothing was changed."
 
-# From here on the next run goes on, and does not begin again.
-- name: write down that it is being restored
+# From here on, the next run resumes this restore instead of starting over.
+- name: Mark the restore as in progress
   copy:
     content: "{{ etcd_chosen }}\n"
     dest: "{{ etcd_restore_marker }}"

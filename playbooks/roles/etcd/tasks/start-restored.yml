@@ -1,17 +1,18 @@
-# The member begins with what was prepared; what it had is kept beside it. Where that was done before the run was cut off, it just starts.
-- name: see whether it has begun
+# Starts the member with the restored data and archives its previous data. If an interrupted run has done the swap, the
+# member is only started.
+- name: Check whether the restored data is still to be installed
   stat:
     path: "{{ etcd_restored_dir }}"
   register: etcd_restored_data
 
-- name: give it its data
+- name: Replace the member's data with the restored data
   when: etcd_restored_data.stat.exists
   block:
-    - name: move what it had out of the way
+    - name: Stop the etcd member and archive its data
       import_tasks: archive-data.yml
 
-    # A copy, since the data directory may be on another disk. An interrupted run starts over until the prepared data is gone.
-    - name: move what was prepared into its place
+    # Copied, because the data directory may be on another disk. An interrupted run starts over until the restored directory is gone.
+    - name: Move the restored data into the data directory
       shell: |
         set -e
         data={{ etcd_data_dir | quote }} fresh={{ etcd_restored_dir | quote }}
@@ -25,10 +26,10 @@
         mv "$fresh" "$fresh.done"
         rm -rf "$fresh.done"
 
-- name: start it
+- name: Start the restored etcd member
   include_tasks: "{{ etcd_variant }}.yml"
   vars:
     etcd_cluster_state: existing
 
-- name: wait until the cluster has a quorum
+- name: Wait until etcd has a quorum
   import_tasks: healthy.yml

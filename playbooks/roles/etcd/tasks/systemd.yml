@@ -1,11 +1,11 @@
-# A unit that requires Docker is given up for good when Docker once fails to start, and any that starts too often. One that was written so goes on as it is:
-# that is no reason for a restart.
-- name: see whether there is a unit
+# systemd never restarts a unit whose required Docker failed to start, nor one that starts too often. An older unit with those settings is
+# edited in place, which needs no restart.
+- name: Check whether etcd has a systemd unit
   stat:
     path: /etc/systemd/system/etcd.service
   register: etcd_unit
 
-- name: have the member started again whatever happens
+- name: Make systemd always restart etcd
   replace:
     path: /etc/systemd/system/etcd.service
     regexp: ^Requires=docker.service$
@@ -20,14 +20,14 @@
     tasks_from: log-rotation
   when: component_log_options is not defined
 
-- name: write the unit
+- name: Write the etcd unit
   template:
     src: etcd.service.j2
     dest: /etc/systemd/system/etcd.service
     mode: '0644'
   register: etcd_unit
 
-- name: run the unit
+- name: Run the etcd unit
   systemd:
     name: etcd
     state: "{{ 'restarted' if etcd_unit is changed or etcd_force_restart else 'started' }}"

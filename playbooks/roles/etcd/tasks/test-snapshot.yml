@@ -1,11 +1,12 @@
-# Does a member start with the snapshot that was just taken, and has it all that is in it? In a network of its own, and gone afterwards.
-- name: start a member from the snapshot
+# Checks that a temporary member starts from the new snapshot and reaches its revision. The member has its own network
+# namespace, and is removed afterwards.
+- name: Start a temporary etcd member from the snapshot
   guard: none
   shell: |
     folder=$(mktemp -d {{ etcd_backup_dir }}/try.XXXXXX) || exit
     trap 'end >/dev/null 2>&1; rm -rf "$folder"' EXIT
     {% if etcd_variant in ['adopted', 'foreign'] or not runtime_has_docker %}
-    # Not every host has Docker. By another name nobody takes it for the member.
+    # Not every host has Docker. The copy has another name, so that it is not mistaken for the real member.
     begin() {
       {{ lookup('template', role_path ~ '/../component/templates/own-pids.sh.j2') }}
       cp "/proc/$(own etcd | head -n 1)/exe" "$folder/etcd-try"
@@ -35,7 +36,9 @@
   register: etcd_test_status
   changed_when: false
 
-- name: refuse a snapshot that does not give back what it has
+- name: Check that the temporary member has the snapshot's revision
   assert:
     that: (etcd_test_status.stdout | from_json)[0].Status.header.revision >= (etcd_status.stdout | from_json).revision
-    fail_msg: "a member that began with {{ etcd_snapshot_file }} is at revision {{ (etcd_test_status.stdout | from_json)[0].Status.header.revision }} only"
+    fail_msg: >-
+      A member restored from {{ etcd_snapshot_file }} reached only revision {{ (etcd_test_status.stdout |
+      from_json)[0].Status.header.revision }}. Do not use this snapshot; run the backup again.

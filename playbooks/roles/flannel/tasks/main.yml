@@ -1,20 +1,20 @@
-- name: have a network of pods, where nobody else has one
+- name: Install the flannel pod network
   when: "'network' in kube_layers"
   block:
-    - name: make the folders of flannel
+    - name: Create the directories of flannel
       file:
         path: "{{ item }}"
         state: directory
         mode: '0755'
       loop: [/etc/kube-flannel, /run/flannel]
 
-    - name: write the network
+    - name: Write flannel's network configuration
       copy:
         dest: /etc/kube-flannel/net-conf.json
         content: "{{ {'Network': kube_pod_cidr, 'Backend': {'Type': 'vxlan', 'Port': flannel_port}} | to_json }}\n"
         mode: '0644'
 
-    - name: let flannel read nodes
+    - name: Apply flannel's RBAC rules
       k8s:
         template: rbac.yaml.j2
         force_conflicts: true
@@ -27,10 +27,10 @@
         tasks_from: interface
       when: node_interface == '' and not kube_upstream
 
-    - name: routes outlive it
+    - name: Run flannel without a guard, as its routes survive a restart
       guard: none
       block:
-        - name: run flannel
+        - name: Run flannel
           include_role:
             name: component
           vars:
@@ -48,25 +48,25 @@
               - --iface={{ component_address if component_pattern == 'self-hosted' or kube_upstream else node_interface }}
             component_config: "{{ kube_pod_cidr }} {{ flannel_port }}"
 
-        # The controller manager gives a node its part of the network some seconds after the node registered.
-        - name: wait for the node's part of the network
+        # The controller manager assigns the pod subnet a few seconds after the node has registered.
+        - name: Wait for the node's pod subnet
           wait_for:
             path: /run/flannel/subnet.env
             timeout: 120
-            msg: flannel on {{ inventory_hostname }} got no pod subnet. kplay status shows where its log is
+            msg: flannel on {{ inventory_hostname }} got no pod subnet. `kplay status` shows where its log is.
 
-        - name: know it
+        - name: Read the node's pod subnet
           slurp:
             src: /run/flannel/subnet.env
           register: flannel_env
 
-        - name: tell the runtime
+        - name: Write the CNI configuration
           template:
             src: conflist.j2
             dest: /etc/cni/net.d/10-flannel.conflist
             mode: '0644'
 
-- name: see that what did not work does now
+- name: Wait until the restarted node components are healthy
   include_role:
     name: component
     tasks_from: wait-healthy

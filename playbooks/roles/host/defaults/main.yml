@@ -1,11 +1,11 @@
-# `off` disables swap, now and at boot. `keep` leaves it alone.
+# `off` disables swap, now and at boot. `keep` leaves it unchanged.
 host_swap: "{{ 'off' if kube_upstream and (node_kubelet_config | default({})).failSwapOn | default(true) | bool else 'keep' }}"
-# `open` opens the cluster's ports where ufw or firewalld is active. `keep` leaves the rules alone.
+# `open` opens the cluster's ports if ufw or firewalld is active. `keep` leaves the rules unchanged.
 host_firewall: "{{ 'open' if kube_upstream else 'keep' }}"
-# `permissive` stops SELinux from enforcing, now and at boot. `keep` leaves it alone.
+# `permissive` stops SELinux from enforcing, now and at boot. `keep` leaves it unchanged.
 host_selinux: keep
 
-# The package of a program, where it is not the one in vars/main.yml: {dockerd: docker-ce, docker: docker-ce-cli}.
+# Overrides of the package names in vars/main.yml, by program: {dockerd: docker-ce, docker: docker-ce-cli}.
 runtime_packages: {}
 # URL of a repository that has the packages; undefined: the host's own sources. It is signed with runtime_repository_key (a file on the host, or the
 # key as text), or runtime_repository_trusted accepts it unsigned. Suites and components are for apt only.

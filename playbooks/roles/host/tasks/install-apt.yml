@@ -14,7 +14,8 @@
   environment: "{{ host_package_environment }}"
   changed_when: false
 
-# Since Debian 13 docker.io only recommends the client. The package lists know that for derivatives too, whatever their version numbers are.
+# Since Debian 13, docker.io only recommends the client. The package lists show that for derivatives too, regardless of
+# their version numbers.
 - name: Check whether the Docker client is a package of its own
   guard: none
   shell: LC_ALL=C apt-cache depends docker.io 2>/dev/null | sed -n 's/.* \(docker-cli\)$/\1/p' | sort -u
@@ -22,7 +23,8 @@
   changed_when: false
   when: "'docker' in host_missing and host_package_of.docker == 'docker.io'"
 
-# A package that would remove another, as Debian's Docker would remove Docker's own, is refused. A held one may be installed where no Docker runs.
+# A package that would remove another, as Debian's Docker would remove Docker's own, is refused. A held package may be
+# installed if the host has no Docker.
 - name: Install packages with apt
   apt:
     name: "{{ host_packages + host_docker_client.stdout_lines | default([]) }}"

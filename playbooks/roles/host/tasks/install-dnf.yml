@@ -31,7 +31,8 @@
           {% endif %}
         mode: '0644'
 
-# Without --allowerasing dnf refuses a package that would remove another. A held one may be installed where no Docker runs. New packages restart nothing.
+# Without --allowerasing, dnf refuses a package that would remove another. A held package may be installed if the host has no Docker. New
+# packages restart nothing.
 - name: Install packages with dnf
   command:
     argv: "{{ ['dnf', '-y', '--setopt=install_weak_deps=False'] + host_unhold + ['install'] + host_packages }}"

@@ -1,4 +1,4 @@
-# host_missing: the programs to install.
+# Installs the packages of the programs in host_missing.
 - name: Check that the host has apt or dnf
   assert:
     that: host_package_manager != 'none'

@@ -1,4 +1,4 @@
-# host_upgradable.stdout_lines: the packages that have a newer version, held ones among them.
+# Sets host_upgradable.stdout_lines to the packages that have a newer version, including held ones.
 - name: Find the package manager
   import_tasks: packages.yml
   vars:

@@ -1,4 +1,4 @@
-# host_unloaded: the modules whose feature the kernel lacks.
+# Loads host_unloaded: the modules whose feature the kernel lacks.
 - name: Install modprobe
   include_tasks: packages.yml
   vars:

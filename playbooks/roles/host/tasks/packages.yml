@@ -1,4 +1,4 @@
-# Installs the packages of those host_programs that the host lacks. A program that it has, from whatever source, is left alone.
+# Installs the packages of the programs in host_programs that the host lacks. Installed programs are kept, whatever their source.
 - name: Find the missing programs
   guard: none
   shell: |

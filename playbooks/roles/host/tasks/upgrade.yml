@@ -1,4 +1,4 @@
-# Upgrades host_upgrades, held or not, after upgradable.yml. The caller has the permits for whatever restarts.
+# Upgrades the packages in host_upgrades, held or not. Run list-upgrades.yml first. The caller holds the permits for whatever restarts.
 - name: Upgrade packages with apt
   apt:
     name: "{{ host_upgrades }}"

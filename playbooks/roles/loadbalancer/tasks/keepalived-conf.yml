@@ -4,7 +4,7 @@
     tasks_from: interface
   when: node_interface == ''
 
-- name: write what {{ loadbalancer_keepalived_name }} reads
+- name: Write the configuration of {{ loadbalancer_keepalived_name }}
   guard: none
   template:
     src: keepalived.conf.j2

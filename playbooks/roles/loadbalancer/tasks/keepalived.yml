@@ -1,4 +1,4 @@
-# keepalived holds loadbalancer_address on one of loadbalancer_hosts. Balancers of other things (role traffic) have one of their own.
+# keepalived assigns the VIP loadbalancer_address to one of loadbalancer_hosts. Other load balancers (role traffic) run their own instance.
 - name: Configure {{ loadbalancer_keepalived_name }}
   import_tasks: keepalived-conf.yml
 
@@ -10,13 +10,13 @@
     host_programs: [keepalived, curl]
   when: not loadbalancer_keepalived_image
 
-- name: run {{ loadbalancer_keepalived_name }}
+- name: Run {{ loadbalancer_keepalived_name }}
   include_role:
     name: component
   vars:
     component_name: "{{ loadbalancer_keepalived_name }}"
     component_before_api: true
-    # One that starts lets go of the address.
+    # A starting keepalived releases the VIP.
     component_force_restart: "{{ loadbalancer_keepalived_name in component_unhealthy or loadbalancer_has_duplicate_vip }}"
     component_image: "{{ loadbalancer_keepalived_image }}"
     component_capabilities: [NET_ADMIN, NET_RAW, NET_BROADCAST]

@@ -1,4 +1,5 @@
-# With unicast VRRP a new control plane node hears only the peers that know it, and would take the VIP as well. A reload leaves the VIP where it is.
+# With unicast VRRP, a new control plane node receives advertisements only from peers that list it, and would otherwise claim the VIP too.
+# A reload does not move the VIP.
 - name: Add the new VRRP peers to keepalived
   when: "'keepalived' not in kube_unmanaged_components and loadbalancer_unicast | bool"
   guard: none

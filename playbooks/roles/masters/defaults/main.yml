@@ -1,7 +1,7 @@
 masters_etcd_servers: "{% for host in kube_etcds %}{{ kube_etcd_scheme }}://{{ hostvars[host].node_address | default(hostvars[host].ansible_host) | default(host) }}:2379{% if not loop.last %},{% endif %}{% endfor %}"
-# What an API server that is to end has for the requests it is at. Watches never end by themselves: they are cut, and go on elsewhere.
+# Seconds that a stopping API server has to finish its requests. Watches never finish: they are closed, and clients resume them elsewhere.
 masters_stop_seconds: 5
-# Whether a cluster that is to run itself begins here.
+# Whether this host bootstraps a self-hosted control plane.
 masters_is_bootstrap_host: "{{ cluster_running | length == 0 and inventory_hostname == groups['masters'][0] }}"
-# A checkpoint and the pod that takes over from it run side by side for a moment.
+# A checkpoint and the pod that replaces it briefly run side by side.
 masters_port_sharing_flags: "{{ ['--permit-port-sharing'] if kube_pattern == 'self-hosted' else [] }}"

@@ -1,14 +1,14 @@
-# The host's own file says it, and no variable: an API server that was started without it could read no Secret.
-- name: see whether Secrets are encrypted
+# The file on the host decides, not a variable: an API server that is started without it cannot read any Secret.
+- name: Check whether Secrets are encrypted at rest
   stat:
     path: "{{ kube_pki }}/secrets-key.json"
   register: masters_encryption
   when: kube_pattern != 'adopted'
 
-- name: one API server at a time
+- name: Reconcile the API server under its guard
   guard: apiserver
   block:
-    - name: run the API server
+    - name: Run the API server
       include_role:
         name: component
       vars:
@@ -19,6 +19,6 @@
         component_command: "{{ lookup('template', 'apiserver.j2').split() + masters_port_sharing_flags }}"
         component_config: "{{ masters_encryption.stat.checksum | default('') }}"
 
-- name: know whether it was started
+- name: Record whether the API server was restarted
   set_fact:
     masters_run: "{{ component_run }}"

@@ -1,5 +1,5 @@
-# May API servers of kube_version run beside the kubelets and the etcd that there are?
-- name: know what the kubelets run
+# Checks that API servers at kube_version are compatible with the running kubelets and etcd.
+- name: Get the versions of the kubelets
   k8s_info:
     kind: Node
   register: masters_nodes
@@ -7,7 +7,7 @@
   run_once: true
   check_mode: false
 
-- name: refuse a version that is too new for a kubelet
+- name: Check the version skew between the API servers and the kubelets
   include_role:
     name: versions
     tasks_from: beside
@@ -19,11 +19,11 @@
     versions_subject: >-
       the API servers cannot go to {{ kube_version }} while kubelets run {{ versions_wanted | sort | join(', ') }}
 
-# In a check etcd, whose turn came before, is still what it was.
-- name: look at etcd
+# In check mode etcd has not been upgraded.
+- name: Check the API servers against the running etcd
   when: not ansible_check_mode and not masters_etcd_is_upgraded_first | default(false)
   block:
-    - name: ask etcd what it runs
+    - name: Get the versions of the etcd members
       uri:
         url: "{{ item }}/version"
         use_proxy: false
@@ -37,7 +37,7 @@
       register: masters_etcd
       failed_when: false
 
-    - name: refuse a version that is too new for etcd
+    - name: Check that kube_version is compatible with the running etcd
       include_role:
         name: versions
         tasks_from: beside

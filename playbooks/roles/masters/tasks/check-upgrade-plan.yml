@@ -1,4 +1,4 @@
-# Whether the API servers can go to kube_version once etcd runs etcd_version. Changes nothing.
+# Checks that the API servers can change to kube_version once etcd runs etcd_version. Changes nothing.
 - name: Check the version skew of the API servers and kubelets
   import_tasks: skew.yml
   vars:

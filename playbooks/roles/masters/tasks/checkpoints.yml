@@ -1,5 +1,5 @@
-# What a cluster that runs itself needs where nobody can tell its kubelets what to run: at its beginning, and after all of it was down.
-- name: write what looks after the checkpoints
+# Checkpoints start a self-hosted control plane while there is no API: at bootstrap, and after a full outage.
+- name: Write the checkpoint service
   template:
     src: "{{ item.src }}"
     dest: "{{ item.dest }}"
@@ -9,7 +9,7 @@
     - { src: checkpoints.service.j2, dest: /etc/systemd/system/kube-checkpoints.service }
   register: masters_checkpointer
 
-- name: run it
+- name: Run the checkpoint service
   systemd:
     name: kube-checkpoints
     state: "{{ 'restarted' if masters_checkpointer is changed else 'started' }}"
@@ -17,16 +17,17 @@
     daemon_reload: "{{ masters_checkpointer is changed }}"
   guard: none
 
-# On the first master it runs at once where there is no API. Elsewhere, and after a run that was cut off, the unit above finds what is missing.
-- name: have a temporary API server
+# If there is no API, the first control plane node starts its checkpoints at once. On other nodes, and after an interrupted run, the
+# checkpoint service starts what is missing.
+- name: Prepare a temporary API server
   include_tasks: apiserver.yml
   vars: { component_pattern: temporary }
 
-- name: have a temporary controller manager and scheduler
+- name: Prepare a temporary controller manager and scheduler
   include_tasks: controllers.yml
   vars: { component_pattern: temporary }
 
-- name: wait until it answers
+- name: Wait until the temporary API server is ready
   uri:
     url: "{{ kube_server }}/readyz"
     use_proxy: false

@@ -1,7 +1,7 @@
-- name: those that take over from one another
+- name: Run the leader-elected controllers without a guard
   guard: none
   block:
-    - name: know the volumes of storage
+    - name: Check the host's support for block volumes
       include_role:
         name: cluster
         tasks_from: modprobe
@@ -11,7 +11,7 @@
       include_tasks: kubectl.yml
       when: kube_upstream
 
-    - name: run the controller manager
+    - name: Run the controller manager
       include_role:
         name: component
       vars:
@@ -20,7 +20,7 @@
         component_reads: "{{ [kube_dir] + kube_storage_reads }}"
         component_command: "{{ lookup('template', 'controller-manager.j2').split() + masters_port_sharing_flags }}"
 
-    - name: run the scheduler
+    - name: Run the scheduler
       include_role:
         name: component
       vars:

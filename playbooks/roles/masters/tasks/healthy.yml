@@ -1,4 +1,4 @@
-- name: the API server takes requests
+- name: Wait until the API server is ready, directly and through the API endpoint
   uri:
     url: "{{ item }}/readyz?verbose"
     use_proxy: false
@@ -11,7 +11,7 @@
   delay: 1
   loop: ["https://{{ node_address }}:{{ kube_api_port }}", "{{ kube_server }}"]
 
-- name: the controller manager and the scheduler are well
+- name: Wait until the controller manager and the scheduler are healthy
   uri:
     url: https://127.0.0.1:{{ item }}/healthz
     use_proxy: false

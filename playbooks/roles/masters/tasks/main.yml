@@ -1,21 +1,22 @@
-- name: refuse a version that the API servers cannot go to
+- name: Check that the API servers can run kube_version
   import_tasks: skew.yml
 
-- name: have a control plane without an API
+- name: Set up the checkpoints of a self-hosted control plane
   import_tasks: checkpoints.yml
   when: kube_pattern == 'self-hosted'
 
-- name: run the API server
+- name: Reconcile the API server
   import_tasks: apiserver.yml
 
-- name: wait until the API is there
+- name: Wait until the API is available
   import_tasks: ready.yml
 
-# A controller manager that finds no API ends, and is started again and again.
-- name: run those that take over from one another
+# A controller manager that cannot reach the API exits and goes into a crash loop.
+- name: Reconcile the controller manager and the scheduler
   import_tasks: controllers.yml
 
-# Also when nothing was repaired: the controllers exit when they lose their leases, as they do while the only etcd member or API server restarts.
+# Also when nothing was repaired: the controllers exit when they lose their leases, as they do while the only etcd member or API server
+# restarts.
 - name: Wait until the control plane is healthy
   include_role:
     name: component
@@ -24,5 +25,5 @@
     component_probes: "{{ kube_master_probes }}"
   when: not ansible_check_mode
 
-- name: allow what kplay asks for
+- name: Apply the RBAC rules that kplay needs
   import_tasks: rbac.yml

@@ -1,32 +1,32 @@
-# Can the masters be taken to kube_version? Asks, pulls, and brings back what a run was cut off at.
-- name: bring back an API server that a run was cut off at
+# Checks that the control plane can change to kube_version, and pulls its images. Also recovers an API server after an interrupted run.
+- name: Recover the API server after an interrupted run
   include_role:
     name: component
     tasks_from: recover-container
   vars:
     component_name: kube-apiserver
 
-- name: wait until it is ready
+- name: Wait until the recovered API server is ready
   include_tasks: ready.yml
   vars:
     masters_run: "{{ component_recovered }}"
   when: component_recovered is changed
 
-- name: refuse a version that the API servers cannot go to
+- name: Check that the API servers can run kube_version
   import_tasks: skew.yml
 
-- name: refuse while an API server is down
+- name: Check that every API server responds
   assert:
     that: masters_down | length == 0
     fail_msg: >-
-      the API server on {{ masters_down | join(', ') }} does not answer: bring it back first (kplay status shows how), then run again. Nothing was
-      changed
+      The API server on {{ masters_down | join(', ') }} does not respond. Recover it first (`kplay status` shows how),
+      then run again. Nothing was changed.
   vars:
     masters_down: "{{ groups['masters'] | difference(cluster_running.keys() | list) }}"
   run_once: true
 
-# Once a run: when it is the controllers' turn, the API servers have been upgraded.
-- name: know what to go back to
+# Only once per run: by the time the controllers are upgraded, the API servers already run the new version.
+- name: Record the control plane version to roll back to
   set_fact:
     masters_version_before: "{{ cluster_running[inventory_hostname] }}"
   when: masters_version_before is not defined
@@ -37,8 +37,8 @@
     tasks_from: lock
   when: kube_upstream
 
-# One at a time: unpacking an image takes the disk and the processors that the member of etcd needs, and a quorum must not be slow at once.
-- name: pull the image everywhere, so that the gap is a restart and not a pull
+# One host at a time: unpacking an image competes with etcd for disk and CPU, and must not slow down a quorum.
+- name: Pull the new control plane images before any component restarts
   include_role:
     name: component
     tasks_from: pull

@@ -1,4 +1,4 @@
-- name: let API servers speak to kubelets
+- name: Apply the RBAC rules of the API server's kubelet client
   k8s:
     template: rbac.yaml.j2
     force_conflicts: true

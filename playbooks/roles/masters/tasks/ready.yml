@@ -1,5 +1,5 @@
-# The guard has waited for one that replaced another. The first ones start together.
-- name: wait until it is ready
+# After a restart the guard has already waited for the API server. At bootstrap all of them start together, without that wait.
+- name: Wait until the API server is ready
   uri:
     url: https://{{ node_address }}:{{ kube_api_port }}/readyz
     use_proxy: false
@@ -12,8 +12,8 @@
   delay: 1
   when: masters_run is changed
 
-# keepalived takes the address once haproxy has seen an API server answer twice.
-- name: wait until the address answers
+# keepalived claims the VIP once HAProxy has seen two successful health checks of an API server.
+- name: Wait until the API endpoint is ready
   uri:
     url: "{{ kube_server }}/readyz"
     use_proxy: false

@@ -1,10 +1,10 @@
-# May the API servers go to kube_version?
-- name: know what the API servers run
+# Checks that the API servers can change to kube_version.
+- name: Get the versions of the API servers
   include_role:
     name: cluster
     tasks_from: api-versions
 
-- name: refuse a version that the API servers cannot go to
+- name: Check kube_version against the upgrade policy
   include_role:
     name: versions
     tasks_from: step
@@ -14,6 +14,6 @@
     versions_running: "{{ cluster_running.values() | list }}"
     versions_subject: "the API servers run {{ cluster_running.values() | unique | sort | join(', ') or 'nowhere yet' }} and cannot go to {{ kube_version }}"
 
-- name: refuse to leave behind what must follow them
+- name: Check that the kubelets and etcd are compatible with kube_version
   include_tasks: check-compatibility.yml
   when: cluster_running.values() | difference([kube_version]) | length > 0

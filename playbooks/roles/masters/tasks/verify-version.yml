@@ -1,4 +1,4 @@
-- name: ask the API server what it runs
+- name: Get the API server's version
   uri:
     url: https://{{ node_address }}:{{ kube_api_port }}/version
     use_proxy: false
@@ -8,7 +8,9 @@
     return_content: true
   register: masters_version
 
-- name: it runs what was asked for
+- name: Check that the API server runs the target version
   assert:
     that: masters_version.json.gitVersion == 'v' ~ kube_version
-    fail_msg: "{{ kube_images['kube-apiserver'] }} is Kubernetes {{ masters_version.json.gitVersion }}, and not v{{ kube_version }}"
+    fail_msg: >-
+      {{ kube_images['kube-apiserver'] }} contains Kubernetes {{ masters_version.json.gitVersion }}, not v{{
+      kube_version }}. Correct the image or kube_version.

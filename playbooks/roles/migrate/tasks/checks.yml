@@ -1,8 +1,10 @@
 # Changes nothing on the hosts.
-- name: Check that the inventory asks for the new defaults
+- name: Check that the inventory selects kube_defaults 2
   assert:
     that: kube_upstream and kube_pattern != 'adopted' and groups['masters'] | default([]) | length > 0
-    fail_msg: migrate.yaml is for a Kubernetes cluster that kplay has set up, with kube_defaults=2 in [all:vars] of its inventory. Nothing was changed
+    fail_msg: >-
+      migrate.yaml needs a Kubernetes cluster that kplay has installed, and kube_defaults=2 in [all:vars] of its
+      inventory. Nothing was changed.
     quiet: true
   run_once: true
 
@@ -10,8 +12,8 @@
   assert:
     that: migrate_own_images == []
     fail_msg: >-
-      remove {{ migrate_own_images | join(', ') }} from the inventory: the cluster is to run upstream's images. To pull them from your own registry, set
-      artifact_mirror. Nothing was changed
+      Remove {{ migrate_own_images | join(', ') }} from the inventory: the migrated cluster runs upstream images. To pull them from your
+      own registry, set artifact_mirror. Nothing was changed.
     quiet: true
 
 - name: Check that the cluster runs the inventory's version
@@ -19,7 +21,7 @@
     name: cluster
     tasks_from: check-join-version
 
-- name: Check whether etcd speaks plain HTTP
+- name: Check whether etcd serves plain HTTP
   uri:
     url: http://127.0.0.1:2379/version
     use_proxy: false
@@ -28,12 +30,13 @@
   check_mode: false
   when: "'etcds' in group_names"
 
-- name: Check that etcd keeps its transport
+- name: Check that the migration does not change etcd's TLS setting
   assert:
     that: migrate_plain_etcd.status != 200 or kube_etcd_scheme == 'http'
     fail_msg: >-
-      etcd on {{ inventory_hostname }} has no TLS, which is on by default with kube_defaults 2 and cannot be turned on member by member. Set etcd_tls=false in
-      [all:vars] for the migration; docs/guides/migrate-to-upstream-images.md shows how to turn it on afterwards. Nothing was changed
+      etcd on {{ inventory_hostname }} has no TLS, which is on by default with kube_defaults 2 and cannot be turned on
+      member by member. Set etcd_tls=false in [all:vars] for the migration; docs/guides/migrate-to-upstream-images.md
+      shows how to turn it on afterwards. Nothing was changed.
     quiet: true
   when: "'etcds' in group_names"
 
@@ -56,7 +59,7 @@
   vars:
     migrate_is_due: "{{ ansible_play_hosts | map('extract', hostvars, ['preflight_facts', 'defaults']) | map('int') | min < 2 }}"
   block:
-    # The inventory tells only how it will run.
+    # The inventory describes only how etcd runs after the migration.
     - name: Check whether etcd runs in Docker
       guard: none
       shell: docker exec etcd etcd --version
@@ -65,7 +68,7 @@
       failed_when: false
       check_mode: false
 
-    - name: Save the snapshot
+    - name: Take the etcd snapshot
       include_role:
         name: etcd
         tasks_from: snapshot

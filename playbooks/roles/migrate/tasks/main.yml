@@ -1,4 +1,4 @@
-# The mark is written last, so an interrupted migration of a host starts over.
+# The marker file is written last, so an interrupted migration of a host starts over.
 - name: Check whether the host is migrated already
   stat:
     path: "{{ kube_defaults_file }}"

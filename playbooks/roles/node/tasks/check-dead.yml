@@ -1,12 +1,13 @@
-# Is the Node node_lost dead? Its kubelet says every ten seconds that it lives, and the Node shows only after most of a minute that it does not any more.
-- name: see what the Node says
+# Checks that the Node node_lost is dead. A Node stays Ready for most of a minute after its kubelet dies, so the kubelet's Lease, which is
+# renewed every ten seconds, is watched too.
+- name: Get the status of the lost Node
   k8s_info:
     kind: Node
     name: "{{ node_lost }}"
   delegate_to: "{{ cluster_master }}"
   register: node_found
 
-- name: see when its kubelet was heard of
+- name: Get the lost node's Lease
   k8s_info:
     api_version: coordination.k8s.io/v1
     kind: Lease
@@ -16,7 +17,7 @@
   register: node_lease_before
   when: node_seems_ready
 
-- name: listen for it
+- name: Watch for a renewal of the lost node's Lease
   k8s_info:
     api_version: coordination.k8s.io/v1
     kind: Lease
@@ -30,7 +31,7 @@
   ignore_errors: true
   when: node_seems_ready
 
-- name: refuse one that lives
+- name: Check that the lost node's kubelet sends no heartbeat
   assert:
     that: not node_seems_ready or node_lease_after.resources == node_lease_before.resources
-    fail_msg: "{{ node_lost }} works: scale-in.yaml takes out a host that does. Nothing was changed"
+    fail_msg: "{{ node_lost }} is still running. To remove a working host, use scale-in.yaml. Nothing was changed."

@@ -1,20 +1,20 @@
-# The kubelet and kube-proxy of kube_release, as the templates say. A kubelet that runs comes last: one that was just started would look for the
-# volumes of a pod that is given up meanwhile, for two minutes.
-- name: run the kubelet
+# Runs the kubelet and kube-proxy at kube_release. A running kubelet is restarted last: right after a start it would spend two minutes
+# looking for the volumes of a pod that is being removed.
+- name: Start the kubelet on a new node
   include_tasks: kubelet.yml
   when: node_running_version | default('') == ''
 
-- name: connections outlive it
+- name: Run kube-proxy without a guard, as connections survive a restart
   guard: none
   when: "'proxy' in kube_layers"
   block:
-    - name: write what kube-proxy reads
+    - name: Write the configuration of kube-proxy
       template:
         src: kube-proxy.yaml.j2
         dest: "{{ kube_dir }}/kube-proxy.yaml"
         mode: '0644'
 
-    - name: run kube-proxy
+    - name: Run kube-proxy
       include_role:
         name: component
       vars:
@@ -26,6 +26,6 @@
         component_command: ["{{ kube_programs['kube-proxy'] }}", "--config={{ kube_dir }}/kube-proxy.yaml"]
         component_config: "{{ lookup('template', 'kube-proxy.yaml.j2', template_vars={'node_name': component_node}) }}"
 
-- name: run the kubelet as it is wanted now
+- name: Reconcile the kubelet on a registered node
   include_tasks: kubelet.yml
   when: node_running_version | default('') != ''

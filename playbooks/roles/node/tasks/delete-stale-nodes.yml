@@ -1,10 +1,10 @@
-# Nodes that the inventory does not know, and that are not ready.
-- name: ask the API who is a Node
+# Deletes the Nodes that are not in the inventory and not Ready.
+- name: List the Nodes
   k8s_info:
     kind: Node
   register: node_all
 
-- name: delete who is gone
+- name: Delete the Nodes that are neither in the inventory nor Ready
   k8s:
     state: absent
     kind: Node

@@ -1,4 +1,4 @@
-- name: the node is ready
+- name: Wait until the Node is Ready
   k8s_info:
     kind: Node
     name: "{{ node_name }}"
@@ -9,7 +9,7 @@
   register: node_ready
   delegate_to: "{{ cluster_master }}"
 
-- name: the pods of DaemonSets are ready on it
+- name: Wait until the node's DaemonSet pods are ready
   k8s_info:
     kind: Pod
     field_selectors: ["spec.nodeName={{ node_name }}", status.phase!=Succeeded, status.phase!=Failed]
@@ -27,10 +27,10 @@
       {%- endfor -%}
       {{ unready }}
 
-# A pod for this node alone, whether it is cordoned or not: does the new kubelet start one?
-- name: a canary
+# The canary is bound to this node, even if it is cordoned, to test that the kubelet can start a pod.
+- name: Test the node with a canary pod
   block:
-    - name: a canary lives there
+    - name: Start a canary pod on the node
       k8s:
         template: canary.yaml.j2
         wait: true
@@ -40,8 +40,8 @@
       register: node_canary
       changed_when: false
 
-    # Pods of a node that the network of pods does not reach start all the same.
-    - name: another node reaches it
+    # Pods also start on a node that the pod network does not reach.
+    - name: Reach the canary pod from another node
       uri:
         url: http://{{ node_canary.result.status.podIP }}:8080/
         use_proxy: false
@@ -54,7 +54,7 @@
       vars:
         node_others: "{{ ([cluster_master] + groups['masters'] + groups['nodes'] | default([])) | difference(nodes_down | default([]) + [inventory_hostname]) }}"
   always:
-    - name: let the canary go
+    - name: Delete the canary pod
       k8s:
         kind: Pod
         name: kplay-canary-{{ node_name }}

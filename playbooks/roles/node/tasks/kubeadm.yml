@@ -1,5 +1,5 @@
-# What kubeadm keeps of the version in the cluster itself: kube-proxy, which is a DaemonSet there, and a note of which version hosts join with.
-- name: find them
+# kubeadm stores the version in the cluster in two places: the kube-proxy DaemonSet, and the configuration that joining hosts read.
+- name: Get the kube-proxy DaemonSet and kubeadm's configuration
   k8s_info:
     api_version: "{{ item.api }}"
     kind: "{{ item.kind }}"
@@ -13,7 +13,7 @@
   run_once: true
   check_mode: false
 
-- name: have kube-proxy follow
+- name: Update the image of the kube-proxy DaemonSet
   k8s:
     definition:
       apiVersion: apps/v1
@@ -28,7 +28,7 @@
     node_proxy_image: "{{ (node_kubeadm.results[0].resources | map(attribute='spec.template.spec.containers.0.image') | first) | default('') }}"
     node_proxy_wanted: "{{ node_proxy_image | regex_replace(':v[0-9.]+(@.*)?$', ':v' ~ kube_version) }}"
 
-- name: have hosts join with the version
+- name: Update the version in kubeadm's configuration
   k8s:
     definition:
       apiVersion: v1

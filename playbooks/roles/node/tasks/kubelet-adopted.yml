@@ -1,31 +1,31 @@
-# The kubelet of a host that somebody else has set up: another version of its package, or of the binary where no package has it. How it is started, and what
-# it reads, stays as it is.
-- name: run another version
+# Upgrades the kubelet of an adopted host: its package, or its binary if no package owns it. Its unit and configuration are not changed.
+- name: Install the target version of the kubelet
   when: node_running_version | default('') not in ['', kube_version]
   block:
-    - name: see where it comes from
+    - name: Find the kubelet's binary and packages
       guard: none
       shell: |
         path=$(readlink -f "$(command -v kubelet)") || exit
         echo "$path"
-        ! rpm -qf "$path" >/dev/null 2>&1 || { echo "$path is of an RPM, which kplay does not upgrade: do that by hand, and run this again" >&2; exit 1; }
+        ! rpm -qf "$path" >/dev/null 2>&1 || { echo "$path belongs to an RPM, which kplay does not upgrade. Upgrade it manually, then run again." >&2; exit 1; }
         # Not every host has all of them.
         ! dpkg-query -S "$path" >/dev/null 2>&1 || dpkg-query -W -f '${db:Status-Abbrev} ${Package}\n' kubelet kubeadm kubectl 2>/dev/null || :
       register: node_source
       changed_when: false
       check_mode: false
 
-    - name: upgrade its package
+    - name: Upgrade the kubelet from its package repository
       when: node_packages | length > 0
       block:
-        # There is one for each minor version: https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/change-package-repository/
-        - name: find the repository of Kubernetes' packages
+        # Each minor version has its own repository:
+        # https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/change-package-repository/
+        - name: Find the Kubernetes package repository
           find:
             paths: /etc/apt/sources.list.d
             contains: '.*core:/stable:/v'
           register: node_repositories
 
-        - name: take the one of the version
+        - name: Switch the package repository to the target minor version
           replace:
             path: "{{ item.path }}"
             regexp: (?<=core:/stable:/v)[0-9]+\.[0-9]+
@@ -34,8 +34,9 @@
           loop_control:
             label: "{{ item.path }}"
 
-        # An upgrade takes packages off hold. One command does both, so that a run that is cut off leaves none of them loose.
-        - name: upgrade it, and hold what was held
+        # An upgrade releases the hold on a package. One command upgrades and holds again, so that an interrupted run
+        # leaves no package unheld.
+        - name: Upgrade the Kubernetes packages and restore their hold
           shell: |
             export DEBIAN_FRONTEND=noninteractive
             apt-get update || exit
@@ -45,7 +46,7 @@
             {{ ['apt-mark hold', node_packages_held | join(' ')] | join(' ') if node_packages_held else ':' }}
             exit $status
 
-    - name: replace its binary
+    - name: Replace the kubelet binary
       get_url:
         url: "{{ node_kubelet_url }}"
         checksum: "{{ node_kubelet_checksum }}"
@@ -53,7 +54,7 @@
         mode: '0755'
       when: node_packages | length == 0
 
-- name: run it
+- name: Run the adopted kubelet unit
   systemd:
     name: kubelet
     state: "{{ 'restarted' if node_running_version | default('') not in ['', kube_version] or 'kubelet' in component_unhealthy else 'started' }}"

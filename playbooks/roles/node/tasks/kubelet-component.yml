@@ -1,10 +1,10 @@
-- name: know the volumes of storage
+- name: Check the host's support for block volumes
   include_role:
     name: cluster
     tasks_from: modprobe
   when: kube_storage
 
-- name: run the kubelet
+- name: Run the kubelet
   include_role:
     name: component
   vars:
@@ -15,7 +15,7 @@
     component_env: "{{ kube_client_env }}"
     component_reads: "{{ ['/etc/machine-id', '/etc/os-release', '/etc/cni', kube_dir] + kube_storage_reads | difference(component_writes) }}"
     component_writes: [/sys, /dev, /run, /var/lib/containerd, /var/log/pods, /var/log/containers]
-    # A subPath is bound by the kubelet itself. It has the folder above CephFS, to see each new mount.
+    # The kubelet bind-mounts subPaths itself. It gets the parent directory of CephFS, so that it sees each new mount.
     component_shares: "{{ ['/var/lib/kubelet'] + ([kube_cephfs | dirname] if kube_storage else []) }}"
     component_command:
       - "{{ '/opt/kplay/kubelet-' ~ kube_release if kube_upstream else '/usr/local/bin' }}/kubelet"

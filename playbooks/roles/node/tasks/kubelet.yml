@@ -1,7 +1,7 @@
-- name: have what the kubelet reads
+- name: Configure the kubelet
   when: kube_pattern != 'adopted'
   block:
-    - name: make the folders of the kubelet
+    - name: Create the directories of the kubelet
       file:
         path: "{{ item }}"
         state: directory
@@ -19,36 +19,36 @@
       include_tasks: download.yml
       when: kube_upstream
 
-    - name: write what the kubelet reads
+    - name: Write the configuration of the kubelet
       template:
         src: kubelet.yaml.j2
         dest: "{{ kube_dir }}/kubelet.yaml"
         mode: '0644'
 
-# A new node may get pods before it has CephFS.
-- name: have a place for CephFS
+# A new node may get pods before CephFS is mounted.
+- name: Create the CephFS mount point
   include_role:
     name: storage
     tasks_from: mountpoint
   when: kube_storage
 
-# It does not start with a state that it cannot read, and makes a new one where there is none.
-- name: give up what it knew, where a power cut has left that empty
+# The kubelet does not start with an unreadable state file, but recreates a missing one.
+- name: Delete the kubelet state files that a power failure truncated
   guard: none
   command: find /var/lib/kubelet -maxdepth 2 -type f ( -name *_state -o -name *_checkpoint ) -size 0 -delete
   changed_when: false
   when: "'kubelet' in component_unhealthy"
 
-- name: a kubelet of another version comes to a drained node
+- name: Change the kubelet's version on a drained node
   guard: node_drained
   when: node_running_version | default('') not in ['', kube_version]
   block:
-    - name: run another kubelet
+    - name: Run the target version of the kubelet
       include_tasks: "{{ node_kubelet }}.yml"
 
-- name: pods outlive one that was configured anew
+- name: Reconcile the kubelet without a guard, as pods survive a restart
   guard: none
   when: node_running_version | default('') in ['', kube_version]
   block:
-    - name: run the kubelet
+    - name: Reconcile the kubelet
       include_tasks: "{{ node_kubelet }}.yml"

@@ -1,13 +1,13 @@
-# Can the nodes be taken to kube_version? Asks, and pulls.
-- name: find the API
+# Checks that the nodes can change to kube_version, and downloads the new version.
+- name: Find an API server that is ready
   include_role:
     name: cluster
     tasks_from: api
 
-- name: refuse a version that kubelets cannot go to
+- name: Check the kubelet's version skew
   import_tasks: skew.yml
 
-- name: know what to go back to, and who is down already
+- name: Record the version to roll back to and the nodes that are already down
   set_fact:
     node_version_before: "{{ node_running_version or kube_version }}"
     nodes_down: >-
@@ -31,7 +31,7 @@
   include_tasks: download.yml
   when: kube_upstream
 
-- name: pull the image everywhere, so that the gap is a restart and not a pull
+- name: Pull the new kube-proxy image before the node is drained
   include_role:
     name: component
     tasks_from: pull

@@ -1,10 +1,10 @@
-# May kubelets go to kube_version?
-- name: know what the API servers run
+# Checks that the kubelets can change to kube_version, and sets node_running_version.
+- name: Get the versions of the API servers
   include_role:
     name: cluster
     tasks_from: api-versions
 
-- name: refuse a version that is too new or too old for an API server
+- name: Check the version skew between the kubelet and the API servers
   include_role:
     name: versions
     tasks_from: beside
@@ -14,10 +14,10 @@
     versions_other: kube-apiserver
     versions_running: "{{ cluster_running.values() | list }}"
     versions_subject: "kubelets cannot go to {{ kube_version }} while the API servers run {{ cluster_running.values() | unique | sort | join(', ') }}"
-  # In a check the masters, whose turn came before, are still what they were.
+  # In check mode the API servers have not been upgraded.
   when: cluster_running | length > 0 and not (ansible_check_mode and kube_wanted_minor | int == cluster_oldest_minor | int + 1)
 
-- name: know what the kubelets run
+- name: Get the versions of the kubelets
   k8s_info:
     kind: Node
   register: node_objects
@@ -26,6 +26,6 @@
   check_mode: false
   when: cluster_running | length > 0
 
-- name: know what this one runs
+- name: Record the version of this node's kubelet
   set_fact:
     node_running_version: "{{ node_objects.resources | default([]) | selectattr('metadata.name', 'eq', node_name) | map(attribute='status.nodeInfo.kubeletVersion') | map('regex_replace', '^v', '') | first | default('') }}"

@@ -1,4 +1,4 @@
-- name: it runs what was asked for
+- name: Wait until the kubelet reports the target version
   k8s_info:
     kind: Node
     name: "{{ node_name }}"

@@ -1,6 +1,6 @@
 node_kubelet: "{{ 'kubelet-adopted' if kube_pattern == 'adopted' else 'kubelet-component' }}"
-# Of kubelet-adopted.yml: packages that are there, and those of them that are held.
+# For kubelet-adopted.yml: the installed Kubernetes packages, and those that are held.
 node_packages: "{{ node_source.stdout_lines[1:] | map('split') | selectattr('0', 'in', ['ii', 'hi']) | map('last') | list }}"
 node_packages_held: "{{ node_source.stdout_lines[1:] | map('split') | selectattr('0', 'eq', 'hi') | map('last') | list }}"
-# Of dead.yml.
+# For check-dead.yml.
 node_seems_ready: "{{ 'True' in node_found.resources | map(attribute='status.conditions') | flatten | selectattr('type', 'eq', 'Ready') | map(attribute='status') }}"

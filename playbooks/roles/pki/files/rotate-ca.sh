@@ -1,5 +1,6 @@
 #!/bin/sh
-# rotate-ca.sh trusted|tokens|sign|forgotten|done FOLDER AUTHORITY...: one step on the controller. Prints what it did; a step that was done does nothing.
+# rotate-ca.sh trusted|tokens|sign|forgotten|done PKI_DIR CA...: runs one phase of a CA rotation on the controller.
+# Prints what it changed. Repeating a completed phase changes nothing.
 set -eu
 umask 077
 step=$1
@@ -8,7 +9,7 @@ shift 2
 trusted=sa.pub
 for name; do trusted="$trusted $name.crt"; done
 
-# take FILE...: the new ones take the place of the old ones, which are kept.
+# take FILE...: replaces each file with its version from next/, and keeps the previous one.
 take() {
   old=retired.$(date +%Y%m%d)
   mkdir -p "$old/etcd"
@@ -25,24 +26,24 @@ case $step in
     mkdir -p trusted.part/etcd
     for file in $trusted; do cat "$file" "next/$file" >"trusted.part/$file"; done
     mv trusted.part trusted
-    echo 'both are trusted'
+    echo 'The old and the new CAs are trusted'
     ;;
   tokens)
     [ -e next/sa.pub ] || exit 0
     take sa.key sa.pub
-    echo "the new key signs tokens; the old one is in $old"
+    echo "The new key signs service account tokens. The previous key is in $old"
     ;;
   sign)
     [ -d next ] || exit 0
     for name; do take "$name.key" "$name.crt"; done
     rm -r next
-    echo "the new authorities sign; the old ones are in $old"
+    echo "The new CAs sign certificates. The previous CAs are in $old"
     ;;
   forgotten)
     [ -d trusted ] || exit 0
     for file in $trusted; do
-      cmp -s "$file" "trusted/$file" || { cp "$file" "trusted/$file" && echo "$file: only the new one is trusted"; }
+      cmp -s "$file" "trusted/$file" || { cp "$file" "trusted/$file" && echo "$file: removed the previous version from the trust bundle"; }
     done
     ;;
-  done) [ ! -d trusted ] || { rm -r trusted && echo 'all is as ever'; } ;;
+  done) [ ! -d trusted ] || { rm -r trusted && echo 'The CA rotation is complete'; } ;;
 esac

@@ -1,5 +1,5 @@
-# pki_due: certificates and kubeconfigs that end soon. They are issued anew with the same names; all others stay as they are.
-- name: find certificates, and kubeconfigs that hold one
+# Sets pki_due to the certificates and kubeconfigs that expire soon. Only those are reissued, with the same subjects and SANs.
+- name: Find the certificates and the kubeconfigs that embed one
   find:
     paths: ["{{ pki_hosts_dir }}", "{{ pki_config_dir }}"]
     patterns: ['*.crt', admin.conf, super-admin.conf, controller-manager.conf, scheduler.conf]
@@ -8,12 +8,12 @@
   register: pki_files
   check_mode: false
 
-- name: see what they say
+- name: Read the subjects and expiry dates of the certificates
   certificate_info:
     paths: "{{ pki_files.files | map(attribute='path') | unique | list }}"
   register: pki_found
   check_mode: false
 
-- name: know which are due
+- name: Record the certificates that are due for renewal
   set_fact:
     pki_due: "{{ lookup('template', 'due.j2', convert_data=false) | from_json }}"

@@ -1,14 +1,14 @@
-# On the controller, and their keys stay there. With them the two keys that all masters share, and the administrator's certificate.
-- name: know what the cluster is called
+# Creates the CAs on the controller, where their keys stay, with the service account key pair and the admin certificate.
+- name: Determine the cluster's name
   include_tasks: cluster-name.yml
   when: cluster_pki_name is not defined
 
-- name: keep the authorities
+- name: Maintain the CAs on the controller
   delegate_to: localhost
   run_once: true
   become: false
   block:
-    - name: make a folder that only its owner reads
+    - name: Create the PKI directory on the controller
       file:
         path: "{{ item }}"
         state: directory
@@ -17,7 +17,7 @@
         - "{{ pki_dir }}"
         - "{{ pki_dir }}/etcd"
 
-    - name: authorities
+    - name: Create or renew the CAs
       certificate:
         ca: true
         path: "{{ pki_dir }}/{{ item.file }}.crt"
@@ -29,12 +29,12 @@
       loop_control:
         label: "{{ item.common_name }}"
 
-    - name: key that signs the tokens of service accounts
+    - name: Create the service account signing key
       key_pair:
         path: "{{ pki_dir }}/sa.key"
         public_path: "{{ pki_dir }}/sa.pub"
 
-    - name: certificate of the administrator
+    - name: Issue the admin certificate
       certificate:
         path: "{{ pki_dir }}/admin.crt"
         key_path: "{{ pki_dir }}/admin.key"

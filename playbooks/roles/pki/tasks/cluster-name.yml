@@ -1,13 +1,13 @@
-# What was founded keeps its name, and its authorities, whatever the inventory is called by now. Each host's kubeconfig says it, and these are not lost
-# before the cluster is. Asks, and changes nothing.
-- name: see what the host calls its cluster
+# A cluster keeps its name and its CAs even if the inventory is renamed. The name is read from the kubelets' kubeconfigs, which last as
+# long as the cluster. Changes nothing.
+- name: Read the cluster's name from the kubelet's kubeconfig
   slurp:
     src: "{{ pki_config_dir }}/kubelet.conf"
   register: pki_config
   failed_when: false
   check_mode: false
 
-- name: see what masters call it that this run leaves out
+- name: Read the cluster's name from control plane nodes outside this run
   slurp:
     src: "{{ pki_config_dir }}/kubelet.conf"
   delegate_to: "{{ item }}"
@@ -18,7 +18,7 @@
   ignore_unreachable: true
   check_mode: false
 
-- name: keep the name
+- name: Record the name that the cluster was bootstrapped with
   set_fact:
     cluster_bootstrap_name: "{{ pki_names | first }}"
   when: pki_names | length > 0
@@ -28,8 +28,8 @@
     pki_configs: "{{ (pki_play_kubeconfigs + pki_config_elsewhere.results) | selectattr('content', 'defined') | map(attribute='content') | map('b64decode') }}"
     pki_names: "{{ pki_configs | map('regex_findall', '(?m)^current-context: .*@(.+)$') | flatten }}"
 
-# Beside the inventory, by the one name or the other: somebody who renamed the inventory may have renamed the folder with it.
-- name: find the folder of its authorities
+# The PKI directory may have been renamed together with the inventory, so both names are tried.
+- name: Find the cluster's PKI directory
   set_fact:
     cluster_pki_name: "{{ kube_cluster if (pki_parent_dir ~ kube_cluster) is directory or (pki_parent_dir ~ pki_inventory) is not directory else pki_inventory }}"
   run_once: true

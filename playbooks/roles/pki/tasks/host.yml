@@ -1,21 +1,21 @@
-# All that a host needs of each group that it is in.
-- name: know what the cluster is called
+# Installs the certificates and kubeconfigs that a host needs for each of its groups.
+- name: Determine the cluster's name
   include_tasks: cluster-name.yml
   when: cluster_pki_name is not defined
 
-- name: make the folder
+- name: Create the host's certificate directory
   file:
     path: "{{ pki_hosts_dir }}/etcd"
     state: directory
     mode: '0755'
   when: kube_pattern != 'adopted'
 
-- name: see what is due of what somebody else has issued
+- name: Find the adopted certificates that are due for renewal
   include_tasks: adopted.yml
   when: kube_pattern == 'adopted'
 
-# First, because they refuse a host that trusts another authority.
-- name: certificates
+# First, because this task refuses a host whose certificates come from another CA.
+- name: Issue the host's certificates
   certificate:
     path: "{{ pki_hosts_dir }}/{{ item.file }}.crt"
     key_path: "{{ pki_hosts_dir }}/{{ item.file }}.key"
@@ -33,16 +33,16 @@
   loop_control:
     label: "{{ item.file }}"
 
-- name: certificates of the authorities
+- name: Install the CA certificates
   copy:
     src: "{{ pki_trusted }}/{{ item }}.crt"
     dest: "{{ pki_hosts_dir }}/{{ item }}.crt"
     mode: '0644'
   loop: "{{ pki_issued | map(attribute='authority') | unique }}"
-  # In check mode they may be still to be made.
+  # In check mode the CAs may not exist yet.
   when: not ansible_check_mode or (pki_dir ~ '/' ~ item ~ '.crt') is file
 
-- name: kubeconfigs
+- name: Write the kubeconfigs
   template:
     src: kubeconfig.j2
     dest: "{{ pki_config_dir }}/{{ item.name }}.conf"
@@ -51,10 +51,10 @@
   loop_control:
     label: "{{ item.name }}"
 
-- name: what only masters have
+- name: Install the credentials of the control plane
   when: pki_is_control_plane
   block:
-    - name: keys that sign and check the tokens of service accounts
+    - name: Install the service account keys
       copy:
         src: "{{ item.from }}/{{ item.file }}"
         dest: "{{ pki_hosts_dir }}/{{ item.file }}"
@@ -67,8 +67,8 @@
       when: not ansible_check_mode or (pki_dir ~ '/' ~ item.file) is file
       diff: false
 
-    # The one kubeconfig that can be copied: it holds certificate and key.
-    - name: kubeconfig of the administrator
+    # This is the only kubeconfig that can be copied elsewhere, because it embeds its certificate and key.
+    - name: Write the admin kubeconfig
       template:
         src: admin.conf.j2
         dest: "{{ pki_config_dir }}/admin.conf"
@@ -76,7 +76,7 @@
       when: "'admin' in pki_written and (not ansible_check_mode or (pki_dir ~ '/admin.crt') is file)"
       diff: false
 
-- name: kubeconfigs of somebody else's that hold a certificate
+- name: Renew the certificates that adopted kubeconfigs embed
   include_tasks: kubeconfig-adopted.yml
   loop: "{{ pki_due.kubeconfigs }}"
   loop_control:
@@ -84,6 +84,6 @@
     label: "{{ pki_config.name }}"
   when: kube_pattern == 'adopted' and pki_is_control_plane
 
-- name: key of the Secrets in etcd
+- name: Install the encryption key for Secrets
   import_tasks: encryption.yml
   when: kube_pattern != 'adopted' and groups['masters'] | default([]) | intersect(ansible_play_batch) | length > 0

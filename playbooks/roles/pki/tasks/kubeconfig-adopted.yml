@@ -1,5 +1,5 @@
-# A kubeconfig that holds its certificate gets another one for the same user, and nothing else in it changes.
-- name: issue a certificate for {{ pki_config.name }}.conf
+# Replaces the certificate that a kubeconfig embeds with a new one for the same user. Nothing else in the file changes.
+- name: Issue a certificate for {{ pki_config.name }}.conf
   certificate:
     path: "{{ pki_config_dir }}/{{ pki_config.name }}.new.crt"
     key_path: "{{ pki_config_dir }}/{{ pki_config.name }}.new.key"
@@ -12,7 +12,7 @@
     key_type: "{{ pki_key_type }}"
     foreign: replace
 
-- name: read them
+- name: Read {{ pki_config.name }}.conf and its new certificate
   slurp:
     src: "{{ pki_config_dir }}/{{ pki_config.name }}{{ item }}"
   loop: [.conf, .new.crt, .new.key]
@@ -21,7 +21,7 @@
   when: not ansible_check_mode
   no_log: true
 
-- name: put it into {{ pki_config.name }}.conf
+- name: Embed the new certificate in {{ pki_config.name }}.conf
   copy:
     content: >-
       {{ pki_read.results[0].content | b64decode | regex_replace('(client-certificate-data: *)[^ \n]+', '\g<1>' ~ pki_read.results[1].content)
@@ -31,7 +31,7 @@
   when: not ansible_check_mode
   no_log: true
 
-- name: leave it there only
+- name: Remove the temporary certificate and key of {{ pki_config.name }}.conf
   file:
     path: "{{ pki_config_dir }}/{{ pki_config.name }}.new.{{ item }}"
     state: absent

@@ -1,9 +1,9 @@
-# Either can be had alone: include_role with tasks_from.
+# authority.yml and host.yml also work alone: use include_role with tasks_from.
 - name: Check that this controller has the cluster's CAs
   import_tasks: checks.yml
 
-- name: keep the authorities
+- name: Create the CAs on the controller
   import_tasks: authority.yml
 
-- name: certificates of the host
+- name: Install the host's certificates and kubeconfigs
   import_tasks: host.yml

@@ -1,10 +1,10 @@
-# What runs in pods reads at its start whom it trusts. So all of it is started anew, a few pods at a time, as its own strategy says.
-- name: find the API
+# Pods read the CA bundle only at startup, so every workload is restarted according to its own update strategy.
+- name: Find an API server that is ready
   include_role:
     name: cluster
     tasks_from: api
 
-- name: wait until new pods are told to trust both
+- name: Wait until kube-root-ca.crt contains both CAs
   k8s_info:
     kind: ConfigMap
     name: kube-root-ca.crt
@@ -16,7 +16,7 @@
   delegate_to: "{{ cluster_master }}"
   run_once: true
 
-- name: see what runs
+- name: List the Deployments, DaemonSets and StatefulSets
   k8s_info:
     api_version: apps/v1
     kind: "{{ item }}"
@@ -25,7 +25,7 @@
   delegate_to: "{{ cluster_master }}"
   run_once: true
 
-- name: start it anew
+- name: Restart the workloads with a rolling update
   k8s:
     definition:
       apiVersion: apps/v1
@@ -41,9 +41,11 @@
   delegate_to: "{{ cluster_master }}"
   run_once: true
 
-# kplay's own are started anew host by host, as components are in every pattern.
-- name: name what replaces a pod only when somebody deletes it
+# kplay's own DaemonSets are left out: they are restarted host by host, as in every deployment mode.
+- name: Report the OnDelete workloads that need a manual restart
   debug:
-    msg: "{{ pki_manual_restarts | join(', ') }}: delete its pods one by one, or they will not trust the new authorities"
+    msg: >-
+      These workloads have the update strategy OnDelete: {{ pki_manual_restarts | join(', ') }}. Delete their pods one at a time, or they
+      will not trust the new CAs.
   when: pki_manual_restarts | length > 0
   run_once: true

@@ -1,22 +1,23 @@
-# New authorities, and the key of service accounts' tokens, take over from the old ones in steps (pki_step), each of which the hosts follow before the next
-# one: both are `trusted`, the new key signs `tokens`, the new authorities `sign`, the old ones are `forgotten`. Each step begins with what the one before it has left, so a run that was cut off goes on.
-- name: know what the cluster is called
+# Runs one phase (pki_step) of the rotation of the CAs and the service account key. The hosts are updated after each phase: `trusted`
+# (trust old and new), `tokens` (the new key signs tokens), `sign` (the new CAs sign), `forgotten` (remove the old CAs), `done`. Each phase
+# starts from the files that the previous one left, so an interrupted rotation resumes.
+- name: Determine the cluster's name
   include_tasks: cluster-name.yml
   when: cluster_pki_name is not defined
 
-- name: change the authorities on the controller
+- name: Rotate the CAs on the controller
   delegate_to: localhost
   run_once: true
   become: false
   block:
-    - name: make a folder for new ones
+    - name: Create the directory for the new CAs
       file:
         path: "{{ pki_dir }}/next/etcd"
         state: directory
         mode: '0700'
       when: pki_step == 'trusted' and not pki_is_rotating
 
-    - name: make new ones
+    - name: Create the new CAs
       certificate:
         ca: true
         path: "{{ pki_dir }}/next/{{ item.file }}.crt"
@@ -29,13 +30,13 @@
         label: "{{ item.common_name }}"
       when: pki_step == 'trusted' and not pki_is_rotating
 
-    - name: make a new key for tokens
+    - name: Create the new service account signing key
       key_pair:
         path: "{{ pki_dir }}/next/sa.key"
         public_path: "{{ pki_dir }}/next/sa.pub"
       when: pki_step == 'trusted' and not pki_is_rotating
 
-    - name: "{{ {'trusted': 'trust both', 'tokens': 'let the new key sign tokens', 'sign': 'let the new ones sign', 'forgotten': 'trust the new ones only', 'done': 'all is as ever'}[pki_step] }}"
+    - name: "{{ {'trusted': 'Trust both the old and the new CAs', 'tokens': 'Activate the new service account key', 'sign': 'Activate the new CAs', 'forgotten': 'Stop trusting the old CAs', 'done': 'Remove the transitional trust bundles'}[pki_step] }}"
       guard: none
       script: rotate-ca.sh {{ pki_step }} {{ pki_dir | quote }} {{ pki_cas | map(attribute='file') | join(' ') }}
       register: pki_rotation

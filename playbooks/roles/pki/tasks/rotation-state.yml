@@ -1,4 +1,4 @@
-- name: know whether authorities change hands, and how far they are
+- name: Record the phase of the CA rotation
   set_fact:
     renew_is_rotating: "{{ pki_is_rotating }}"
     renew_has_next_ca: "{{ (pki_dir ~ '/next') is directory }}"

@@ -3,7 +3,7 @@ pki_cas:
   - { file: etcd/ca, common_name: etcd-ca }
   - { file: front-proxy-ca, common_name: front-proxy-ca }
 
-# What a host needs, of each group that it is in.
+# What a host needs for each of its groups.
 pki_is_etcd_member: "{{ inventory_hostname in groups['etcds'] | default([]) }}"
 pki_is_control_plane: "{{ inventory_hostname in groups['masters'] | default([]) }}"
 pki_is_node: "{{ pki_is_control_plane or inventory_hostname in groups['nodes'] | default([]) }}"
@@ -11,7 +11,7 @@ pki_leaves: >-
   {{ (pki_member_leaves if pki_is_etcd_member else []) + (pki_master_leaves if pki_is_control_plane else []) + (pki_node_leaves if pki_is_node else []) }}
 pki_kubeconfigs: "{{ (pki_master_kubeconfigs if pki_is_control_plane else []) + (pki_node_kubeconfigs if pki_is_node else []) }}"
 
-# What is issued, by which authority, for whom. Members dial one another with the certificate they serve: it is both a server's and a client's.
+# The certificates, each with its CA and subject. etcd members use the same certificate as servers and as clients of their peers.
 pki_member_leaves:
   - file: etcd/server
     authority: etcd/ca
@@ -52,20 +52,20 @@ pki_node_kubeconfigs:
   - { name: kube-proxy, user: kube-proxy, server: "{{ kube_server }}" }
   - { name: flannel, user: flannel, server: "{{ kube_server }}" }
 
-# What of them this run keeps: all, but on a host that somebody else has set up only what is due there (adopted.yml).
+# What this run manages: everything, but on an adopted host only what is due for renewal (adopted.yml).
 pki_issued: "{{ pki_due.leaves if kube_pattern == 'adopted' else pki_leaves }}"
 pki_written: "{{ [] if kube_pattern == 'adopted' else pki_kubeconfigs | map(attribute='name') | list + ['admin'] }}"
 
-# Whom the hosts trust: while authorities change hands, both the old and the new ones.
+# The trust bundles for the hosts. During a CA rotation they contain both the old and the new CAs.
 pki_trusted: "{{ pki_dir ~ '/trusted' if (pki_dir ~ '/trusted') is directory else pki_dir }}"
 pki_is_rotating: "{{ (pki_dir ~ '/trusted') is directory }}"
 
-# Of pods.yml: all workloads; those that replace a pod only when somebody deletes it; and which of these are no components of the cluster.
+# For restart-workloads.yml: all workloads, those with the update strategy OnDelete, and those of them that kplay does not manage.
 pki_running: "{{ pki_workloads.results | map(attribute='resources') | flatten }}"
 pki_on_delete_workloads: "{{ pki_running | selectattr('spec.updateStrategy', 'defined') | selectattr('spec.updateStrategy.type', 'eq', 'OnDelete') | list }}"
 pki_manual_restarts: "{{ pki_on_delete_workloads | map(attribute='metadata.name') | difference(['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'kube-proxy', 'flannel']) }}"
 
-# What API servers have been told so far (encrypt.yaml). They read with all providers, and write with the first.
+# The encryption configurations that encrypt.yaml has rolled out so far. API servers read with all providers and write with the first.
 pki_encryption_stages: >-
   {{ ([pki_encryption_reads] if (pki_dir ~ '/encryption/key') is file else []) + ([pki_encryption_writes] if (pki_dir ~ '/encryption/read-by-all') is file else []) }}
 pki_encryption_reads:

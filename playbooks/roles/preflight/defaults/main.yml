@@ -1,7 +1,7 @@
 # Seconds by which a host's clock may differ from the controller's.
 preflight_max_clock_skew: 5
 preflight_min_free_mb: 2000
-# Before an upgrade: days that certificates must have left, and whether APIs may go that somebody still asks for (`accept`).
+# Before an upgrade: the days that certificates must have left, and whether APIs that clients still request may be removed (`accept`).
 preflight_min_days: 7
 preflight_removed_apis: refuse
 # etcd, API server, controller manager, scheduler, kubelet, kube-proxy, haproxy.
@@ -10,7 +10,7 @@ preflight_ports: >-
   + ([loadbalancer_alive_port | default(8404), loadbalancer_admin_port | default(8405)] if 'masters' in group_names and 'loadbalancer' in kube_layers else []) }}
 # Checks whose errors are only warnings, by the names in docs/getting-started/requirements.md: [vip-in-use].
 preflight_ignore: []
-# Whether etcd may be founded afterwards; off where hosts join a cluster that runs.
+# Whether etcd may be bootstrapped afterwards. False when hosts join a running cluster.
 preflight_may_bootstrap: true
-# Said for the hosts of [etcds], perhaps for them alone.
+# etcd_version may be set for [etcds] only.
 preflight_etcd: "{{ hostvars[groups['etcds'][0]].etcd_version }}"

@@ -1,4 +1,4 @@
-# Checks all that a cluster requires (docs/getting-started/requirements.md). Nothing is changed, and a problem of one host stops all of them.
+# Checks the requirements of a cluster (docs/getting-started/requirements.md). Changes nothing, and a problem on one host stops all hosts.
 - name: Inspect the hosts
   import_tasks: inspect.yml
 
@@ -6,12 +6,12 @@
 - name: Check the versions
   any_errors_fatal: true
   block:
-    - name: refuse a version that the API servers cannot go to
+    - name: Check that the API servers can run kube_version
       include_role:
         name: masters
         tasks_from: skew
 
-    - name: refuse API servers that are too new for the etcd that is wanted
+    - name: Check that kube_version is compatible with etcd_version
       include_role:
         name: versions
         tasks_from: beside
@@ -22,22 +22,22 @@
         versions_running: ["{{ preflight_etcd }}"]
         versions_subject: "kube_version {{ kube_version }} does not go with etcd_version {{ preflight_etcd }}"
   always:
-    - name: Report the problems
+    - name: Report the preflight problems
       import_tasks: report.yml
 
-- name: refuse an inventory that lost a member of etcd
+- name: Check that the inventory lists every etcd member
   include_role:
     name: etcd
     tasks_from: check-inventory
   when: inventory_hostname in groups['etcds'] and preflight_facts.etcd_data == 'yes' and preflight_may_bootstrap | bool
 
-- name: refuse a version that etcd cannot go to
+- name: Check that etcd can change to etcd_version
   include_role:
     name: etcd
     tasks_from: check-version-change
   when: inventory_hostname in groups['etcds'] and preflight_facts.etcd_data == 'yes' and preflight_may_bootstrap | bool
 
-- name: refuse a version that etcd should not begin with
+- name: Check that a new etcd cluster can run etcd_version
   include_role:
     name: versions
     tasks_from: step

@@ -1,5 +1,5 @@
-# What an upgrade would trip over halfway. Asks, and changes nothing.
-- name: find the API
+# Checks for problems that would stop an upgrade halfway. Changes nothing.
+- name: Find an API server that is ready
   include_role:
     name: cluster
     tasks_from: api
@@ -11,10 +11,10 @@
     - name: Inspect the hosts
       import_tasks: inspect.yml
 
-    - name: Report the problems
+    - name: Report the preflight problems
       import_tasks: report.yml
 
-- name: see how long certificates are good for
+- name: Find the host's certificates
   find:
     paths: "{{ kube_pki }}"
     patterns: '*.crt'
@@ -22,23 +22,26 @@
   register: preflight_certificates
   check_mode: false
 
-- name: ask them
+- name: Read the expiry dates of the certificates
   certificate_info:
     paths: "{{ preflight_certificates.files | map(attribute='path') | list }}"
   register: preflight_certificate
   check_mode: false
   when: preflight_certificates.files | length > 0
 
-- name: refuse certificates that end before somebody looks again
+- name: Check that no certificate expires soon
   assert:
     that: preflight_expiring | length == 0
-    fail_msg: "{{ preflight_expiring | join(', ') }} on {{ inventory_hostname }} ends within {{ preflight_min_days }} days: kplay run renew.yaml first"
+    fail_msg: >-
+      Certificates on {{ inventory_hostname }} expire within {{ preflight_min_days }} days: {{ preflight_expiring | join(', ') }}. Run
+      `kplay run renew.yaml` first.
   vars:
     preflight_expiring: >-
       {{ (preflight_certificate.certificates | default([])) | selectattr('days_left', 'lt', preflight_min_days) | map(attribute='path') | map('basename') | list }}
 
-# API servers count requests for what is to go, from their start on: https://kubernetes.io/docs/reference/using-api/deprecation-guide/
-- name: ask the API servers for requests that a later version does not answer
+# Each API server counts the requests for deprecated APIs since its start:
+# https://kubernetes.io/docs/reference/using-api/deprecation-guide/
+- name: Get the API server's requests for deprecated APIs
   guard: none
   shell: >-
     curl -sk --noproxy '*' -m 20 --cert {{ kube_pki }}/apiserver-kubelet-client.crt --key {{ kube_pki }}/apiserver-kubelet-client.key https://127.0.0.1:{{ kube_api_port }}/metrics |
@@ -48,18 +51,19 @@
   check_mode: false
   when: inventory_hostname in groups['masters']
 
-- name: refuse to take away what somebody still asks for
+- name: Check that no client uses an API that the upgrade removes
   assert:
     that: preflight_removed_apis == 'accept' or preflight_removed_in_use | length == 0
     fail_msg: >-
-      Kubernetes {{ kube_version }} has no {{ preflight_removed_in_use | join(', ') }} any more, and somebody has asked the API server on {{ inventory_hostname }} for it since it was
-      started: find out who (audit log, managedFields), and bring that up to date first. If nobody needs it: -e preflight_removed_apis=accept. Nothing was changed
+      Kubernetes {{ kube_version }} removes {{ preflight_removed_in_use | join(', ') }}, which a client has requested from the API server
+      on {{ inventory_hostname }} since that server started. Find the client (audit log, managedFields) and update it first. To upgrade
+      anyway, add -e preflight_removed_apis=accept. Nothing was changed.
   vars:
     preflight_removed_in_use: "{{ lookup('template', 'missed.j2').split() }}"
   when: inventory_hostname in groups['masters']
 
-# Whoever creates pods waits for it in vain, as do the drains of an upgrade.
-- name: ask for webhooks that must answer
+# A required admission webhook that is down blocks the creation of pods, and with it the drains of an upgrade.
+- name: List the admission webhooks
   k8s_info:
     api_version: admissionregistration.k8s.io/v1
     kind: "{{ item }}"
@@ -69,7 +73,7 @@
   delegate_to: "{{ cluster_master }}"
   check_mode: false
 
-- name: ask who answers for them
+- name: List the endpoints of the admission webhooks
   k8s_info:
     api_version: discovery.k8s.io/v1
     kind: EndpointSlice
@@ -79,12 +83,12 @@
   check_mode: false
   when: preflight_webhooks.results | map(attribute='resources') | flatten | length > 0
 
-- name: refuse while one of them has nobody who answers
+- name: Check that every required admission webhook has a ready endpoint
   assert:
     that: preflight_unavailable_webhooks | length == 0
     fail_msg: >-
-      {{ preflight_unavailable_webhooks | join(', ') }} must agree to what is created, and nobody answers there: pods that an upgrade moves could not start elsewhere. Bring it back, or
-      delete its configuration. Nothing was changed
+      These admission webhooks have failurePolicy Fail and no ready endpoint: {{ preflight_unavailable_webhooks | join(', ') }}. Pods that
+      the upgrade evicts could not be recreated. Repair the webhooks or delete their configurations. Nothing was changed.
   run_once: true
   vars:
     preflight_unavailable_webhooks: "{{ lookup('template', 'mute.j2').split() | unique }}"

@@ -1,4 +1,4 @@
-# What the checks (src/cluster/preflight) need to know of one host. The defaults repeat those of roles that are not loaded yet.
+# The settings of one host that the checks (src/cluster/preflight) need. The defaults repeat those of roles that are not loaded yet.
 preflight_settings:
   name: "{{ inventory_hostname }}"
   node_name: "{{ node_name }}"

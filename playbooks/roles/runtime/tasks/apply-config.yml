@@ -1,5 +1,6 @@
-# runtime_unit reads runtime_file when it is started or reloaded. Whether it has, the host says: a run may have been cut off since the file was written.
-- name: see whether {{ runtime_unit }} has read its configuration
+# Restarts or reloads runtime_unit if it has not read runtime_file yet. The host's timestamps decide, because a run may have been
+# interrupted after it wrote the file.
+- name: Check whether {{ runtime_unit }} has read its configuration
   guard: none
   shell: |
     # Without the weekday and the zone, which the date of uutils cannot parse.
@@ -8,7 +9,7 @@
       [ ! -e "$file" ] || [ "$(stat -c %Y "$file")" -le "$(date -u -d "$changed" +%s)" ] || echo "$file"
     done
     ! systemctl show --property=NeedDaemonReload {{ runtime_unit }} | grep -q yes || echo its unit
-    # That does not tell of the first drop-in, whose folder is new (systemd 252).
+    # NeedDaemonReload misses the first drop-in, whose directory is new (systemd 252).
     known=$(systemctl show --property=DropInPaths {{ runtime_unit }})
     for file in /etc/systemd/system/{{ runtime_unit }}.service.d/*.conf; do
       case $known in *"$file"*) ;; *) [ ! -e "$file" ] || echo "$file" ;; esac
@@ -17,7 +18,7 @@
   changed_when: false
   check_mode: false
 
-- name: have {{ runtime_unit }} read it
+- name: Apply the configuration of {{ runtime_unit }}
   systemd:
     name: "{{ runtime_unit }}"
     state: "{{ runtime_unit_state }}"

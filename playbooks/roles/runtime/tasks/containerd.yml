@@ -1,5 +1,5 @@
-# containerd is both Docker's and the kubelet's. Restarting it leaves containers running: each has a shim of its own.
-- name: know the registry
+# Docker and the kubelet share containerd. Restarting it leaves containers running, because each has its own shim.
+- name: Configure containerd for the registry
   import_tasks: registry.yml
 
 - name: Configure containerd
@@ -7,7 +7,7 @@
     name: artifacts
     tasks_from: containerd
 
-- name: have containerd read it
+- name: Restart containerd if its configuration has changed
   include_tasks: apply-config.yml
   vars:
     runtime_unit: containerd
@@ -15,8 +15,9 @@
     runtime_unit_state: restarted
     runtime_is_new: "{{ artifacts_containerd is changed }}"
 
-# Docker may take seconds to find a containerd that was restarted. The mark comes when the plugins are on the disk: a power cut leaves empty files.
-- name: unpack the network plugins
+# Docker may take seconds to reconnect to a restarted containerd. The marker is written once the plugins are on disk, because a power
+# failure leaves empty files.
+- name: Unpack the CNI plugins
   shell: |
     set -e
     container=$(docker create {{ runtime_cni_image }})

@@ -1,23 +1,24 @@
-# Written before Docker is installed, it is what its first start reads. Docker that runs takes it by a reload, which no container notices.
-- name: see what Docker is told
+# daemon.json is written before Docker is installed, so that its first start reads it. A running Docker is reloaded,
+# which does not affect containers.
+- name: Read Docker's daemon.json
   slurp:
     src: /etc/docker/daemon.json
   register: runtime_daemon_json
   failed_when: false
 
-- name: let Docker pull from the registry
+- name: Allow Docker to pull from the registry over HTTP
   when: runtime_registry_scheme == 'http' and runtime_registry_host not in runtime_insecure
   vars:
     runtime_before: "{{ runtime_daemon_json.content | default('e30=', true) | b64decode | from_json }}"
     runtime_insecure: "{{ runtime_before['insecure-registries'] | default([]) }}"
   block:
-    - name: make a folder for what Docker is told
+    - name: Create Docker's configuration directory
       file:
         path: /etc/docker
         state: directory
         mode: '0755'
 
-    - name: tell Docker
+    - name: Add the registry to Docker's insecure-registries
       copy:
         dest: /etc/docker/daemon.json
         content: "{{ runtime_before | combine({'insecure-registries': runtime_insecure + [runtime_registry_host]}) | to_nice_json }}\n"
@@ -31,14 +32,14 @@
   vars:
     host_programs: [dockerd, docker, containerd, iptables, curl]
 
-- name: make a folder for how Docker is started
+- name: Create the drop-in directory of the Docker unit
   file:
     path: /etc/systemd/system/docker.service.d
     state: directory
     mode: '0755'
 
-# Its package gives it up for good when it has ended three times in a minute, and all containers with it.
-- name: have Docker started again however often it ends
+# With the packaged unit, systemd gives up on Docker, and so on all containers, after three exits in a minute.
+- name: Make systemd always restart Docker
   copy:
     dest: /etc/systemd/system/docker.service.d/kplay.conf
     content: |
@@ -50,14 +51,14 @@
       RestartSec=2
     mode: '0644'
 
-- name: run containerd and Docker
+- name: Start and enable containerd and Docker
   systemd:
     name: "{{ item }}"
     state: started
     enabled: true
   loop: [containerd, docker]
 
-- name: have Docker read what it is told
+- name: Reload Docker if its configuration has changed
   include_tasks: apply-config.yml
   vars:
     runtime_unit: docker

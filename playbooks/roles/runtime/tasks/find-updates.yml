@@ -1,4 +1,5 @@
-# runtime_outdated: packages that have a newer version, held ones among them. runtime_needs_reboot: another kernel than the newest one runs.
+# Sets runtime_outdated to the packages that have a newer version, including held ones, and runtime_needs_reboot if a reboot is due, as
+# when the running kernel is not the newest.
 - name: Find the packages that have a newer version
   include_role:
     name: host

@@ -1,5 +1,6 @@
-# An upgrade of these stops Docker, and with it every container of the host: unattended-upgrades, dnf-automatic or `apt: upgrade=dist` would do that to
-# all control plane nodes at once, without a guard. Whatever their source, they own the programs that run containers. Release files have no package.
+# Upgrading these packages stops Docker and every container of the host. unattended-upgrades, dnf-automatic or `apt: upgrade=dist` would do
+# that on all control plane nodes at once, without a guard. The packages are found by the programs that they own, whatever their source.
+# Release files have no package.
 - name: Find the container runtime's packages that are not held
   guard: none
   shell: |
@@ -17,7 +18,7 @@
   changed_when: false
   check_mode: false
 
-# dpkg: what `apt-mark hold` does, after it has read all package lists. dnf: excludepkgs needs no plugin, unlike versionlock, in dnf 4 and 5.
+# dpkg: the same as `apt-mark hold`, without reading all package lists. dnf: unlike versionlock, excludepkgs needs no plugin in dnf 4 or 5.
 - name: Hold the container runtime's packages
   shell: |
     set -e
@@ -34,12 +35,12 @@
     fi
   when: runtime_unheld.stdout_lines | length > 0
 
-# A host that has a guard's permit may be here before the others.
+# A host that holds a guard's permit may get here before the others.
 - name: Report the packages that are now held
   debug:
     msg: >-
-      held from now on, since an upgrade of them restarts all containers of a host: {{ runtime_held | join(', ') }}. The package manager and automatic
-      upgrades leave them alone; patch.yaml upgrades them one host at a time
+      These packages are held from now on, because upgrading them restarts all containers of a host: {{ runtime_held | join(', ') }}. The
+      package manager and automatic upgrades skip them; patch.yaml upgrades them one host at a time.
   run_once: true
   when: runtime_held | length > 0
   vars:

@@ -10,7 +10,7 @@
     tasks_from: lock
   when: kube_upstream
 
-- name: keep it from being restarted for a library's sake
+- name: Keep needrestart from restarting the cluster's services
   import_tasks: needrestart.yml
   when: runtime_hold | bool
 
@@ -31,31 +31,31 @@
   include_tasks: release.yml
   when: kube_upstream
 
-- name: run Docker
+- name: Install and run Docker
   import_tasks: docker.yml
   when: runtime_has_docker
 
-- name: keep it from being restarted by its own upgrade
+- name: Hold the container runtime's packages
   import_tasks: hold-packages.yml
   when: runtime_hold | bool
 
-# A host that joins pulls from it before platform.yaml comes by.
-- name: trust the platform's registry
+# A joining host pulls from this registry before platform.yaml has run on it.
+- name: Trust the platform's registry
   include_role:
     name: registry
     tasks_from: trust
   when: "'registry' in platform_parts | default([]) and registry_address != ''"
 
-# Members of etcd that are no nodes need no more than that.
-- name: run containerd for a kubelet
+# A host that runs only etcd needs nothing more.
+- name: Configure containerd for the kubelet
   import_tasks: containerd.yml
   when: runtime_is_node and not kube_upstream
 
-- name: pull while other things are done
+- name: Prefetch the host's images
   import_tasks: prefetch-images.yml
   when: runtime_is_node and not kube_upstream
 
-# On a host that is being migrated, the mark is the last step.
+# On a host that is being migrated, the marker is written as the last step.
 - name: Mark the host as having kube_defaults 2
   import_tasks: mark-defaults.yml
   when: kube_upstream and not preflight_migrates | default(false)

@@ -1,10 +1,10 @@
-# After any upgrade of a library it restarts the services that have loaded it, also after what the next tasks install.
-- name: see whether needrestart is there
+# needrestart restarts every service that has loaded an upgraded library, which the next tasks can trigger too.
+- name: Check whether needrestart is installed
   stat:
     path: /etc/needrestart/conf.d
   register: runtime_needrestart
 
-- name: have needrestart leave alone what runs containers and the cluster
+- name: Exclude the container runtime and the cluster components from needrestart
   copy:
     dest: /etc/needrestart/conf.d/kplay.conf
     content: |

@@ -1,6 +1,6 @@
-# What a new host spends most of its time with. It goes on by itself while the cluster is founded; whoever needs an image waits for this pull, or
-# pulls what it did not bring.
-- name: begin to pull what the host will run
+# Pulling takes most of a new host's setup time, so it runs in the background during the bootstrap. A task that needs an image waits for
+# this pull, or pulls what is missing.
+- name: Start pulling the host's images in the background
   guard: none
   shell: |
     touch {{ runtime_mark }}
@@ -13,5 +13,5 @@
     runtime_pull: "{{ 'ctr --namespace k8s.io images pull --hosts-dir /etc/containerd/certs.d' if kube_runs_pods else 'docker pull --quiet' }}"
     runtime_balancers: "{{ [loadbalancer_haproxy_image, loadbalancer_keepalived_image] if inventory_hostname in groups['masters'] | default([]) else [] }}"
     runtime_images: "{{ runtime_balancers + [kube_images['kube-proxy'], flannel_image] }}"
-    # Once a boot, and for other images once more.
+    # Once per boot and set of images.
     runtime_mark: /run/kplay.pulls.{{ runtime_images | join(' ') | hash('sha1') }}

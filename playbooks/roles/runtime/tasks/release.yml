@@ -1,4 +1,5 @@
-# containerd, runc, crictl and the CNI plugins from upstream's release files. Restarting containerd leaves containers running: each has a shim of its own.
+# Installs containerd, runc, crictl and the CNI plugins from upstream release files. Restarting containerd leaves containers running,
+# because each has its own shim.
 - name: Download the container runtime
   include_role:
     name: artifacts
@@ -9,7 +10,7 @@
   vars:
     artifacts_version: "{{ kube_versions[artifacts_file] }}"
 
-# They come before a distribution's on PATH, which stay installed.
+# The links precede a distribution's programs on PATH. Those stay installed.
 - name: Link the runtime's programs into /usr/local/bin
   file:
     path: /usr/local/bin/{{ item.1 }}
@@ -28,7 +29,8 @@
     mode: '0644'
     force: false
 
-# Copies, since pods of other CNI providers mount this directory. The mark comes when they are on disk: a power failure leaves empty files.
+# Copied, not linked, because pods of other CNI providers mount this directory. The marker is written once the plugins are on disk, because
+# a power failure leaves empty files.
 - name: Install the CNI plugins
   shell: |
     set -e

@@ -1,4 +1,4 @@
-# Whoever includes this has the permits for it: Docker may be restarted, and all containers with it.
+# The caller holds the permits: the upgrade may restart Docker and all containers.
 - name: Upgrade the outdated packages
   include_role:
     name: host
@@ -6,7 +6,7 @@
   vars:
     host_upgrades: "{{ runtime_outdated }}"
 
-# dpkg takes a package that it upgrades off hold.
+# dpkg releases the hold on a package that it upgrades.
 - name: Hold the container runtime's packages again
   include_tasks: hold-packages.yml
   when: runtime_hold | bool

@@ -1,4 +1,4 @@
-- name: wait for the DNS of the cluster
+- name: Wait for the cluster's DNS
   include_role:
     name: coredns
     tasks_from: ready
@@ -17,7 +17,7 @@
       retries: 60
       delay: 1
 
-    # In an air gap it does not.
+    # In an air gap the host cannot resolve it.
     - name: Check whether the host resolves the external name
       guard: none
       command: timeout 3 getent ahostsv4 {{ smoke_external_name | quote }}

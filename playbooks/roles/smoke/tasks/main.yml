@@ -1,4 +1,4 @@
-- name: serve a page from the cluster
+- name: Deploy the smoke test's web server
   k8s:
     template: web.yaml.j2
     force_conflicts: true
@@ -8,11 +8,11 @@
   run_once: true
   delegate_to: "{{ cluster_master }}"
 
-- name: ask for it from every node
+- name: Request the smoke test's page from every node
   uri:
     url: http://{{ smoke_address }}/
     use_proxy: false
-    # A packet that comes before kube-proxy knows the Service goes nowhere, and so do those of the same connection that follow.
+    # A connection that is opened before kube-proxy has programmed the Service never succeeds, so it is abandoned quickly and retried.
     timeout: 2
   register: smoke_answer
   until: smoke_answer is succeeded

@@ -1,20 +1,22 @@
-- name: know what the cluster is called
+- name: Determine the cluster's name
   include_role:
     name: pki
     tasks_from: cluster-name
 
-- name: refuse a cluster that nobody named
+- name: Check that the cluster's name is given as confirmation
   assert:
     that: cluster | default('') == kube_cluster
-    fail_msg: "this is the cluster {{ kube_cluster }}, and all of it will be gone. If it is meant: -e cluster={{ kube_cluster }}. Nothing was changed."
+    fail_msg: >-
+      This is the cluster {{ kube_cluster }}, and teardown.yaml destroys all of it. To confirm, add -e cluster={{
+      kube_cluster }}. Nothing was changed.
   run_once: true
 
-- name: refuse a part of it
+- name: Check that the teardown has no --limit
   assert:
     that: ansible_limit is not defined
-    fail_msg: teardown.yaml takes a cluster down as a whole; scale-in.yaml takes hosts out of it
+    fail_msg: teardown.yaml removes the whole cluster and does not accept --limit. To remove some hosts, use scale-in.yaml.
   run_once: true
 
-- name: remember that it is meant
+- name: Record that the teardown is confirmed
   set_fact:
     wipe_allowed: true
