@@ -1,9 +1,9 @@
-# Takes an application to a version, and back where that does not work: docs/guides/platform/delivery.md.
+# Deploys a version of an application, and rolls back if it is unhealthy. See docs/guides/platform/delivery.md.
 #   kplay run deploy.yaml -i inventories/prod -e app=shop -e version=1.4
-#   … -e weight=10            a tenth of the requests, beside the version that runs
-#   … -e version=previous     back
-#   … -e state=absent
-- name: deploy
+#   … -e weight=10            a canary with 10% of the requests
+#   … -e version=previous     roll back
+#   … -e state=absent         remove the application
+- name: Deploy the application
   hosts: masters:nodes
   gather_facts: false
   guard: none

@@ -1,5 +1,5 @@
-# metrics-server, node-problem-detector and a dashboard: docs/guides/platform/addons.md.
-- name: add-ons
+# Installs metrics-server, node-problem-detector and a dashboard. See docs/guides/platform/addons.md.
+- name: Configure add-ons
   hosts: masters
   gather_facts: false
   any_errors_fatal: true

@@ -1,5 +1,5 @@
-# A git repository for each application, a push to which builds and deploys it: docs/guides/platform/delivery.md.
-- name: delivery
+# Creates a Git repository for each application. A push builds and deploys it. See docs/guides/platform/delivery.md.
+- name: Configure continuous delivery
   hosts: masters
   gather_facts: false
   any_errors_fatal: true

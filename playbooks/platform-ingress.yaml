@@ -1,5 +1,5 @@
-# One address at which applications are reached: docs/guides/platform/ingress.md.
-- name: ingress
+# Exposes applications at one virtual IP (VIP). See docs/guides/platform/ingress.md.
+- name: Configure the ingress controller
   hosts: masters
   gather_facts: false
   any_errors_fatal: true
@@ -7,14 +7,14 @@
     - role: ingress
       when: "'ingress' in platform_managed_parts"
 
-- name: the address of the ingress
+- name: Configure the ingress VIP
   hosts: "{{ 'ingresses' if groups['ingresses'] | default([]) else 'masters' }}"
   gather_facts: false
   serial: 1
   roles:
     - platform
   tasks:
-    - name: balance
+    - name: Configure the ingress load balancer
       include_role:
         name: ingress
         tasks_from: balancer
@@ -22,13 +22,13 @@
         ingress_balancer_tasks: main
       when: "'ingress' in platform_parts"
 
-- name: hosts that are no ingress any more
+- name: Clean up former ingress hosts
   hosts: masters:nodes
   gather_facts: false
   roles:
     - platform
   tasks:
-    - name: leave nothing
+    - name: Remove the ingress load balancer from former ingress hosts
       include_role:
         name: ingress
         tasks_from: remove-balancer

@@ -1,18 +1,18 @@
-# A collector on each node → Kafka → an indexer → OpenSearch. docs/guides/platform/logs.md
-- name: logs
+# Ships logs from a collector on each node through Kafka and an indexer to OpenSearch. See docs/guides/platform/logs.md.
+- name: Configure logging
   hosts: all
   gather_facts: false
   tasks:
-    - name: leave the cluster as it is
+    - name: Configure logging on the cluster's nodes
       guard: none
       when: inventory_hostname in groups['masters'] | default([]) + groups['nodes'] | default([])
       block:
-        - name: keep logs
+        - name: Install the logging stack
           include_role:
             name: logs
           when: "'logs' in platform_parts | default([])"
 
-        - name: keep no logs
+        - name: Remove the logging stack
           include_role:
             name: logs
             tasks_from: absent

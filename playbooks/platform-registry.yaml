@@ -1,62 +1,62 @@
-# Registries on the hosts of [registries], behind one address; they need no cluster. docs/guides/platform/registry.md
-- name: make sure that there can be a registry
+# Runs an HA image registry behind a VIP on the hosts of [registries]. It needs no cluster. See docs/guides/platform/registry.md.
+- name: Validate the registry settings
   hosts: all
   gather_facts: false
   any_errors_fatal: true
   tasks:
-    - name: look at the inventory
+    - name: Validate the registry settings in the inventory
       include_role:
         name: registry
         tasks_from: validate
       when: "'registry' in platform_parts | default([])"
 
-- name: registries, as far as no client notices
+- name: Prepare the registry hosts
   hosts: &registries "{{ 'registries' if 'registries' in groups else '!all' }}"
   gather_facts: false
   any_errors_fatal: true
   guard: none
   tasks:
-    - name: prepare all, and start those that serve nobody
+    - name: Prepare the registry hosts and start stopped registries
       include_role:
         name: registry
       when: "'registry' in platform_parts | default([])"
 
-- name: clients of the registry
+- name: Configure the registry clients
   hosts: &clients "{{ ['registries', 'registry_clients', 'etcds', 'masters', 'nodes'] | select('in', groups) | join(':') or '!all' }}"
   gather_facts: false
   tasks:
-    - name: trust it
+    - name: Trust the registry's CA
       include_role:
         name: registry
         tasks_from: trust
       when: "'registry' in platform_parts | default([])"
 
-- name: registries that serve, one at a time
+- name: Update running registries
   hosts: *registries
   gather_facts: false
   serial: 1
   any_errors_fatal: true
   guard: none
   tasks:
-    - name: keep it
+    - name: Update the registry on this host
       include_role:
         name: registry
         tasks_from: instance
       when: registry_is_serving | default(false)
 
-- name: registries that are wanted no more
+- name: Remove unused registries
   hosts: *clients
   gather_facts: false
   any_errors_fatal: true
   guard: none
   tasks:
-    - name: take it off hosts that have left the group
+    - name: Remove the registry from hosts that left [registries]
       include_role:
         name: registry
         tasks_from: remove
       when: "'registry' in platform_parts | default([]) and 'registries' not in group_names and ansible_limit is not defined"
 
-    - name: remove all of it
+    - name: Remove the registry and its images
       include_role:
         name: registry
         tasks_from: absent

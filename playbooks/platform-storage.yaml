@@ -1,49 +1,49 @@
-# Ceph on the hosts of [cephs], or one that is there; CephFS on masters and nodes; claims. docs/guides/platform/storage.md
-# A host that does not answer drops out here, and the others are kept without it.
-- name: see who takes part in storage
+# Runs Ceph on the hosts of [cephs] or uses an external Ceph, mounts CephFS on all nodes, and provides StorageClasses.
+# See docs/guides/platform/storage.md. An unreachable host drops out in the first play, and the run continues without it.
+- name: Find the storage hosts
   hosts: all
   gather_facts: false
   roles:
     - platform
   tasks:
-    - name: take part
+    - name: Select the hosts that take part in storage
       when: "'storage' in platform_managed_parts and group_names | intersect(['cephs', 'masters', 'nodes']) != []"
       block:
-        - name: reach the host
+        - name: Check that the storage host is reachable
           ping:
 
-        - name: know that it does
+        - name: Record that the host takes part in storage
           set_fact:
             storage_participates: true
 
-- name: storage
+- name: Configure storage
   hosts: all
   gather_facts: false
   any_errors_fatal: true
   roles:
     - platform
   tasks:
-    # No part of the cluster is taken down, and Ceph is asked what it can spare.
-    - name: keep it, or remove it
+    # No guard is needed: no cluster component is stopped, and a Ceph daemon is stopped only after Ceph's ok-to-stop check.
+    - name: Install or remove storage
       guard: none
       when: storage_participates is defined
       block:
-        - name: look before anything is changed
+        - name: Validate the storage settings
           include_role:
             name: storage
             tasks_from: validate
 
-        - name: run Ceph
+        - name: Install Ceph
           include_role:
             name: ceph
           when: kube_storage and 'cephs' in group_names
 
-        - name: give the cluster volumes
+        - name: Provide persistent volumes to the cluster
           include_role:
             name: storage
           when: kube_storage and group_names | intersect(['masters', 'nodes']) != []
 
-        - name: remove storage
+        - name: Remove storage from the cluster
           include_role:
             name: storage
             tasks_from: absent

@@ -1,19 +1,19 @@
-# What surrounds a cluster: the parts that platform_parts names in the inventory, each with a tag. docs/guides/platform/README.md
+# Installs the platform components that platform_parts lists. Each has a tag. See docs/guides/platform/README.md.
 #   kplay run platform.yaml
 #   kplay run platform.yaml --tags logs
-#   kplay run platform.yaml -e remove=logs        with its data, when the inventory no longer names it
-- name: know what is wanted
+#   kplay run platform.yaml -e remove=logs        deletes its data too; take it out of platform_parts first
+- name: Validate the platform settings
   hosts: all
   gather_facts: false
   any_errors_fatal: true
   tags: always
   tasks:
-    - name: look before anything is changed
+    - name: Validate the list of platform components
       include_role:
         name: platform
         tasks_from: validate
 
-# First: the registry's volume may be on it.
+# Storage comes first, because the registry's volume may be on it.
 - import_playbook: platform-storage.yaml
   tags: storage
 

@@ -25,9 +25,9 @@ describe.runIf(process.env['KPLAY_LAB'])('a test cluster in the pods of another'
   afterAll(() => lab('down'), 5 * MINUTES);
 
   test.for([
-    [['-e', 'cluster=kube-system'], 'no test cluster has it'],
-    [['-e', 'cluster=kube-system', '-e', 'state=absent'], 'no test cluster has it'],
-    [['-e', `kubeconfig_to=${LAB}/inventory.ini`], "is not this cluster's"],
+    [['-e', 'cluster=kube-system'], 'does not belong to a test cluster'],
+    [['-e', 'cluster=kube-system', '-e', 'state=absent'], 'does not belong to a test cluster'],
+    [['-e', `kubeconfig_to=${LAB}/inventory.ini`], "is not this test cluster's"],
   ] as const)('%j is refused before anything is there', async ([args, why]) => {
     const run = await testCluster(...args);
     expect([run.rc, changedBy(run)]).toEqual([2, []]);
@@ -55,7 +55,7 @@ describe.runIf(process.env['KPLAY_LAB'])('a test cluster in the pods of another'
 
   test('goes to another version with all that is in it, and not back', { timeout: 10 * MINUTES }, async () => {
     const upgrade = await testCluster('-e', `kube_version=${NEW}`);
-    expect([told(upgrade), changedBy(upgrade)]).toEqual(['', ['localhost run its control plane']]);
+    expect([told(upgrade), changedBy(upgrade)]).toEqual(['', ["localhost Apply the test cluster's control plane"]]);
     console.log(`${OLD} to ${NEW}: ${upgrade.seconds.toFixed(1)} s`);
     expect(await inside('version')).toContain(`Server Version: v${NEW}`);
     expect(await inside(`get deployment web -o jsonpath='{.status.readyReplicas}'`)).toBe('6');

@@ -124,7 +124,7 @@ describe('traffic over two clusters', () => {
     const ended = await run;
     on(7, answering('green'));
     expect(ended.rc).toBe(2);
-    expect(told(ended)).toMatch(/green answers badly: .*The weights go back to blue:80,green:20/);
+    expect(told(ended)).toMatch(/green is unhealthy: .*Rolling back to the weights blue:80,green:20/);
     // haproxy waits for two answers from who was away.
     await expect.poll(async () => Object.keys(await shares()).toSorted(), { timeout: 20_000 }).toEqual(['blue', 'green']);
   });
@@ -135,8 +135,8 @@ describe('traffic over two clusters', () => {
       [{ weights: 'blue:80,red:20' }, 'traffic_clusters does not declare red, but blue, green'],
       [{ weights: 'blue' }, 'weights are whole numbers'],
       [{ traffic_ports: { 80: 99999 } }, 'each from 1 to 65535'],
-      [{ traffic_ports: { 22: 30080 } }, 'port 22 of h1 is taken already'],
-      [{ traffic_ports: { 80: 30081 }, weights: 'green:100' }, 'no node of green answers at port 30081'],
+      [{ traffic_ports: { 22: 30080 } }, 'Port 22 on h1 is already in use'],
+      [{ traffic_ports: { 80: 30081 }, weights: 'green:100' }, 'No node of green accepts connections on port 30081'],
     ] as const;
     const runs = await Promise.all(refused.map(([extra]) => traffic('-e', JSON.stringify(extra))));
     for (const [index, [, why]] of refused.entries()) expect(told(runs[index]!)).toContain(why);

@@ -35,7 +35,7 @@ describe.runIf(process.env['KPLAY_LAB'])('add-ons', { timeout: 15 * MINUTES }, (
     const check = await platform({}, '--check', '--diff');
     expectRefusal(await platform({ addons_metrics_server_memory: '4Ti' }), 'too little memory');
     expect([told(check), await leftOf('platform-addons')]).toEqual(['', '']);
-    expect(changedBy(check)).toContain('h1 run these and no others');
+    expect(changedBy(check)).toContain('h1 Apply the enabled add-ons and remove the others');
   });
 
   test('nodes are measured, a problem is told, a dashboard answers', async () => {

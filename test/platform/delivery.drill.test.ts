@@ -77,20 +77,20 @@ describe.runIf(process.env['KPLAY_LAB'])('delivery', { timeout: 15 * MINUTES }, 
     expect(changedBy(await build('shop'))).toEqual([]);
     const buggy = await commit('a bug');
     expect(await push()).toContain('shop was not built');
-    expectRefusal(await build('shop', { version }), 'of another commit');
-    expectRefusal(await deploy('shop', buggy), 'no node can pull');
-    expectRefusal(await deploy('blog', version, { apps_here: { blog: { host: 'shop-sit.apps.test' } } }), 'is the name of sit/shop');
+    expectRefusal(await build('shop', { version }), 'built from another commit');
+    expectRefusal(await deploy('shop', buggy), 'No node can pull');
+    expectRefusal(await deploy('blog', version, { apps_here: { blog: { host: 'shop-sit.apps.test' } } }), 'is already used by sit/shop');
     expect(await shop()).toBe('one');
   });
 
   test('blue-green, back, and a version that fails its gate: no request fails, or sees that one', async () => {
     const [two, bad] = [await built('shop', 'two'), await built('shop', 'bad')];
     const { failures, pages } = await visitsDuring('shop-sit', async () => {
-      expect(changedBy(await deploy('shop', two, {}, '--check', '--diff'))).toContain('h1 run the version');
+      expect(changedBy(await deploy('shop', two, {}, '--check', '--diff'))).toContain('h1 Apply the new version');
       await twice('blue-green', () => deploy('shop', two));
       expect(await shop()).toBe('two');
       expect(told(await deploy('shop', 'previous'))).toBe('');
-      expect(told(await deploy('shop', bad))).toContain('failed at "every answer is a good one"');
+      expect(told(await deploy('shop', bad))).toContain('failed at "Check that the new version responds without errors"');
       expect(await shop()).toBe('one');
     });
     expect([failures, [...new Set(pages)]]).toEqual([[], ['one', 'two']]);
@@ -113,7 +113,7 @@ describe.runIf(process.env['KPLAY_LAB'])('delivery', { timeout: 15 * MINUTES }, 
     const slow = deploy('shop', await built('shop', 'slow'), { apps_here: { shop: { soak: 600 } } });
     await eventually(async () => expect(await shop()).toBe('slow'));
     expect(told(await deploy('shop', 'previous'))).toBe('');
-    expect(told(await slow)).toContain('another run has taken shop over');
+    expect(told(await slow)).toContain('Another run has taken over the deployment of shop');
     expect(await shop()).toBe('one');
   });
 
@@ -126,7 +126,7 @@ describe.runIf(process.env['KPLAY_LAB'])('delivery', { timeout: 15 * MINUTES }, 
     const { failures, pages } = await visitsDuring('blog-sit', async () => {
       await twice('rolling', () => deploy('blog', version));
       expect(told(await deploy('blog', version, { deploy_timeout: 15, apps_here: { blog: { env: { BROKEN: 1 } } } }))).toContain(
-        'has all requests',
+        'serves all requests',
       );
     });
     expect([failures, pages.at(-1), changedBy(await deploy('blog', version))]).toEqual([[], 'tuesday', []]);

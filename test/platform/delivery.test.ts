@@ -49,7 +49,7 @@ const server = async () => {
 
 test('a push to a named branch is built once, and goes from one inventory to the next until it fails', async () => {
   const { dir, git, read } = await server();
-  expect(git('push', 'server:shop.git', 'main', 'main:idea')).toContain('shop failed in uat, and goes no further');
+  expect(git('push', 'server:shop.git', 'main', 'main:idea')).toContain('shop failed in uat, so later inventories are skipped');
   const commit = git('rev-parse', 'HEAD');
   expect(
     read('asked')
@@ -67,7 +67,8 @@ test('a key reaches the repositories of applications, and no others', async () =
   const { dir, git, read } = await server();
   expect(read('.ssh/authorized_keys')).toContain(`restrict,command="${dir}/git/kplay/serve ann" ssh-ed25519 AAAAann\n`);
   expect(git('ls-remote', 'server:shop.git')).toBe('');
-  for (const other of ['../.git', `${dir}/.git`, '*.git']) expect(git('ls-remote', `server:${other}`)).toContain('and nothing else');
+  for (const other of ['../.git', `${dir}/.git`, '*.git'])
+    expect(git('ls-remote', `server:${other}`)).toContain('this key is restricted to');
 });
 
 test('a second run changes nothing, and commits go only with consent', async () => {

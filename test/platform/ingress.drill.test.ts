@@ -30,7 +30,7 @@ describe.runIf(process.env['KPLAY_LAB'])('ingress', { timeout: 15 * MINUTES }, (
   test('a check shows what would be, and makes nothing', async () => {
     const check = await platform({}, '--check', '--diff');
     expect([told(check), await leftOf('platform-ingress')]).toEqual(['', '']);
-    expect(changedBy(check)).toContain('h1 run the controller');
+    expect(changedBy(check)).toContain('h1 Apply the ingress controller');
   });
 
   test('a site is reached by its name over TLS, and a port by TCP', async () => {
@@ -49,7 +49,7 @@ describe.runIf(process.env['KPLAY_LAB'])('ingress', { timeout: 15 * MINUTES }, (
     expectRefusal(await platform({ ingress_memory: '4Ti' }), 'too little memory');
     expectRefusal(
       await platform({ ingress_certificate: join(LAB, 'pki/admin.crt'), ingress_key: join(LAB, 'pki/sa.key') }),
-      'not of its key',
+      'ingress_key is not the key of ingress_certificate',
     );
     expectRefusal(await platform({ platform_parts: [], remove: 'ingress' }), 'still serves page.apps.test');
   });

@@ -194,8 +194,8 @@ print(*(record.error() for record in consumer.consume(2, 20)))`;
 
   test('refusals, --limit and --check change nothing', async () => {
     expectRefusal(await platform({ logs_store_memory: '4000Gi' }), 'too little memory');
-    expectRefusal(await platform({ logs_stores: ['h4'] }), "the stores' data is on h5");
-    expectRefusal(await platform({ logs_brokers: ALL }), "the brokers' data is on h4");
+    expectRefusal(await platform({ logs_stores: ['h4'] }), "The stores' data is on h5");
+    expectRefusal(await platform({ logs_brokers: ALL }), "The brokers' data is on h4");
     expectRefusal(await platform(REMOVE, '--limit', 'h4'), 'leaves out h1, h5');
     const run = await platform({}, '--limit', 'h4', '--check', '--diff', '-vvv');
     expect([told(run), changedBy(run)]).toEqual(['', []]);

@@ -218,7 +218,7 @@ describe('metrics', { timeout: 20 * MINUTES }, () => {
     // amtool does not look for the file.
     const receivers = [{ name: 'late', webhook_configs: [{ url: WEBHOOK, http_config: { tls_config: { ca_file: '/none' } } }] }];
     const late = await platform({ metrics_receivers: receivers, metrics_routes: [{ receiver: 'late' }] });
-    expect(late.outcomes.find(({ status }) => status === 'failed')?.result['stderr']).toContain('the files of before');
+    expect(late.outcomes.find(({ status }) => status === 'failed')?.result['stderr']).toContain('Restored the previous configuration');
     expect([await serverFiles(), await serverProcesses()]).toEqual(before);
   });
 

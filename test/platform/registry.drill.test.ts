@@ -180,7 +180,7 @@ describe.runIf(process.env['KPLAY_LAB'])('the registry', { timeout: 20 * MINUTES
       const host = await holder();
       for (const loss of ['pause redis-registry', 'rm -f redis-registry', 'kill kplay-registry'])
         expect(await failedPulls(loss, () => on(host, `docker ${loss}`))).toEqual([]);
-      expectRefusal(await platform(...OLDER, '--limit', `!${host}`), 'refuse to restart the last one');
+      expectRefusal(await platform(...OLDER, '--limit', `!${host}`), 'no other registry is serving');
       await twice('repair', platform);
     });
 
@@ -268,7 +268,7 @@ describe.runIf(process.env['KPLAY_LAB'])('the registry', { timeout: 20 * MINUTES
     const units = [...volume, ...withVars({ kube_pattern: 'systemd', registry_tls: { cert, key, ca: cert }, registry_open_to: [] })];
 
     test('that is not shared, it is refused', async () => {
-      expectRefusal(await platform(...volume), 'not seen by h4');
+      expectRefusal(await platform(...volume), 'not visible on h4');
     });
 
     test('a registry serves only while it has the volume', async () => {

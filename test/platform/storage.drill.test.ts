@@ -105,7 +105,9 @@ describe('storage', { timeout: 40 * MINUTES }, () => {
   test('a check before the first run makes nothing', async () => {
     const check = await platform('--check', '--diff');
     expect(told(check)).toBe('');
-    expect(changedBy(check)).toEqual(expect.arrayContaining(['h1 found Ceph', 'h1 serve claims']));
+    expect(changedBy(check)).toEqual(
+      expect.arrayContaining(['h1 Bootstrap the Ceph cluster', 'h1 Apply the StorageClasses and their provisioners']),
+    );
     expect(await traces()).toEqual(['', '', '']);
   });
 
@@ -137,9 +139,9 @@ describe('storage', { timeout: 40 * MINUTES }, () => {
       const run = await platform();
       expect(told(run)).toBe('');
       console.log(`upgrade: ${run.seconds.toFixed(1)} s`);
-      const steps = run.outcomes.filter(({ task, status }) => status === 'ok' && /are (spare|recovered)/.test(task.name));
-      expect(steps.map(({ host, task }) => `${host} ${task.name.split(' ').at(-1)}`).join()).toContain(
-        CEPHS.map(host => `${host} spare,${host} recovered`).join(),
+      const steps = run.outcomes.filter(({ task, status }) => status === 'ok' && /are (safe to stop|recovered)/.test(task.name));
+      expect(steps.map(({ host, task }) => `${host} ${task.name.split(' are ').at(-1)}`).join()).toContain(
+        CEPHS.map(host => `${host} safe to stop,${host} recovered`).join(),
       );
     });
     expect(await ceph('versions')).not.toContain('pacific');
@@ -178,9 +180,12 @@ describe('storage', { timeout: 40 * MINUTES }, () => {
       expect(told(await kplay('fence.yaml', ...ON, '-e', `lost=${lost}`))).toBe('');
     });
     expect(writers).toEqual([lost, otherThan(lost)]);
-    expectRefusal(await kplay('reboot.yaml', ...ON, '-e', `node=${otherThan(lost)}`, '-e', 'ceph_timeout=1'), 'Ceph cannot spare');
+    expectRefusal(
+      await kplay('reboot.yaml', ...ON, '-e', `node=${otherThan(lost)}`, '-e', 'ceph_timeout=1'),
+      'Ceph cannot tolerate stopping',
+    );
     const restart = await platform('-e', 'ceph_osd_memory=2G', '-e', 'ceph_timeout=1');
-    expect(told(restart)).toContain('Ceph cannot spare mon of h1');
+    expect(told(restart)).toContain('Ceph cannot tolerate stopping mon on h1');
     await lab('up', '1', '--docker', '--from', lost.slice(1));
     await untilReady(lost);
     expect(told(await platform())).toBe('');
@@ -218,7 +223,7 @@ describe('storage', { timeout: 40 * MINUTES }, () => {
   test('the API server takes the objects of ceph-csi, which cannot run here', async () => {
     const images = Object.fromEntries(['plugin', 'provisioner', 'attacher', 'resizer', 'registrar'].map(name => [name, `${BUSYBOX}-none`]));
     const run = await platform(...withVars({ storage_rbd_images: images, platform_timeout: 20 }), '--limit', 'h1', '--diff');
-    expect(told(run)).toMatch(/serve claims: .*DaemonSet.*rbd-controller/);
+    expect(told(run)).toMatch(/Apply the StorageClasses and their provisioners: .*DaemonSet.*rbd-controller/);
     const key = await ceph('auth get-key client.csi');
     for (const secret of [key, btoa(key)]) expect(run.stdout).not.toContain(secret);
     expect(await kubectl('get -n kplay-storage secret rbd -o jsonpath={.data.userKey}')).toBe(btoa(key));
@@ -231,7 +236,7 @@ describe('storage', { timeout: 40 * MINUTES }, () => {
     await kubectl('delete statefulset/writer pvc/data-writer-0');
     await eventually(async () => expect(await on('h1', 'ls /mnt/cephfs/volumes')).toBe(''));
     await on('h1', 'mkdir /mnt/cephfs/theirs && echo kept >/mnt/cephfs/theirs/file && kplay-ceph rados -p rbd create one </dev/null');
-    expectRefusal(await remove(), 'data lie on Ceph: the pool rbd, theirs.');
+    expectRefusal(await remove(), 'Ceph still stores data: the pool rbd, theirs.');
   });
 
   test('a Ceph that is there is used by its keyring, and keeps its data', async () => {

@@ -86,12 +86,12 @@ describe.for([['dash'], ['busybox', 'sh']])('in %s', ([shell = '', ...words]) =>
       .split('\n');
     expect(lines.map(line => parse(line) as Record<string, string>).map(({ objection, osd }) => objection ?? osd)).toEqual([
       undefined,
-      'full is there already',
-      'empty is there already',
+      'full already exists',
+      'empty already exists',
       'theirs has an OSD of another Ceph on it',
       'osd-7',
-      'osd-7/block is named twice',
-      'no/where has no folder to lie in',
+      'osd-7/block is listed twice',
+      'no/where has no parent directory',
     ]);
     expect(run('disks.sh', ['claim', dir, OURS, join(dir, 'full'), '1G']).status).toBe(1);
     expect(readFileSync(join(dir, 'full'), 'utf8')).toBe('precious');

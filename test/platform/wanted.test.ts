@@ -28,7 +28,7 @@ test.for<[playbook: string, why: string, vars: object]>([
   ['platform.yaml', 'needs Kubernetes 1.31 or newer', { ...addons, kube_version: '1.30.9' }],
   ['platform.yaml', '0.10 is not known', { ...addons, addons_metrics_server_version: '0.10.0' }],
   ['platform.yaml', 'must say addons_dashboard_image', { ...addons, addons: ['dashboard'] }],
-  ['build.yaml', 'which source?', shop()],
+  ['build.yaml', 'source is not set', shop()],
   ['build.yaml', 'needs a stack', shop({ stack: 'cobol' })],
   ['deploy.yaml', 'which application?', {}],
   ['deploy.yaml', 'which version?', { ...shop(), version: undefined }],

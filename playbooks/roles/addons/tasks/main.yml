@@ -1,15 +1,15 @@
-- name: refuse what cannot be
+- name: Validate the add-on settings
   import_tasks: validate.yml
 
-- name: find the API
+- name: Find a healthy API server
   include_role:
     name: cluster
     tasks_from: api
 
-- name: prepare for metrics-server
+- name: Prepare or clean up metrics-server
   include_tasks: "{{ 'metrics-server' if 'metrics-server' in addons_enabled else 'no-metrics-server' }}.yml"
 
-- name: run these and no others
+- name: Apply the enabled add-ons and remove the others
   k8s_set:
     name: platform-addons
     state: "{{ 'present' if addons_enabled else 'absent' }}"
@@ -19,8 +19,8 @@
   delegate_to: "{{ cluster_master }}"
   run_once: true
 
-# As long as it is not, no namespace can be deleted.
-- name: wait until the API has metrics
+# No namespace can be deleted while this APIService is unavailable.
+- name: Wait for the metrics API to become available
   k8s_info:
     api_version: apiregistration.k8s.io/v1
     kind: APIService

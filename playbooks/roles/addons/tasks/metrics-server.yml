@@ -1,16 +1,16 @@
-- name: have room
+- name: Check that a node has enough memory for metrics-server
   include_role:
     name: platform
     tasks_from: check-memory
   vars:
     platform_memory_request: { what: metrics-server, memory: "{{ addons_metrics_server_memory }}", nodes: 1 }
 
-- name: have the platform's authority
+- name: Set up the platform CA
   include_role:
     name: platform
     tasks_from: ca
 
-- name: certificate by which API servers know it
+- name: Issue the serving certificate of metrics-server
   certificate:
     path: "{{ addons_pki }}.crt"
     key_path: "{{ addons_pki }}.key"

@@ -1,10 +1,10 @@
-- name: know what the cluster is called
+- name: Determine the cluster name
   include_role:
     name: pki
     tasks_from: cluster-name
   when: cluster_pki_name is not defined
 
-- name: forget its certificate
+- name: Delete the certificate of metrics-server
   file:
     path: "{{ addons_pki }}.{{ item }}"
     state: absent

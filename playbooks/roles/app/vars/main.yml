@@ -1,10 +1,10 @@
 app_defaults:
-  # Building.
+  # Build.
   repository: "{{ app_registry }}/apps/{{ app }}"
   stack: ''
   source: built-in
   test: ''
-  # What runs, unless one of the next three has objects of the application's own.
+  # Workload. Ignored if manifests, kustomize or chart provides the objects.
   port: 8080
   health: /
   replicas: 2
@@ -18,7 +18,7 @@ app_defaults:
   kustomize: ''
   chart: ''
   chart_values: {}
-  # The way there.
+  # Routing and rollout.
   host: "{{ app ~ '-' ~ app_namespace ~ '.' ~ ingress_domain if 'ingress' in platform_parts and not ingress_controller | default('') else '' }}"
   strategy: rolling
   prepull: true
@@ -27,7 +27,7 @@ app_defaults:
   soak: 10
 app_resolved: "{{ app_defaults | combine(apps[app] | default({}, true), apps_here[app] | default({}, true), recursive=true) }}"
 app_stack: "{{ {'dir': '/app', 'build': '', 'test': '', 'command': []} | combine(app_stacks[app_resolved.stack] | default({})) }}"
-# Which of them has the application's own objects, if one does.
+# Which of manifests, kustomize and chart are set.
 app_manifest_sources: "{{ app_resolved | dict2items | selectattr('key', 'in', ['manifests', 'kustomize', 'chart']) | selectattr('value') | map(attribute='key') | list }}"
 app_refusal: >-
   {%- if app | default('') not in apps -%} which application? -e app= one of those that the inventory has in apps: {{ apps | join(', ') or 'none' }}

@@ -1,10 +1,10 @@
-# A git repository on the controller, and a commit of it.
+# A Git repository on the controller, and the commit to build.
 source: ''
 revision: HEAD
-# Who pushes; unset, the first of registry_users, and nobody where there are none.
+# The user who pushes. By default the first of registry_users; without users the push is anonymous.
 build_user: "{{ registry_users | default({}) | first | default('') }}"
 build_password: "{{ registry_users[build_user] }}"
-# A source that is mounted travels in an image with nothing else but a shell.
+# With `source: mounted`, the built source is shipped in this minimal image.
 build_carrier_image: "{{ registry }}/root/busybox:1"
-# Seconds for building, and as many for the tests.
+# The timeout in seconds for the build, and again for the tests.
 build_timeout: 1800

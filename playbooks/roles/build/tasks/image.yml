@@ -1,36 +1,36 @@
-- name: build, test, push
+- name: Build, test and push the image
   block:
-    - name: make a file for the source
+    - name: Create a temporary file for the source archive
       tempfile:
         suffix: .tar
       delegate_to: localhost
       become: false
       register: build_archive
 
-    - name: make a folder for it
+    - name: Create a workspace on the build host
       tempfile:
         state: directory
       register: build_workspace
 
-    - name: pack the commit
+    - name: Archive the commit
       command:
         argv: [git, -C, "{{ source }}", archive, --prefix=source/, "--output={{ build_archive.path }}", "{{ build_commit.stdout }}"]
       delegate_to: localhost
       become: false
 
-    - name: unpack it
+    - name: Extract the source on the build host
       unarchive:
         src: "{{ build_archive.path }}"
         dest: "{{ build_workspace.path }}"
 
-    - name: write the stack's Dockerfile
+    - name: Write the stack's Dockerfile
       template:
         src: Dockerfile.j2
         dest: "{{ build_workspace.path }}/Dockerfile"
         mode: '0644'
       when: app_resolved.stack != ''
 
-    - name: build the image
+    - name: Build the image
       shell: |
         set -e
         build() { docker build --force-rm --file {{ 'Dockerfile' if app_resolved.stack else 'source/Dockerfile' }} "$@" source; }
@@ -40,21 +40,21 @@
         chdir: "{{ build_workspace.path }}"
       timeout: "{{ build_timeout }}"
 
-    - name: run its tests
+    - name: Run the application's tests
       shell: docker run --cidfile container --entrypoint sh "$(cat tested)" -ec {{ build_test | quote }}
       args:
         chdir: "{{ build_workspace.path }}"
       timeout: "{{ build_timeout }}"
       when: build_test != ''
 
-    - name: push it
+    - name: Push the image
       shell: |
         {{ build_login }}
         docker push {{ build_image | quote }}
       args:
         stdin: "{{ build_password if build_user else omit }}"
   always:
-    - name: leave no source on the controller
+    - name: Delete the source archive from the controller
       file:
         path: "{{ build_archive.path }}"
         state: absent
@@ -62,7 +62,7 @@
       become: false
       when: build_archive.path is defined
 
-    - name: leave nothing on the builder but layers for the next time
+    - name: Clean up the build host, keeping cached layers
       shell: |
         set -e
         [ ! -s container ] || docker rm --force --volumes "$(cat container)"

@@ -1,10 +1,10 @@
-- name: refuse to build nothing
+- name: Check that the source repository exists
   assert:
     that: source is abs and source is directory
-    fail_msg: "which source? -e source= the whole path of a git repository on this machine"
+    fail_msg: source is not set or is not a directory. Pass -e source=PATH with the absolute path of a Git repository on the controller
     quiet: true
 
-- name: find the commit
+- name: Resolve the revision to a commit
   command:
     argv: [git, -C, "{{ source }}", rev-parse, --verify, --end-of-options, "{{ revision }}^{commit}"]
   delegate_to: localhost
@@ -13,7 +13,7 @@
   changed_when: false
   check_mode: false
 
-- name: ask the registry what it has under this version
+- name: Check whether the registry already has this version
   shell: |
     {{ build_login }}
     if said=$(docker pull --quiet {{ build_image | quote }} 2>&1); then
@@ -27,18 +27,18 @@
   changed_when: false
   check_mode: false
 
-# Nodes that have pulled it would run the one, all others the other.
-- name: refuse to give a version to two commits
+# Otherwise nodes that have pulled the image would run one commit, and all other nodes the other.
+- name: Check that the version does not belong to another commit
   assert:
     that: build_existing.stdout in ['', 'of ' ~ build_commit.stdout]
-    fail_msg: "{{ build_image }} is in the registry, and of another commit: give this one another version"
+    fail_msg: "{{ build_image }} is already in the registry and was built from another commit. Choose another version with -e version=TAG"
     quiet: true
 
-- name: build it
+- name: Build and push the image
   include_tasks: image.yml
   when: build_existing.stdout == '' and not ansible_check_mode
 
-- name: say what there is to deploy
+- name: Print the image to deploy
   debug:
     msg: "{{ build_image }}"
   changed_when: build_existing.stdout == '' and ansible_check_mode

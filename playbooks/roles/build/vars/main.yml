@@ -1,7 +1,7 @@
 build_image: "{{ app_resolved.repository }}:{{ version | default(build_commit.stdout[:12]) }}"
 build_test: "{{ app_resolved.test or app_stack.test }}"
 build_label: org.opencontainers.image.revision
-# Begins a script that speaks to the registry. The password comes on stdin, and Docker keeps it in memory (/dev/shm) until the script ends.
+# The start of a script that uses the registry. The password is read from stdin, and Docker keeps it in /dev/shm until the script ends.
 build_login: |
   set -e
   {% if build_user %}

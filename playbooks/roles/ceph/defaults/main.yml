@@ -1,25 +1,26 @@
 ceph_version: 18.2.7
 ceph_image: "{{ registry }}/root/ceph:v{{ ceph_version }}"
 
-# Each host's own, an OSD on each: empty devices, best by /dev/disk/by-id/…, and files with their sizes, {/srv/osd: 20G}.
+# Set per host. Each gets one OSD: empty devices, preferably as /dev/disk/by-id/…, and files with their sizes, {/srv/osd: 20G}.
 ceph_devices: []
 ceph_files: {}
-# What an OSD aims to take; 1G or more.
+# The memory target of each OSD: 1G or more.
 ceph_osd_memory: 4G
 
-# Hosts with a monitor, and with a manager and a metadata server. A host keeps those that it has.
+# The hosts with a monitor, and those with a manager and a metadata server. Existing daemons are never removed.
 ceph_monitors: "{{ ceph_hosts[:3] }}"
 ceph_managers: "{{ ceph_hosts[:2] }}"
 
-# Of all data, each on another host.
+# The number of replicas of all data, each on a different host.
 ceph_copies: 3
-# Beside those of the cluster's volumes: {photos: {application: rgw, copies: 2}}, {gallery: {mon: allow r, osd: allow rw pool=photos}}. None is ever deleted.
+# Extra pools and users, which are never deleted: {photos: {application: rgw, copies: 2}} and {gallery: {mon: allow r, osd: allow rw
+# pool=photos}}.
 ceph_pools: {}
 ceph_users: {}
-# Further options of ceph.conf's [global].
+# Extra options for the [global] section of ceph.conf.
 ceph_config: {}
 
-# Seconds to wait for Ceph: to be able to spare a daemon, to have it back, to recover.
+# Seconds to wait until a daemon is safe to stop, until it is up again, and until Ceph has recovered.
 ceph_timeout: "{{ platform_timeout }}"
-# Daemons and hosts go down though Ceph cannot spare them, as with fewer than three hosts it never can. Volumes stand still meanwhile.
+# Stop daemons and hosts even if Ceph cannot tolerate it, as is always the case with fewer than three hosts. Volume I/O blocks meanwhile.
 ceph_outage: false

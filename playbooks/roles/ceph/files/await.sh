@@ -14,7 +14,7 @@ up() {
       mds) question=status answer='"state": "up:(active|standby)' ;;
       osd-*) question=status answer='"state": "active"' ;;
     esac
-    ask --admin-daemon "$daemon/socket" $question 2>/dev/null | grep -qE "$answer" || { echo "ceph-$daemon is not at work"; return 1; }
+    ask --admin-daemon "$daemon/socket" $question 2>/dev/null | grep -qE "$answer" || { echo "ceph-$daemon is not ready"; return 1; }
   done
 }
 
@@ -41,6 +41,6 @@ spare() {
 recovered() { up "$@" && sleep 6 && whole; }
 
 until why=$("$@" 2>&1 </dev/null); do
-  [ "$(date +%s)" -lt "$end" ] || { echo "${why:-Ceph does not answer}"; exit 1; }
+  [ "$(date +%s)" -lt "$end" ] || { echo "${why:-Ceph does not respond}"; exit 1; }
   sleep 3
 done

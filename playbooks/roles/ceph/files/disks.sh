@@ -14,7 +14,7 @@ edges() { echo 0 $(($(blockdev --getsize64 "$1") - (EDGE_MIB << 20))); }
 
 # Prints why a device is not to be formatted. One that cannot be read is not empty.
 objection_to_device() {
-  [ -b "$1" ] || { echo 'is no block device'; return; }
+  [ -b "$1" ] || { echo 'is not a block device'; return; }
   signatures=$(wipefs --noheadings --output TYPE "$1") || { echo 'cannot be read'; return; }
   [ -z "$signatures" ] || { echo has $signatures on it; return; }
   [ "$(lsblk --noheadings --raw --output NAME,MOUNTPOINT "$1" | wc -w)" -le 1 ] || { echo 'is in use'; return; }
@@ -31,9 +31,9 @@ objection() {
     objection_to_device "$1"
   elif [ -e "$1" ] || [ -L "$1" ]; then
     # A run that was cut off leaves a file without a block.
-    [ -d "$(claim_of "$1")" ] && [ -f "$1" ] && [ "$(stat -L -c %b "$1")" = 0 ] || echo 'is there already'
+    [ -d "$(claim_of "$1")" ] && [ -f "$1" ] && [ "$(stat -L -c %b "$1")" = 0 ] || echo 'already exists'
   elif [ ! -d "$(dirname "$1")" ]; then
-    echo 'has no folder to lie in'
+    echo 'has no parent directory'
   fi
 }
 
@@ -41,7 +41,7 @@ look() {
   seen=' '
   for path; do
     real=$(readlink -f "$path" || echo "$path")
-    case $seen in *" $real "*) why='is named twice' ;; *) why=$(objection "$path") ;; esac
+    case $seen in *" $real "*) why='is listed twice' ;; *) why=$(objection "$path") ;; esac
     seen="$seen$real "
     osd=
     for folder in "$data"/osd-*; do

@@ -1,5 +1,5 @@
-# Until ceph_state (await.sh) holds of ceph_awaited, daemons of this host.
-- name: ask Ceph until its daemons are {{ ceph_state }}
+# Waits until ceph_awaited, a list of this host's daemons, is in ceph_state. files/await.sh defines the states.
+- name: Wait until the Ceph daemons are {{ ceph_goal }}
   guard: none
   command:
     cmd: "{{ ceph_shell }} {{ ceph_timeout | int }} {{ ceph_name }} {{ ceph_state }} {{ ceph_awaited | join(' ') }}"
@@ -8,12 +8,19 @@
   changed_when: false
   failed_when: false
 
-- name: stop where they are not {{ ceph_state }}
+- name: Fail if the Ceph daemons are not {{ ceph_goal }}
   fail:
-    msg: "{{ ceph_timeout_messages[ceph_state] }}: {{ (ceph_waited.stdout_lines + ceph_waited.stderr_lines) | join('; ') }}. Look there: kplay-ceph ceph health detail"
+    msg: >-
+      {{ ceph_timeout_messages[ceph_state] }}: {{ (ceph_waited.stdout_lines + ceph_waited.stderr_lines) | join('; ') }}. For details, run
+      `kplay-ceph ceph health detail` on that host
   vars:
     ceph_timeout_messages:
-      up: Ceph does not work on {{ inventory_hostname }} ({{ 'docker logs' if ceph_pattern == 'docker' else 'journalctl -u' }} NAME says why)
-      spare: Ceph cannot spare {{ ceph_awaited | join(', ') }} of {{ inventory_hostname }} (-e ceph_outage=true consents to volumes that stand still)
-      recovered: Ceph has not recovered {{ ceph_timeout }} s (ceph_timeout) after the turn of {{ inventory_hostname }}, so nobody else gets one
+      up: >-
+        Ceph is not running on {{ inventory_hostname }} (see `{{ 'docker logs' if ceph_pattern == 'docker' else 'journalctl -u' }} NAME`)
+      spare: >-
+        Ceph cannot tolerate stopping {{ ceph_awaited | join(', ') }} on {{ inventory_hostname }}
+        (to accept blocked volume I/O, pass -e ceph_outage=true)
+      recovered: >-
+        Ceph has not recovered within {{ ceph_timeout }} s (ceph_timeout) of the restart on {{ inventory_hostname }},
+        so no other host is restarted
   when: ceph_waited is not skipped and ceph_waited.rc != 0

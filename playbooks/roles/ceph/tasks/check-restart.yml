@@ -1,10 +1,10 @@
-- name: only look
+- name: Check ceph-{{ ceph_daemon }} for drift in check mode
   check_mode: true
   block:
-    - name: check ceph-{{ ceph_daemon }}; what the next tasks call changed waits for its turn
+    - name: Check whether ceph-{{ ceph_daemon }} needs a restart (the changes below are applied later)
       include_tasks: daemon.yml
 
-- name: remember it for its turn
+- name: Queue ceph-{{ ceph_daemon }} for a restart
   set_fact:
     ceph_outdated_daemons: "{{ ceph_outdated_daemons + [ceph_daemon] }}"
   when: component_run is changed

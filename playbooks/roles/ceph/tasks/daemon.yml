@@ -1,4 +1,4 @@
-- name: run ceph-{{ ceph_daemon }}
+- name: Run ceph-{{ ceph_daemon }}
   include_role:
     name: component
   vars:
@@ -12,10 +12,10 @@
     component_reads: ["{{ ceph_dir }}"]
     component_writes: "{{ [ceph_daemon_dir, '/dev' if ceph_disk in ceph_devices else ceph_disk] | select | list }}"
     component_stop_seconds: 60
-    # Without the monitors' addresses: a daemon that runs hears of new ones.
+    # Excludes the monitors' addresses: a running daemon learns of new monitors without a restart.
     component_config: "{{ ceph_settings | dictsort | map('join', '=') | join(' ') }}"
     component_command:
-      # A unit may open 1024 files, and each client takes one.
+      # A unit is limited to 1024 open files, and each client uses one.
       - /bin/sh
       - -c
       - ulimit -n $(ulimit -Hn) && exec "$0" "$@"

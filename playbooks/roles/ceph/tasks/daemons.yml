@@ -1,51 +1,52 @@
-# All daemons of ceph_kind. What does not run is started on all hosts at once, since that takes nothing down; what runs otherwise than wanted, in turn.
-- name: know the daemons, {{ ceph_kind }}
+# Reconciles all daemons of ceph_kind. Stopped daemons start on all hosts at once, which causes no outage. Outdated daemons restart one at
+# a time.
+- name: List the host's ceph-{{ ceph_kind }} daemons
   set_fact:
     ceph_existing_daemons: "{{ ceph_osds | list if ceph_kind == 'osd' else ceph_local.made | intersect([ceph_kind]) }}"
     ceph_new_daemons: []
     ceph_outdated_daemons: []
 
-- name: start those that are stopped
+- name: Start the stopped ceph-{{ ceph_kind }} daemons
   include_tasks: daemon.yml
   loop: "{{ ceph_existing_daemons | difference(ceph_local.running) }}"
   loop_control: &daemon
     loop_var: ceph_daemon
 
-- name: add a daemon
+- name: Add a ceph-{{ ceph_kind }} daemon
   when: ceph_kind != 'osd' and ceph_existing_daemons == [] and inventory_hostname in (ceph_monitors if ceph_kind == 'mon' else ceph_managers)
   block:
-    - name: make ceph-{{ ceph_kind }}
+    - name: Create the data directory of ceph-{{ ceph_kind }}
       command:
         cmd: "{{ ceph_shell }} {{ ceph_kind }} {{ ceph_name }}"
         stdin: "{{ lookup('file', 'make.sh') }}"
         creates: "{{ ceph_data }}/{{ ceph_kind }}"
 
-    - name: know that it is new
+    - name: Record the new ceph-{{ ceph_kind }} daemon
       set_fact:
         ceph_new_daemons: ["{{ ceph_kind }}"]
 
-- name: add OSDs
+- name: Add the missing OSDs
   include_tasks: osds.yml
   when: ceph_kind == 'osd' and ceph_osds | length < ceph_paths | length
 
-- name: start those that are new
+- name: Start the new ceph-{{ ceph_kind }} daemons
   include_tasks: daemon.yml
   loop: "{{ ceph_new_daemons | difference(ceph_local.running) }}"
   loop_control: *daemon
 
-- name: wait for those that were started
+- name: Wait for the started ceph-{{ ceph_kind }} daemons
   include_tasks: await.yml
   vars:
     ceph_state: up
     ceph_awaited: "{{ (ceph_existing_daemons + ceph_new_daemons) | difference(ceph_local.running) }}"
   when: ceph_awaited != []
 
-- name: see which of the others would be started anew
+- name: Find the ceph-{{ ceph_kind }} daemons that need a restart
   include_tasks: check-restart.yml
   loop: "{{ (ceph_existing_daemons + ceph_new_daemons) | intersect(ceph_local.running) }}"
   loop_control: *daemon
 
-- name: start them anew, one at a time
+- name: Restart the outdated ceph-{{ ceph_kind }} daemons one at a time
   include_tasks: restart.yml
   loop: "{{ [inventory_hostname] | product(ceph_outdated_daemons) | list }}"
   loop_control:

@@ -1,5 +1,5 @@
-# ceph_host_states: what each host has of Ceph, whatever --limit says; those that do not answer are left out. Masters know which Ceph they mount.
-- name: see what hosts have of Ceph
+# Sets ceph_host_states for all reachable hosts, regardless of --limit. Control plane nodes report which Ceph cluster they mount.
+- name: Inspect the hosts for an existing Ceph cluster
   guard: none
   script: look.sh {{ ceph_data }} {{ ceph_dir }}/ceph.conf {{ kube_cephfs_dir }}/ceph.conf
   delegate_to: "{{ item }}"
@@ -10,7 +10,7 @@
   ignore_unreachable: true
   check_mode: false
 
-- name: know it
+- name: Record the Ceph state of each host
   set_fact:
     ceph_host_states: "{{ dict(ceph_reachable_probes | map(attribute='item') | zip(ceph_reachable_probes | map(attribute='stdout') | map('from_yaml'))) }}"
   vars:

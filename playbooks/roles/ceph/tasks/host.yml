@@ -1,12 +1,12 @@
-# For runbooks that take a whole host down: ceph_state is `spare` before, and `recovered` afterwards.
-- name: see which daemons of Ceph it has
+# For runbooks that take a whole host down: pass ceph_state `spare` before, and `recovered` afterwards.
+- name: List the host's Ceph daemons
   guard: none
   script: look.sh {{ ceph_data }}
   register: ceph_probe
   changed_when: false
   check_mode: false
 
-- name: wait for Ceph
+- name: Wait until the host's Ceph daemons are {{ ceph_goal }}
   include_tasks: await.yml
   vars:
     ceph_awaited: "{{ (ceph_probe.stdout | from_yaml).made }}"

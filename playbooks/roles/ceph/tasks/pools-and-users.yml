@@ -1,27 +1,28 @@
-# Pools, the file system and users: the inventory's, and ceph_storage_pools and ceph_storage_users. ceph_current tells of all of them afterwards, with keys.
-- name: keep what is in Ceph
+# Creates the file system, the inventory's pools and users, and ceph_storage_pools and ceph_storage_users. Afterwards ceph_current
+# describes all of them, including the keys.
+- name: Reconcile Ceph's pools, file system and users
   delegate_to: "{{ ceph_admin_host }}"
   run_once: true
   block:
-    - name: ask Ceph what it has
+    - name: Query the current state of Ceph
       import_tasks: query.yml
 
-    - name: know what is to be done
+    - name: Compute the pending Ceph commands
       set_fact:
         ceph_due: "{{ lookup('template', 'pending-commands.j2').splitlines() | map('trim') | select | list }}"
 
-    - name: name what Ceph is told
+    - name: Print the pending Ceph commands
       debug:
         var: ceph_due
       changed_when: ansible_check_mode
       when: ceph_due != []
 
-    - name: make pools, file system and users
+    - name: Create Ceph's pools, file system and users
       command:
         cmd: "{{ ceph_shell }}"
         stdin: "{{ ceph_due | join('\n') }}"
       when: ceph_due != []
 
-    - name: ask again
+    - name: Query the new state of Ceph
       import_tasks: query.yml
       when: ceph_due != []

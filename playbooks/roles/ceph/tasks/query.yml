@@ -1,4 +1,4 @@
-- name: ask Ceph for its pools and users
+- name: Query Ceph's pools, file systems and users
   guard: none
   command:
     cmd: "{{ ceph_shell }}"
@@ -9,12 +9,12 @@
   check_mode: false
   no_log: true
 
-- name: stop where Ceph does not answer
+- name: Fail if Ceph did not respond
   fail:
-    msg: "Ceph does not answer on {{ ceph_admin_host }}: {{ ceph_query.stderr }}"
+    msg: "Ceph does not respond on {{ ceph_admin_host }}: {{ ceph_query.stderr }}. Run `kplay-ceph ceph status` on that host"
   when: ceph_query.rc != 0
 
-- name: know them
+- name: Record Ceph's pools, file systems and users
   set_fact:
     ceph_current: "{{ dict(['map', 'versions', 'filesystems', 'auth'] | zip(ceph_query.stdout_lines | select | map('from_json'))) }}"
   no_log: true

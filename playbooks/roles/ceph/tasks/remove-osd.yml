@@ -1,4 +1,4 @@
-- name: ask whether Ceph needs {{ ceph_daemon }}
+- name: Query whether {{ ceph_daemon }} is safe to destroy
   guard: none
   command: "{{ ceph_tool }} timeout 60 ceph osd safe-to-destroy {{ ceph_daemon[4:] }}"
   register: ceph_safe_to_destroy
@@ -6,29 +6,30 @@
   failed_when: false
   check_mode: false
 
-- name: refuse to give up an OSD that holds data
+- name: Check that {{ ceph_daemon }} holds no data that Ceph needs
   assert:
     that: ceph_safe_to_destroy.rc == 0
     fail_msg: >-
-      {{ ceph_daemon }} is on no disk that the inventory names for {{ inventory_hostname }}, and Ceph needs it: {{ ceph_safe_to_destroy.stderr | trim }}
-      Name its disk again, or have its data moved (kplay-ceph ceph osd out {{ ceph_daemon[4:] }}) and run again when they are
+      {{ ceph_daemon }} is on no disk that the inventory lists for {{ inventory_hostname }}, but Ceph needs it:
+      {{ ceph_safe_to_destroy.stderr | trim }} List its disk again, or move its data with `kplay-ceph ceph osd out {{ ceph_daemon[4:] }}`
+      and run again when that has finished
     quiet: true
 
-- name: stop it
+- name: Stop ceph-{{ ceph_daemon }}
   include_tasks: stop.yml
 
-# Ceph gives the id of a purged OSD to the next new one.
-- name: have Ceph forget {{ ceph_daemon }}
+# Ceph reuses the ID of a purged OSD, so the UUID is checked first.
+- name: Purge {{ ceph_daemon }} from the Ceph cluster
   command:
     cmd: "{{ ceph_shell }} {{ ceph_daemon[4:] }}"
     stdin: |
       osds=$(ceph osd dump)
       case $osds in *"$(cat "osd-$1/fsid")"*) ceph osd down "$1" && ceph osd purge "$1" --yes-i-really-mean-it ;; esac
 
-- name: empty its disk
+- name: Erase the disk of {{ ceph_daemon }}
   script: disks.sh erase {{ ceph_data }}/{{ ceph_daemon }}
 
-- name: remove its folder
+- name: Delete the data directory of {{ ceph_daemon }}
   file:
     path: "{{ ceph_data }}/{{ ceph_daemon }}"
     state: absent

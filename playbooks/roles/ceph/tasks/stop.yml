@@ -1,4 +1,4 @@
-- name: give up ceph-{{ ceph_daemon }}
+- name: Stop and remove ceph-{{ ceph_daemon }}
   include_role:
     name: component
     tasks_from: remove
@@ -6,7 +6,7 @@
     component_name: ceph-{{ ceph_daemon }}
     component_pattern: none
 
-- name: forget what it was started with
+- name: Delete the start record of ceph-{{ ceph_daemon }}
   file:
     path: /run/kplay.ceph-{{ ceph_daemon }}
     state: absent

@@ -17,23 +17,25 @@
     fail_msg: "ceph_devices is a list such as [/dev/sdb], and ceph_files has paths with sizes in G or T, {/srv/osd: 20G}. Nothing was changed"
     quiet: true
 
-- name: refuse what the host has too little memory for
+- name: Check that the host has enough memory for Ceph
   assert:
     that: ceph_required_bytes | int <= ceph_local.memory_kib * 1024
     fail_msg: >-
-      too little memory: {{ ceph_paths | length }} OSDs of {{ ceph_osd_memory }} (ceph_osd_memory) and 1G for the other daemons are more than the
-      {{ ceph_local.memory_kib // 1024 }}M of {{ inventory_hostname }}. Nothing was changed
+      {{ inventory_hostname }} has too little memory: {{ ceph_paths | length }} OSDs of {{ ceph_osd_memory }} and 1G for the other daemons
+      exceed its {{ ceph_local.memory_kib // 1024 }}M. Lower ceph_osd_memory, or use fewer disks. Nothing was changed
     quiet: true
   vars:
     ceph_required_bytes: "{{ ceph_paths | length * (ceph_osd_memory | human_to_bytes) + '1G' | human_to_bytes }}"
 
-- name: look at the disks
+- name: Inspect the disks for new OSDs
   import_tasks: inspect-disks.yml
 
-- name: refuse disks that have anything on them
+- name: Check that the disks for new OSDs are empty
   assert:
     that: ceph_unusable_disks == []
-    fail_msg: "{{ ceph_unusable_disks | join(', ') }}. Only empty devices and new files become OSDs. Nothing was changed"
+    fail_msg: >-
+      {{ ceph_unusable_disks | join(', ') }}. Only empty devices and new files can become OSDs: correct ceph_devices or ceph_files, or wipe
+      the disk. Nothing was changed
     quiet: true
   vars:
     ceph_unusable_disks: "{{ ceph_disks | selectattr('objection', 'defined') | map(attribute='objection') | list }}"

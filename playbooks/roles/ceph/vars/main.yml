@@ -1,16 +1,18 @@
 ceph_hosts: "{{ groups['cephs'] | default([]) }}"
-# Not Ceph's usual places: those may be another Ceph's.
+# Not Ceph's default paths, which another Ceph installation may use.
 ceph_dir: /etc/kplay-ceph
 ceph_data: /var/lib/kplay-ceph
 ceph_unpacked: /opt/kplay-ceph
 ceph_tool: /usr/local/sbin/kplay-ceph
-# Runs its standard input where Ceph's programs are.
+# Runs its standard input as a script in Ceph's image.
 ceph_shell: "{{ ceph_tool }} sh -es --"
 ceph_pattern: "{{ kube_pattern if kube_pattern in ['docker', 'systemd-docker'] else 'systemd' }}"
-# That of a metadata server must not begin with a digit.
+# The name of a metadata server must not start with a digit.
 ceph_name: "{{ node_name | regex_replace('^(?=[0-9])', 'host-') }}"
+# ceph_state in the words of task names.
+ceph_goal: "{{ 'safe to stop' if ceph_state == 'spare' else ceph_state }}"
 
-# Of discover.yml.
+# Derived from discover.yml.
 ceph_local: "{{ ceph_host_states[inventory_hostname] }}"
 ceph_fsids: "{{ ceph_host_states.values() | map(attribute='fsids') | flatten | unique | list }}"
 ceph_existing_monitors: "{{ ceph_host_states | dict2items | selectattr('value.made', 'contains', 'mon') | map(attribute='key') | list }}"
@@ -21,7 +23,7 @@ ceph_addresses: >-
   {{ '' if loop.first else ',' }}{{ hostvars[host].node_address | default(hostvars[host].ansible_host | default(host)) }}
   {%- endfor %}
 
-# Of disks.sh: what is on each disk of this host.
+# Derived from inspect-disks.yml.
 ceph_paths: "{{ ceph_devices + ceph_files | list }}"
 ceph_disks: "{{ ceph_disk_probe.stdout_lines | map('from_yaml') | list }}"
 ceph_osds: "{{ ceph_disks | selectattr('osd', 'defined') | items2dict(key_name='osd', value_name='path') }}"

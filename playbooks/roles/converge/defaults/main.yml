@@ -1,30 +1,30 @@
-# Who starts it: `cron`, `timer` (systemd), or `none`, which takes both away again.
+# The scheduler: `cron`, `timer` (systemd), or `none`, which removes both.
 converge_schedule: cron
-# When: as crontab(5) has it, and as systemd.time(7) has it.
+# The schedule, in the format of crontab(5) and of systemd.time(7).
 converge_cron: 0 3 * * *
 converge_calendar: "*-*-* 03:00:00"
-# It begins at some time within this.
+# The maximum random delay of each start.
 converge_jitter: 10m
-# The folder it runs in: kplay.config.yaml, with its guards, is looked for from there upwards.
+# The working directory. kplay.config.yaml, which configures the guards, is searched for from there upward.
 converge_dir: ''
-# One, or a list.
+# A playbook, or a list of playbooks.
 converge_playbook: "{{ ['site.yaml', 'platform.yaml'] if platform_parts | default([]) else 'site.yaml' }}"
-# Unset, the inventory that kplay.config.yaml names.
+# Empty: the inventory of kplay.config.yaml.
 converge_inventory: ''
 converge_limit: ''
 converge_max_changed_hosts: 10%
 converge_become_password_file: ''
-# Is told how each run ended. This one tells Prometheus.
+# A playbook that runs after each run, with its exit code. converged.yaml reports to Prometheus.
 converge_afterwards: "{{ 'converged.yaml' if 'metrics' in platform_parts | default([]) else '' }}"
-# More of what `kplay converge --help` lists, each word an item.
+# Extra options of `kplay converge`, one argument per item.
 converge_options: []
 converge_log_dir: /var/log/kplay
 converge_keep: 30d
-# Who runs it; the logs are theirs.
+# The user who runs the job and owns its logs.
 converge_user: root
-# cron's PATH is short, so the whole path.
+# An absolute path, because cron has a minimal PATH.
 converge_command: /usr/local/bin/kplay
-# What is started, by cron, by systemd or by hand.
+# The wrapper script that cron or systemd starts. You can also run it manually.
 converge_script: /usr/local/sbin/kplay-converge
 converge_argv: >-
   {{ [converge_command, 'converge', converge_playbook] | flatten

@@ -1,10 +1,10 @@
-- name: read the timer again
+- name: Restart the converge timer
   systemd:
     name: kplay-converge.timer
     state: restarted
     daemon_reload: true
   when: not ansible_check_mode
 
-- name: forget the units
+- name: Reload the systemd units
   systemd:
     daemon_reload: true

@@ -1,21 +1,21 @@
-- name: make sure that the job is known
+- name: Validate the converge schedule and directory
   assert:
     that:
       - converge_schedule in ['cron', 'timer', 'none']
       - converge_schedule == 'none' or converge_dir != ''
-    fail_msg: converge_schedule must be cron, timer or none, and converge_dir the folder that the job runs in
+    fail_msg: Set converge_schedule to cron, timer or none, and converge_dir to the directory in which the job runs
 
-- name: look for kplay
+- name: Locate the kplay executable
   stat:
     path: "{{ converge_command }}"
   register: converge_program
 
-- name: make sure that kplay is there
+- name: Check that kplay is installed
   assert:
     that: converge_schedule == 'none' or (converge_program.stat.exists and converge_program.stat.executable)
-    fail_msg: "{{ converge_command }} is not there: install kplay, or say where it is with converge_command"
+    fail_msg: "{{ converge_command }} does not exist or is not executable. Install kplay, or set converge_command to its path"
 
-- name: make a folder for the logs
+- name: Create the converge log directory
   file:
     path: "{{ converge_log_dir }}"
     state: directory
@@ -23,14 +23,14 @@
     mode: '0700'
   when: converge_schedule != 'none'
 
-- name: write what is to be run
+- name: Write the converge script
   template:
     src: kplay-converge.j2
     dest: "{{ converge_script }}"
     mode: '0755'
   when: converge_schedule != 'none'
 
-- name: start it from cron, or no longer
+- name: Add or remove the converge cron job
   cron:
     cron_file: kplay-converge
     name: kplay converge
@@ -45,15 +45,15 @@
   vars:
     converge_times: "{{ converge_cron.split() }}"
 
-- name: start it by a timer
+- name: Install the converge timer
   include_tasks: timer.yml
   when: converge_schedule == 'timer'
 
-- name: start it by a timer no longer
+- name: Remove the converge timer
   include_tasks: remove-timer.yml
   when: converge_schedule != 'timer'
 
-- name: take away what was run
+- name: Remove the converge script
   file:
     path: "{{ converge_script }}"
     state: absent

@@ -1,14 +1,14 @@
-- name: write the units
+- name: Write the converge units
   template:
     src: "{{ item }}.j2"
     dest: /etc/systemd/system/{{ item }}
     mode: '0644'
   loop: [kplay-converge.service, kplay-converge.timer]
   register: converge_units
-  notify: read the timer again
+  notify: Restart the converge timer
 
-# A check has written no unit that could be looked at.
-- name: let the timer run
+# In check mode the units were not written, so systemd cannot be queried about them.
+- name: Start the converge timer
   systemd:
     name: kplay-converge.timer
     state: started

@@ -1,11 +1,11 @@
-# On the controller, whose kplay the hook runs: NAME.git for each of apps.
+# The directory on the controller with a repository NAME.git for each of `apps`. The hook runs the controller's kplay.
 delivery_dir: /srv/kplay-git
-# Which branch goes to which inventories, one after another. The first one's builder builds it.
+# For each branch, the inventories to deploy to, in order. The build host of the first inventory builds the image.
 delivery_branches:
   main: ["{{ inventory_file }}"]
-# Public keys of those who may push and fetch, by name. They log in as the user that runs kplay, and can do nothing else.
+# SSH public keys that may push and fetch, by name. They log in as the user who runs kplay and are restricted to Git.
 delivery_keys: {}
 delivery_authorized_keys: "{{ lookup('env', 'HOME') }}/.ssh/authorized_keys"
-# How the hook runs a playbook, such as with --vault-password-file, and in which folder.
+# The command with which the hook runs a playbook (add options such as --vault-password-file), and its working directory.
 delivery_command: [/usr/local/bin/kplay, run]
 delivery_project: "{{ inventory_dir }}"

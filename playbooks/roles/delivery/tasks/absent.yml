@@ -1,4 +1,4 @@
-- name: see which repositories have the hook, and whether they have commits
+- name: List the delivery repositories and whether they have commits
   guard: none
   shell: |
     for repository in {{ delivery_dir | quote }}/*.git; do
@@ -10,24 +10,24 @@
   changed_when: false
   check_mode: false
 
-- name: refuse to delete commits unasked
+- name: Check that deleting commits is confirmed
   assert:
     that: with_data | default(false) | bool or delivery_used | length == 0
-    fail_msg: "{{ delivery_used | join(', ') }} may have the only copy of commits; -e with_data=true consents to their end"
+    fail_msg: "{{ delivery_used | join(', ') }} may have the only copy of commits. To delete them anyway, pass -e with_data=true"
     quiet: true
   vars:
     delivery_used: "{{ delivery_found.stdout | regex_findall('(?m)^used (.*)') }}"
 
-- name: let nobody in
+- name: Revoke the delivery SSH keys
   import_tasks: keys.yml
 
-- name: remove them
+- name: Delete the delivery repositories and the hook
   file:
     path: "{{ item }}"
     state: absent
   loop: "{{ delivery_found.stdout | regex_findall('(?m)^[a-z]+ (.*)') + [delivery_dir ~ '/kplay'] }}"
 
-- name: remove their folder, unless others have something in it
+- name: Delete the delivery directory if it is empty
   command:
     argv: [find, "{{ delivery_dir }}", -maxdepth, '0', -empty, -print, -delete]
     removes: "{{ delivery_dir }}"

@@ -1,4 +1,4 @@
-- name: keep their keys, and no others
+- name: Reconcile the delivery keys in authorized_keys
   blockinfile:
     path: "{{ delivery_authorized_keys }}"
     marker: "# {mark} who may push to {{ delivery_dir }}"

@@ -1,4 +1,4 @@
-- name: keep it, or take it away
+- name: Install or remove continuous delivery
   include_tasks:
     file: "{{ 'present' if 'delivery' in platform_parts else 'absent' }}.yml"
     apply:

@@ -1,4 +1,4 @@
-- name: refuse what cannot be
+- name: Validate the delivery settings
   assert:
     that: delivery_refusal == ''
     fail_msg: "{{ delivery_refusal }}"
@@ -14,26 +14,26 @@
       delivery_branches has a list of inventories for each branch
       {%- endif -%}
 
-- name: make a folder for the repositories
+- name: Create the delivery directory
   file:
     path: "{{ delivery_dir }}/kplay"
     state: directory
     mode: '0750'
 
-- name: write the hook, and what keys may run
+- name: Write the post-receive hook and the SSH forced command
   template:
     src: "{{ item }}.j2"
     dest: "{{ delivery_dir }}/kplay/{{ item }}"
     mode: '0750'
   loop: [post-receive, serve]
 
-- name: make the repositories
+- name: Create a Git repository for each application
   command:
     argv: [git, init, --bare, "--initial-branch={{ delivery_branches | first | default('main') }}", "{{ delivery_dir }}/{{ item }}.git"]
     creates: "{{ delivery_dir }}/{{ item }}.git/objects"
   loop: "{{ apps | default({}) | list }}"
 
-- name: give them the hook
+- name: Link the post-receive hook into each repository
   file:
     src: "{{ delivery_dir }}/kplay/post-receive"
     dest: "{{ delivery_dir }}/{{ item }}.git/hooks/post-receive"
@@ -41,5 +41,5 @@
   loop: "{{ apps | default({}) | list }}"
   when: not ansible_check_mode or (delivery_dir ~ '/' ~ item ~ '.git') is directory
 
-- name: let in who may push
+- name: Authorize the delivery SSH keys
   import_tasks: keys.yml

@@ -1,4 +1,4 @@
-- name: see what would go
+- name: List the objects that would be deleted
   k8s_set:
     name: "{{ deploy_set }}{{ item }}"
     state: absent
@@ -8,21 +8,21 @@
   diff: false
   register: deploy_removal_preview
 
-- name: refuse to delete data unasked
+- name: Check that deleting data is confirmed
   assert:
     that: with_data | bool or deploy_data | length == 0
-    fail_msg: "{{ deploy_data | join(', ') }} would be deleted with all that is in it; -e with_data=true consents. Nothing was changed"
+    fail_msg: This would delete {{ deploy_data | join(', ') }}, including all data. To confirm, pass -e with_data=true. Nothing was changed
     quiet: true
   vars:
     deploy_data: "{{ deploy_removal_preview.results | map(attribute='deleted') | flatten | select('match', 'PersistentVolume|Namespace |CustomResourceDefinition ') | list }}"
 
-- name: take it away
+- name: Delete the application's objects
   k8s_set:
     name: "{{ deploy_set }}{{ item }}"
     state: absent
   loop: [.blue, .green, '']
 
-- name: forget it
+- name: Delete the deployment record
   k8s:
     state: absent
     kind: "{{ item }}"
@@ -30,5 +30,5 @@
     namespace: "{{ app_namespace }}"
   loop: [Secret, ConfigMap]
 
-- name: end the turn of a run that was killed
+- name: Release the deployment lock of an interrupted run
   import_tasks: unlock.yml

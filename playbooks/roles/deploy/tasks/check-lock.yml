@@ -1,15 +1,16 @@
-- name: see whose turn it is
+- name: Read the deployment lock
   k8s_info:
     kind: ConfigMap
     name: "{{ app }}.kplay-turn"
     namespace: "{{ app_namespace }}"
   register: deploy_lock_now
 
-- name: leave it to a later run
+- name: Check that this run still holds the deployment lock
   assert:
     that: deploy_lock_holder == deploy_lock.result.data.turn
-    fail_msg: "another run has taken {{ app }} over: {{ deploy_lock_holder }}"
+    fail_msg: >-
+      Another run has taken over the deployment of {{ app }} ({{ deploy_lock_holder }}), so this run stops. See `kplay status --apps`
     quiet: true
   vars:
-    deploy_lock_holder: "{{ deploy_lock_now.resources[0].data.turn | default('it has ended already') }}"
+    deploy_lock_holder: "{{ deploy_lock_now.resources[0].data.turn | default('it has already finished') }}"
   when: not ansible_check_mode

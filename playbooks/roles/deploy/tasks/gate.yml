@@ -1,27 +1,27 @@
-- name: ask it as its users do
+- name: Check the new version over HTTP
   when: app_manifest_sources | length == 0 and deploy_replicas | int > 0
   block:
-    - name: find its Service
+    - name: Look up the new version's Service
       k8s_info:
         kind: Service
         name: "{{ app }}-{{ deploy_side }}"
         namespace: "{{ app_namespace }}"
       register: deploy_service
 
-    - name: every answer is a good one
+    - name: Check that the new version responds without errors
       script: gate.sh {{ (deploy_url ~ (app_resolved.gate or app_resolved.health)) | quote }} {{ deploy_seconds | int }}
       changed_when: false
 
-- name: give it time to fail
+- name: Wait for the soak period
   wait_for:
     timeout: "{{ deploy_seconds }}"
   when: app_manifest_sources | length > 0
 
-- name: still have the turn
+- name: Verify the deployment lock
   import_tasks: check-lock.yml
   when: app_manifest_sources | length > 0
 
-- name: all copies are still ready
+- name: Check that all replicas are still ready
   k8s_set:
     name: "{{ deploy_set }}.{{ deploy_side }}"
     namespace: "{{ app_namespace }}"
@@ -29,6 +29,6 @@
     wait_timeout: 5
   when: app_manifest_sources | length > 0
 
-- name: the application's own gate
+- name: Run the application's gate_tasks
   include_tasks: "{{ [inventory_dir, app_resolved.gate_tasks] | path_join }}"
   when: app_resolved.gate_tasks != ''

@@ -1,4 +1,4 @@
-- name: see what is on record
+- name: Read the deployment record
   k8s_info:
     kind: ConfigMap
     namespace: "{{ app_namespace }}"
@@ -7,21 +7,23 @@
   run_once: true
   register: deploy_record
 
-- name: refuse a way back that there is not
+- name: Check that a previous version exists
   assert:
     that: deploy_version != ''
-    fail_msg: "{{ app }} had no version before this one in {{ app_namespace }}. Nothing was changed"
+    fail_msg: "Cannot roll back: {{ app }} has no previous version in {{ app_namespace }}. Pass -e version=TAG. Nothing was changed"
     quiet: true
   run_once: true
 
-- name: refuse a canary beside nothing
+- name: Check that a stable version runs beside the canary
   assert:
     that: not deploy_is_canary or not deploy_is_in_place
-    fail_msg: "no other version than {{ deploy_version }} runs in {{ app_namespace }} to take the rest: leave out weight. Nothing was changed"
+    fail_msg: >-
+      Cannot deploy {{ deploy_version }} as a canary: no other version runs in {{ app_namespace }} to take the remaining requests. Run
+      again without -e weight. Nothing was changed
     quiet: true
   run_once: true
 
-- name: see which sites there are
+- name: List the HTTPProxies
   k8s_info:
     api_version: projectcontour.io/v1
     kind: HTTPProxy
@@ -30,11 +32,13 @@
   register: deploy_proxies
   when: deploy_has_proxy
 
-# Of two that want the same name, Contour serves neither.
-- name: refuse the name of another site
+# If two HTTPProxies have the same host name, Contour serves neither.
+- name: Check that the application's host name is unused
   assert:
     that: deploy_host_conflicts == ''
-    fail_msg: "{{ app_resolved.host }} is the name of{{ deploy_host_conflicts }}: give {{ app }} another host. Nothing was changed"
+    fail_msg: >-
+      The host name {{ app_resolved.host }} is already used by{{ deploy_host_conflicts }}. Set another `host` for {{ app }}. Nothing was
+      changed
     quiet: true
   vars:
     deploy_host_conflicts: >-

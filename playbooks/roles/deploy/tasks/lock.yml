@@ -1,5 +1,5 @@
-# Of two runs the later one wins, and the other stops before its next step. So nobody who must go back waits for a lock.
-- name: take the turn
+# A later run takes the lock over, and the earlier run stops before its next step. So a rollback never waits for the lock.
+- name: Acquire the deployment lock
   k8s:
     kind: ConfigMap
     name: "{{ app }}.kplay-turn"
@@ -10,15 +10,15 @@
   register: deploy_lock
   changed_when: false
 
-- name: see what is on record by now
+- name: Read the deployment record again
   k8s_info:
     kind: ConfigMap
     name: "{{ app }}.kplay"
     namespace: "{{ app_namespace }}"
   register: deploy_record_now
 
-- name: refuse to go by an old record
+- name: Check that the deployment record is unchanged
   assert:
     that: deploy_record_now.resources[0].data | default(deploy_current) == deploy_current
-    fail_msg: "somebody has deployed {{ app }} since this run began: see kplay status --apps, and run again"
+    fail_msg: Another run has deployed {{ app }} since this run started. Check `kplay status --apps`, then run again
     quiet: true

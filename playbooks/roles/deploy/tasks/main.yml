@@ -1,27 +1,27 @@
-- name: look before anything is changed
+- name: Run the pre-deployment checks
   any_errors_fatal: true
   block:
-    - name: refuse what cannot be deployed
+    - name: Validate the deployment settings
       assert:
         that: deploy_refusal == ''
         fail_msg: "{{ deploy_refusal }}. Nothing was changed"
         quiet: true
       run_once: true
 
-    - name: find the API
+    - name: Find a healthy API server
       include_role:
         name: cluster
         tasks_from: api
 
-    - name: see what runs
+    - name: Inspect the current deployment
       import_tasks: inspect.yml
       when: state == 'present'
 
-- name: have the image on the nodes
+- name: Pre-pull the image on the nodes
   include_tasks: pull.yml
   when: state == 'present' and app_resolved.prepull | bool and not ansible_check_mode
 
-- name: deploy it, or take it away
+- name: Deploy or remove the application
   include_tasks:
     file: "{{ state }}.yml"
     apply:

@@ -1,4 +1,4 @@
-- name: see which nodes may run it
+- name: List the Nodes that may run the application
   k8s_info:
     kind: Node
     label_selectors: "{{ app_resolved.nodes.items() | map('join', '=') | list }}"
@@ -7,13 +7,13 @@
   any_errors_fatal: true
   register: deploy_nodes
 
-- name: know their names
+- name: Record the names of the eligible Nodes
   set_fact:
     deploy_node_names: "{{ deploy_nodes.resources | map(attribute='metadata.name') | list }}"
   run_once: true
 
-# A node that is down or full holds no deployment up: its kubelet pulls when it must.
-- name: pull the image
+# A node that is down or out of disk space does not block the deployment: its kubelet pulls the image when it needs it.
+- name: Pull the application's image
   shell: |
     for image in {{ ([deploy_image] + ([app_stack.image] if app_resolved.source == 'mounted' else [])) | map('quote') | join(' ') }}; do
       [ -z "$(ctr --namespace k8s.io images ls -q name=="$image")" ] || continue
@@ -26,11 +26,12 @@
   ignore_unreachable: true
   when: node_name in deploy_node_names
 
-- name: refuse what no node can run
+- name: Check that at least one node has the image
   assert:
     that: 0 in ansible_play_hosts | map('extract', hostvars, 'deploy_pull') | map(attribute='rc', default=1)
     fail_msg: >-
-      {{ 'no node can pull ' ~ deploy_image ~ ': was it built?' if deploy_node_names else 'no node has the labels ' ~ app_resolved.nodes | to_json ~ '.' }} Nothing was changed
+      {{ 'No node can pull ' ~ deploy_image ~ '. Check that build.yaml has pushed it.' if deploy_node_names else 'No node has the labels '
+      ~ app_resolved.nodes | to_json ~ '. Label a node, or change `nodes` of the application.' }} Nothing was changed
     quiet: true
   run_once: true
   any_errors_fatal: true

@@ -1,5 +1,5 @@
-# Asks and makes what objects.yaml.j2 needs. What is made may hold Secrets.
-- name: see how many copies there are
+# Collects the inputs of objects.yaml.j2. The rendered objects may contain Secrets.
+- name: Read the current replica counts
   k8s_info:
     api_version: apps/v1
     kind: Deployment
@@ -8,7 +8,7 @@
   register: deploy_running
   when: app_resolved.autoscale | length > 0
 
-- name: have its objects made
+- name: Render the objects with Kustomize or Helm
   command:
     argv: "{{ deploy_kustomize + [deploy_path] if app_resolved.kustomize else deploy_helm + deploy_template }}"
     stdin: "{{ {'image': {'repository': app_resolved.repository, 'tag': deploy_version}} | combine(app_resolved.chart_values, recursive=true) | to_json }}"
@@ -23,12 +23,12 @@
   no_log: true
   when: app_resolved.kustomize != '' or app_resolved.chart != ''
 
-- name: say why they were not
+- name: Fail if Kustomize or Helm failed
   fail:
-    msg: "{{ deploy_path }}: {{ deploy_rendered.stderr or deploy_rendered.msg }}"
+    msg: "Cannot render {{ deploy_path }}: {{ deploy_rendered.stderr or deploy_rendered.msg }}"
   when: deploy_rendered.rc | default(0) != 0
 
-- name: refuse objects that cannot be deployed
+- name: Validate the rendered objects
   assert:
     that: deploy_wrong == ''
     fail_msg: "{{ deploy_path }} {{ deploy_wrong }}. Nothing was deployed"

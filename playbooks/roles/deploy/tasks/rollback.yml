@@ -1,9 +1,9 @@
-- name: give all requests to the version of before
+- name: Route all requests to the previous version
   import_tasks: route.yml
   vars:
     deploy_routing: "{{ deploy_current | combine({'weight': '0'}) }}"
 
-- name: see what last worked
+- name: Read the last working objects
   k8s_info:
     kind: Secret
     name: "{{ app }}.kplay"
@@ -11,8 +11,8 @@
   register: deploy_last_good_secret
   no_log: true
 
-# Its objects as they were, not as the inventory has them now: what does not work may be a setting.
-- name: run the version of before
+# Applies the stored objects instead of rendering them again, because a changed setting may be what failed.
+- name: Restore the previous version
   k8s_set:
     name: "{{ deploy_set }}.{{ deploy_side }}"
     namespace: "{{ app_namespace }}"
@@ -20,7 +20,7 @@
     wait_timeout: "{{ [deploy_timeout | int, platform_timeout | int] | max }}"
   when: deploy_is_in_place
 
-- name: put on record that nothing runs beside it
+- name: Record that no second version is running
   k8s:
     kind: ConfigMap
     name: "{{ app }}.kplay"
@@ -30,7 +30,7 @@
     field_manager: kplay-back
     force_conflicts: true
 
-- name: give up the other side
+- name: Delete the idle side
   k8s_set:
     name: "{{ deploy_set }}.{{ deploy_idle_side }}"
     state: absent

@@ -1,7 +1,7 @@
-- name: still have the turn
+- name: Verify the deployment lock
   import_tasks: check-lock.yml
 
-- name: send the requests where they belong
+- name: Apply the application's Services and routes
   k8s_set:
     name: "{{ deploy_set }}"
     namespace: "{{ app_namespace }}"

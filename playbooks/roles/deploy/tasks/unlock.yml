@@ -1,4 +1,4 @@
-- name: end the turn
+- name: Release the deployment lock
   k8s:
     state: absent
     kind: ConfigMap

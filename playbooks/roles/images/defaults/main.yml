@@ -1,7 +1,8 @@
-# Logins of other registries: {registry.example.net: {username: …, password: …}}. At the platform's own, the first of registry_users pushes.
+# Credentials for other registries: {registry.example.net: {username: …, password: …}}. The platform's registry is accessed as the first of
+# registry_users.
 images_logins: {}
 images_crane_version: 0.21.6
-# For a host that has no crane of its own.
+# Used if the host has no crane executable.
 images_crane_image: "{{ registry }}/root/crane:{{ images_crane_version }}"
-# On that host: has room for the largest image twice, and lets programs run.
+# A directory on that host. It needs space for twice the largest image, and must not be mounted noexec.
 images_scratch: /var/tmp

@@ -1,16 +1,16 @@
-- name: take it out of the bundle
+- name: Upload {{ images_name }} from the bundle
   copy:
     src: "{{ images_file }}.tar"
     dest: "{{ images_work.path }}/image.tar"
   diff: false
   when: images_from_bundle
 
-- name: copy {{ images_name }}
+- name: Copy {{ images_name }}
   command:
     argv: "{{ images_command + ['unpack' if images_from_bundle else 'pack' if images_to_bundle else 'copy', images_name, images_digest] }}"
     stdin: "logins {{ images_config | to_json }}"
 
-- name: put it into the bundle
+- name: Download {{ images_name }} into the bundle
   fetch:
     src: "{{ images_work.path }}/image.{{ images_extension }}"
     dest: "{{ images_file }}.{{ images_extension }}"

@@ -1,4 +1,4 @@
-- name: refuse what is no way from one place to another
+- name: Validate the source, destination and image names
   assert:
     that:
       - images_from != images_to and not (images_to_bundle and images_from_bundle)
@@ -9,14 +9,14 @@
       platform's registry. -e images=NAME[:TAG],… names some images only
     quiet: true
 
-- name: see whether the host has crane
+- name: Check whether the host has crane
   shell: command -v crane || true
   register: images_crane
   changed_when: false
   check_mode: false
 
-# With --check, too: only crane can tell what would be copied.
-- name: have its image
+# Also in check mode: only crane can list what would be copied.
+- name: Fetch the crane image
   include_role:
     name: registry
     tasks_from: fetch-images
@@ -26,7 +26,7 @@
     registry_source: "{{ images_from if images_from_bundle else registry_bundle }}"
   when: images_crane.stdout == ''
 
-- name: make a folder to work in
+- name: Create a working directory
   tempfile:
     state: directory
     path: "{{ images_scratch }}"
@@ -35,9 +35,9 @@
   changed_when: false
   check_mode: false
 
-- name: copy
+- name: Copy the images
   block:
-    - name: bring what drives crane
+    - name: Upload the image copy script
       copy:
         src: images.sh
         dest: "{{ images_work.path }}/images.sh"
@@ -45,7 +45,7 @@
       check_mode: false
       diff: false
 
-    - name: see which images are missing or differ
+    - name: Find the images that are missing or differ
       command:
         argv: "{{ images_command + ['due'] + images_requested }}"
         stdin: "logins {{ images_config | to_json }}\n{{ images_bundled if images_to_bundle or images_from_bundle else '' }}"
@@ -53,18 +53,18 @@
       changed_when: images_pending.stdout != ''
       check_mode: false
 
-    - name: say which
+    - name: Print the images to copy
       debug:
         msg: "{{ images_pending.stdout_lines | map('split') | map('first') | list }}"
 
-    - name: copy each
+    - name: Copy each image
       include_tasks: image.yml
       loop: "{{ [] if ansible_check_mode else images_pending.stdout_lines }}"
       vars:
         images_name: "{{ item.split()[0] }}"
         images_digest: "{{ item.split()[1] }}"
   always:
-    - name: remove the folder
+    - name: Delete the working directory
       file:
         path: "{{ images_work.path }}"
         state: absent

@@ -4,7 +4,7 @@ images_requested: "{{ images | default('') | split(',') | select | list if image
 images_from_bundle: "{{ images_from.startswith('/') }}"
 images_to_bundle: "{{ images_to.startswith('/') }}"
 
-# A bundle has two files for shop/cart:7: shop+cart=7.tar and, written after it, shop+cart=7.digest.
+# A bundle has two files for shop/cart:7: shop+cart=7.tar, and shop+cart=7.digest, which is written last.
 images_bundle: "{{ images_from if images_from_bundle else images_to }}"
 images_file: "{{ images_bundle }}/{{ images_name | replace('/', '+') | replace(':', '=') }}"
 images_bundled: |

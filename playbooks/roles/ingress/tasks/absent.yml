@@ -1,4 +1,4 @@
-- name: see who is reached through it
+- name: List the HTTPProxies that use the ingress
   k8s_info:
     api_version: projectcontour.io/v1
     kind: HTTPProxy
@@ -7,17 +7,18 @@
   run_once: true
   register: ingress_proxies
 
-# They would be deleted with the definition of their kind.
-- name: refuse to take sites with it
+# Deleting the CRD would delete them too.
+- name: Check that no HTTPProxy still uses the ingress
   assert:
     that: ingress_proxies.resources | length == 0
     fail_msg: >-
-      the ingress still serves {{ ingress_proxies.resources | map(attribute='spec.virtualhost.fqdn', default='a part of a site') | unique | join(', ') }}: take them
-      away first (kubectl get httpproxies -A)
+      The ingress still serves
+      {{ ingress_proxies.resources | map(attribute='spec.virtualhost.fqdn', default='an included HTTPProxy') | unique | join(', ') }}.
+      Delete these HTTPProxies first: `kubectl get httpproxies -A` lists them
     quiet: true
   run_once: true
 
-- name: take the controller away
+- name: Remove the ingress controller
   k8s_set:
     name: platform-ingress
     state: absent
@@ -25,12 +26,12 @@
   delegate_to: "{{ cluster_master }}"
   run_once: true
 
-- name: know what the cluster is called
+- name: Determine the cluster name
   include_role:
     name: pki
     tasks_from: cluster-name
 
-- name: forget its certificates
+- name: Delete the ingress certificates
   file:
     path: "{{ ingress_pki }}"
     state: absent

@@ -1,13 +1,13 @@
-# haproxy stands before all Envoys, so the address stays where it is when one of them is replaced or lost.
-- name: leave the cluster as it is
+# HAProxy balances over all Envoys, so the VIP does not move when an Envoy is replaced or fails.
+- name: Manage the ingress load balancer without cluster guards
   guard: none
   block:
-    - name: haproxy and keepalived
+    - name: Install or remove HAProxy and keepalived for the ingress
       include_role:
         name: traffic
         tasks_from: "{{ ingress_balancer_tasks }}"
       vars:
-        # A move breaks all connections, so a host that is only busy keeps the address.
+        # A failover breaks all connections, so a host that is merely busy keeps the VIP.
         loadbalancer_check_seconds: 10
         traffic_name: ingress
         traffic_hosts: "{{ ingress_hosts }}"
@@ -22,7 +22,7 @@
         traffic_clusters:
           cluster: { hosts: "{{ ingress_hosts }}", weight: 1 }
 
-- name: wait until the address answers
+- name: Wait until the ingress VIP accepts connections
   wait_for:
     host: "{{ ingress_address }}"
     port: 80

@@ -1,4 +1,4 @@
-- name: refuse what cannot be
+- name: Validate the ingress settings
   assert:
     that: ingress_refusal == ''
     fail_msg: "{{ ingress_refusal }}"
@@ -6,10 +6,10 @@
   run_once: true
   when: "'ingress' in platform_parts"
 
-- name: find the API
+- name: Find a healthy API server
   include_role:
     name: cluster
     tasks_from: api
 
-- name: keep it, or take it away
+- name: Install or remove the ingress controller
   include_tasks: "{{ 'present' if 'ingress' in platform_parts else 'absent' }}.yml"

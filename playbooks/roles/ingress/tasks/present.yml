@@ -1,22 +1,22 @@
-- name: have room
+- name: Check that the nodes have enough memory for Envoy
   include_role:
     name: platform
     tasks_from: check-memory
   vars:
     platform_memory_request: { what: Envoy, memory: "{{ ingress_memory }}", nodes: "{{ ingress_hosts | length }}" }
 
-- name: have the platform's authority
+- name: Set up the platform CA
   include_role:
     name: platform
     tasks_from: ca
 
-- name: keep certificates
+- name: Maintain the ingress certificates on the controller
   delegate_to: localhost
   run_once: true
   become: false
   block:
-    # With one that it cannot use, Contour takes all sites off.
-    - name: refuse a certificate that has run out, or that is not of its key
+    # With an unusable certificate, Contour stops serving all sites.
+    - name: Check that ingress_certificate has not expired and matches its key
       guard: none
       shell: |
         openssl x509 -noout -checkend 0 -in {{ ingress_certificate | quote }} >&2 || exit
@@ -27,13 +27,13 @@
       check_mode: false
       when: ingress_certificate != ''
 
-    - name: make a folder for them
+    - name: Create the ingress PKI directory
       file:
         path: "{{ ingress_pki }}"
         state: directory
         mode: '0700'
 
-    - name: authority between Contour and Envoy
+    - name: Create the CA for Contour and Envoy
       certificate:
         ca: true
         path: "{{ ingress_pki }}/ca.crt"
@@ -42,7 +42,7 @@
         days: 3650
         renew_days: 365
 
-    - name: certificates
+    - name: Issue the ingress certificates
       certificate:
         path: "{{ ingress_pki }}/{{ item.file }}.crt"
         key_path: "{{ ingress_pki }}/{{ item.file }}.key"
@@ -57,7 +57,7 @@
       loop_control:
         label: "{{ item.file }}"
 
-- name: run the controller
+- name: Apply the ingress controller
   k8s_set:
     name: platform-ingress
     namespace: kplay-ingress

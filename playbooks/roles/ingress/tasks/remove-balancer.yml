@@ -1,9 +1,9 @@
-- name: see whether the host has balanced
+- name: Check whether the host has an ingress load balancer
   stat:
     path: "{{ ingress_dir }}"
   register: ingress_dir_stat
 
-- name: balance no more
+- name: Remove the ingress load balancer
   include_tasks: balancer.yml
   vars:
     ingress_balancer_tasks: absent

@@ -14,7 +14,7 @@ ingress_refusal: >-
   {%- elif (ingress_certificate or ingress_key) and not (ingress_certificate is file and ingress_key is file) -%} ingress_certificate and ingress_key must both be files of this machine
   {%- endif -%}
 
-# Whoever Contour trusts gets the keys of all sites. So it has an authority of its own, which signs for nobody else.
+# Contour sends the keys of all sites to any client that it trusts. So Contour and Envoy have a CA that signs nothing else.
 ingress_leaf_certificates:
   - { file: site, authority: "{{ platform_ca }}", names: ["*.{{ ingress_domain }}", "{{ ingress_domain }}"], usage: serverAuth }
   - { file: contour, authority: "{{ ingress_pki }}/ca", names: [contour], usage: serverAuth }

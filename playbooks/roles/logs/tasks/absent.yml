@@ -1,17 +1,19 @@
-- name: refuse to remove logs from some hosts only
+- name: Check that the run includes all nodes
   assert:
     that: logs_hosts is subset(ansible_play_hosts_all)
-    fail_msg: logs go from all nodes or from none, and this run leaves out {{ logs_hosts | difference(ansible_play_hosts_all) | join(', ') }}. Nothing was changed
+    fail_msg: >-
+      Logging must be removed from all nodes at once, but this run leaves out
+      {{ logs_hosts | difference(ansible_play_hosts_all) | join(', ') }}. Run again without --limit. Nothing was changed
     quiet: true
   run_once: true
   any_errors_fatal: true
 
-- name: find the API
+- name: Find a healthy API server
   include_role:
     name: cluster
     tasks_from: api
 
-- name: stop collectors, indexers, stores and brokers
+- name: Remove the log collectors, indexers, OpenSearch and Kafka
   k8s_set:
     name: platform-logs
     state: absent
@@ -20,18 +22,18 @@
   run_once: true
   any_errors_fatal: true
 
-- name: delete their data
+- name: Delete the log data
   file:
     path: "{{ logs_dir }}"
     state: absent
 
-- name: know what the cluster is called
+- name: Determine the cluster name
   include_role:
     name: pki
     tasks_from: cluster-name
   when: cluster_pki_name is not defined
 
-- name: delete their certificates
+- name: Delete the logging certificates
   file:
     path: "{{ logs_pki }}{{ item | join('.') }}"
     state: absent

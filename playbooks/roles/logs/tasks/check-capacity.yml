@@ -1,4 +1,4 @@
-- name: see that there is memory
+- name: Check that the nodes have enough memory for Kafka and OpenSearch
   include_role:
     name: platform
     tasks_from: check-memory
@@ -8,7 +8,7 @@
   loop_control:
     loop_var: platform_memory_request
 
-- name: see which hosts have data
+- name: List the volumes that hold log data
   k8s_info:
     kind: PersistentVolume
     label_selectors: [kplay.dev/set=platform-logs]
@@ -16,15 +16,15 @@
   run_once: true
   register: logs_volumes
 
-# Kafka's voters are fixed when it is founded.
-- name: refuse to leave data behind
+# Kafka's voters are fixed at bootstrap.
+- name: Check that no host with log data has left its group
   assert:
     that: >-
       not item.value or not logs_volume_hosts or logs_volume_hosts is subset(item.value)
       and (item.key == 'store' or logs_volume_annotations[0]['kplay.dev/of'] | int == item.value | length)
     fail_msg: >-
-      the {{ item.key }}s' data is on {{ logs_volume_hosts | join(', ') }}, and [log_{{ item.key }}s] has {{ item.value | join(', ') }}. Nothing was changed.
-      See "Other hosts" in docs/guides/platform/logs.md
+      The {{ item.key }}s' data is on {{ logs_volume_hosts | join(', ') }}, but [log_{{ item.key }}s] has {{ item.value | join(', ') }}.
+      Restore the group, or move the data as docs/guides/platform/logs.md describes. Nothing was changed
     quiet: true
   vars:
     logs_volume_annotations: "{{ logs_volumes.resources | selectattr('spec.storageClassName', 'eq', 'logs-' ~ item.key) | map(attribute='metadata.annotations') | list }}"

@@ -1,20 +1,20 @@
-- name: look before anything is changed
+- name: Validate the logging settings
   import_tasks: validate.yml
 
-- name: find the API
+- name: Find a healthy API server
   include_role:
     name: cluster
     tasks_from: api
 
-- name: see that the cluster can take it
+- name: Check that the cluster can run the logging stack
   import_tasks: check-capacity.yml
 
-- name: have an authority
+- name: Set up the platform CA
   include_role:
     name: platform
     tasks_from: ca
 
-- name: certificates of those who write and read logs
+- name: Issue the logging certificates
   certificate:
     path: "{{ logs_pki }}{{ item }}.crt"
     key_path: "{{ logs_pki }}{{ item }}.key"
@@ -29,14 +29,14 @@
   run_once: true
   when: (platform_ca ~ '.crt') is file
 
-# On a host, the pods' uid may be somebody's own.
-- name: make a folder for logs that only root enters
+# The pods' UID may belong to a real user on the host.
+- name: Create the log data directory, accessible only to root
   file:
     path: "{{ logs_dir }}"
     state: directory
     mode: '0700'
 
-- name: run brokers, stores, indexers and collectors
+- name: Apply Kafka, OpenSearch, the indexers and the collectors
   k8s_set:
     name: platform-logs
     namespace: "{{ logs_namespace }}"

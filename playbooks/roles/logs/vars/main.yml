@@ -4,12 +4,12 @@ logs_dir: "{{ [logs_under, 'kplay-logs'] | path_join }}"
 logs_hosts: "{{ (groups['masters'] + groups['nodes'] | default([])) | unique }}"
 logs_data_hosts: { broker: "{{ logs_brokers }}", store: "{{ logs_stores }}" }
 logs_max_stores: 9
-# Of the makers' images.
+# The UID of the upstream images.
 logs_uid: 1000
 
-# Each is let in by the name in its certificate, logs-NAME.
+# Each is authorized by the common name of its certificate, logs-NAME.
 logs_identities: [broker, store, collector, indexer, reader]
-# With NAME.crt and NAME.key, on the controller.
+# The prefix of NAME.crt and NAME.key on the controller.
 logs_pki: "{{ pki_dir }}/logs-"
 logs_sans:
   broker: ["DNS:brokers.{{ logs_domain }}", "DNS:*.brokers.{{ logs_domain }}"]

@@ -1,42 +1,42 @@
-# Where alerts go, as Alertmanager's JSON. The checks on the hosts write there themselves while no Alertmanager can.
+# The URL that receives alerts, in Alertmanager's webhook format. The hosts' health checks post to it directly while monitoring is down.
 metrics_webhook: ''
-# Alertmanager's `receivers` and `routes`; what no route takes goes to the webhook. Anything else of its configuration is merged over kplay's.
+# Alertmanager's `receivers` and `routes`; unrouted alerts go to the webhook. Other settings are merged over kplay's configuration.
 metrics_receivers: []
 metrics_routes: []
 metrics_alertmanager_config: {}
-# Prometheus's groups of rules, files of the controller with more of them, and kplay's alerts that are not wanted.
+# Extra Prometheus rule groups, rule files on the controller, and the built-in alerts to disable.
 metrics_rules: []
 metrics_rule_files: []
 metrics_without_alerts: []
-# Merged over kplay's; lists, such as scrape_configs, are appended.
+# Merged over kplay's configuration. Lists such as scrape_configs are appended.
 metrics_prometheus_config: {}
 
-# Hosts that are watched, and those of the cluster that run Prometheus and Alertmanager: rather not beside etcd, whose disk they would share.
+# The monitored hosts, and the nodes that run Prometheus and Alertmanager. Avoid etcd hosts: they would share etcd's disk.
 metrics_hosts: "{{ ['etcds', 'masters', 'nodes', 'registries', 'cephs'] | select('in', groups) | map('extract', groups) | flatten | unique }}"
 metrics_servers: "{{ metrics_nodes[:2] }}"
-# Of the user `kplay`, at both.
+# The password of the user `kplay` in Prometheus and Alertmanager.
 metrics_password: "{{ ('metrics:' ~ platform_secret) | hash('sha256') }}"
 
-# Seconds between looks, that something is down before it is told, and that a warning waits.
+# In seconds: the scrape interval, and how long a critical alert and a warning are pending before they fire.
 metrics_interval: 30
 metrics_delay: 120
 metrics_warning_delay: 900
-# Seconds in which backup.yaml and kplay converge must have run: a day and two hours.
+# An alert fires if backup.yaml or `kplay converge` has not run for this many seconds (26 hours).
 metrics_backup_within: 93600
 metrics_converge_within: 93600
 metrics_disk_percent: 90
-# Fewer than any role renews with. Files, or folders with *.crt, as the shell expands them.
+# The expiry alert's threshold, below every role's renewal threshold. Then the files, or directories of *.crt, to check, as shell globs.
 metrics_certificate_days: 21
 metrics_certificates: ["{{ kube_pki }}", /etc/kplay-*, /var/lib/kubelet/pki/kubelet-client-current.pem]
-# More checks of a host, which raise CheckFailed: {MailQueue: shell command}.
+# Extra health checks of a host, which raise CheckFailed: {MailQueue: shell command}.
 metrics_checks: {}
 
-# History ends at whichever comes first.
+# Whichever limit is reached first applies.
 metrics_retention: 15d
 metrics_retention_size: 10GB
 metrics_prometheus_memory: 2Gi
 metrics_state_memory: 512Mi
-# A pod that shows more samples than these counts as not answering.
+# The sample limit per pod. A pod that exceeds it counts as down.
 metrics_pod_samples: 50000
 metrics_prometheus_port: 9090
 metrics_alertmanager_port: 9093

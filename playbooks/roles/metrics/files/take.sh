@@ -18,11 +18,11 @@ within() {
 }
 give_up() {
   echo "$name $1: journalctl -u kplay-$name" >&2
-  [ "$files" = new ] && [ -d "$dir.taken" ] && cp -a "$dir.taken/." "$dir" && echo 'It has the files of before again' >&2 && reload
+  [ "$files" = new ] && [ -d "$dir.taken" ] && cp -a "$dir.taken/." "$dir" && echo 'Restored the previous configuration' >&2 && reload
   exit 1
 }
 
-within "$patience" is_ready || give_up 'does not get ready'
+within "$patience" is_ready || give_up 'did not become ready'
 [ "$files" = new ] || exit 0
-before=$(read_at) && reload && within 30 has_read || give_up 'does not take its new files'
+before=$(read_at) && reload && within 30 has_read || give_up 'rejected its new configuration'
 rm -rf "$dir.taken" && cp -a "$dir" "$dir.taken"

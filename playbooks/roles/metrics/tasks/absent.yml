@@ -1,21 +1,23 @@
-- name: refuse to remove it from some hosts only
+- name: Check that the run includes all monitored hosts
   assert:
     that: ansible_limit is not defined
-    fail_msg: the hosts that --limit leaves out would raise alerts about the others. Nothing was changed
+    fail_msg: >-
+      Monitoring must be removed from all hosts at once, or the remaining hosts would alert about the others. Run again without --limit.
+      Nothing was changed
     quiet: true
   run_once: true
 
-# Those that would tell of the others' end go first.
-- name: take it off the hosts
+# Components that would alert about the others are removed first.
+- name: Remove monitoring from the host
   include_tasks: remove-units.yml
   vars:
     metrics_units: [check, alertmanager, prometheus, node-exporter]
     metrics_paths: [/usr/local/sbin/kplay-check, /run/kplay-check, "{{ metrics_dir }}", "{{ metrics_data }}", "{{ metrics_unpacked }}"]
 
-- name: remove the user
+- name: Remove the monitoring user
   user:
     name: "{{ metrics_user }}"
     state: absent
 
-- name: remove the objects
+- name: Remove the monitoring objects from Kubernetes
   include_tasks: objects.yml

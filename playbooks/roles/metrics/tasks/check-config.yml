@@ -1,5 +1,5 @@
-# By the tools of the versions that are to read them. A check unpacks no image, so it tries only with versions that the host has.
-- name: have the programs
+# Uses promtool and amtool of the versions to be installed. Check mode unpacks no image, so it can only use versions that the host has.
+- name: Unpack the Prometheus and Alertmanager images
   include_role:
     name: component
     tasks_from: pull
@@ -12,20 +12,20 @@
     component_pattern: systemd
     component_unpacked: "{{ metrics_unpacked }}"
 
-- name: know the rules
+- name: Render the alerting rules
   set_fact:
     metrics_rule_texts:
       rules.yml: "{{ lookup('template', 'rules.yml.j2') }}"
       own-rules.yml: "{{ metrics_own_rules | to_nice_yaml(indent=2) }}"
 
-- name: know the configuration
+- name: Render the Prometheus and Alertmanager configuration
   set_fact:
     metrics_configs:
       prometheus: "{{ lookup('template', 'prometheus.yml.j2') | from_yaml | combine(metrics_prometheus_config, recursive=true, list_merge='append') | to_nice_yaml(indent=2) }}"
       alertmanager: "{{ lookup('template', 'alertmanager.yml.j2') | from_yaml | combine(metrics_alertmanager_config, recursive=true) | to_nice_yaml(indent=2) }}"
   no_log: true
 
-- name: have their tools read it
+- name: Run promtool and amtool on the rules and configuration
   shell:
     cmd: |
       cd {{ (metrics_unpacked ~ '/' ~ metrics_programs[item.of].image | basename) | quote }} || exit 0
@@ -44,11 +44,13 @@
   check_mode: false
   no_log: true
 
-# The URL of a receiver is often its secret.
-- name: refuse what they would not take
+# URLs are redacted, because a receiver's URL often contains its secret.
+- name: Check that the rules and configuration are valid
   assert:
     that: metrics_config_errors == []
-    fail_msg: "{{ metrics_config_errors | join(' ') | regex_replace('://[^\"]+', '://…') | regex_replace('\\s+', ' ') }}. Rules and configuration stay as they were"
+    fail_msg: >-
+      {{ metrics_config_errors | join(' ') | regex_replace('://[^"]+', '://…') | regex_replace('\s+', ' ') }}. Correct the rules or the
+      configuration in the inventory. The running configuration was not changed
     quiet: true
   vars:
     metrics_config_errors: "{{ metrics_config_checks.results | rejectattr('rc', 'eq', 0) | map(attribute='stdout') | list }}"

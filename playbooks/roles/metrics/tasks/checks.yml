@@ -1,25 +1,25 @@
-- name: write the webhook, as curl reads it
+- name: Write the webhook URL for the health checks
   copy:
     content: "{{ 'url = ' ~ metrics_webhook | to_json if metrics_webhook else '' }}"
     dest: "{{ metrics_dir }}/webhook"
     mode: '0600'
   no_log: true
 
-- name: write what is checked
+- name: Write the list of health checks
   template:
     src: checks.j2
     dest: "{{ metrics_dir }}/checks"
     mode: '0600'
     validate: sh -n %s
 
-- name: write the script of the checks
+- name: Install the health check script
   copy:
     src: kplay-check
     dest: /usr/local/sbin/kplay-check
     mode: '0755'
 
-# In memory: a full disk must not end the checks.
-- name: show node-exporter their results
+# The results are kept in memory, so that a full disk does not stop the checks.
+- name: Link the health check results into node-exporter's textfile directory
   file:
     src: /run/kplay-check/checks.prom
     dest: "{{ metrics_textfiles }}/checks.prom"
@@ -27,14 +27,14 @@
     force: true
     follow: false
 
-- name: write the unit of the checks
+- name: Write the health check unit
   copy:
     src: kplay-check.service
     dest: /etc/systemd/system/kplay-check.service
     mode: '0644'
   register: metrics_unit
 
-- name: run the checks
+- name: Start the health checks
   systemd:
     name: kplay-check
     state: "{{ 'restarted' if metrics_unit is changed else 'started' }}"

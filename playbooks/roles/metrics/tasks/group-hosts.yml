@@ -1,9 +1,9 @@
-# Makes the groups of platform-metrics.yaml. A host that does not answer drops out here, and the others are kept without it.
-- name: reach the host
+# Creates the groups that platform-metrics.yaml uses. An unreachable host drops out here, and the run continues without it.
+- name: Check that the monitored host is reachable
   ping:
   when: inventory_hostname in metrics_hosts
 
-- name: know what it is for
+- name: Add the host to its monitoring groups
   group_by:
     key: metrics_{{ item }}
   loop: "{{ ['leaving'] if 'metrics' in platform_removed_parts else ['watched', 'serving'] if metrics_is_server else ['watched'] }}"

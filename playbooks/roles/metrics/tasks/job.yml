@@ -1,5 +1,6 @@
-# metrics_job has ended with metrics_exit_code. It does not fail for a server that cannot be told: if none is, the job is missed, which is an alert.
-- name: note the end of the job on the servers of metrics
+# Records that metrics_job ended with metrics_exit_code. An unreachable server is not an error: if no server gets the result, the alert for
+# a missing job fires.
+- name: Record the job's result on the Prometheus servers
   shell: |
     cd {{ metrics_textfiles }} || exit
     cat >{{ metrics_job }}.new <<END || exit

@@ -1,9 +1,9 @@
-- name: find an API server
+- name: Find a healthy API server
   include_role:
     name: cluster
     tasks_from: api
 
-- name: keep kube-state-metrics, and what Prometheus may read
+- name: Reconcile kube-state-metrics and the RBAC rules for Prometheus
   k8s_set:
     name: platform-metrics
     state: "{{ 'absent' if 'metrics' in platform_removed_parts else 'present' }}"

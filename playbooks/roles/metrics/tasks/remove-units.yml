@@ -1,4 +1,4 @@
-- name: give up the units
+- name: Stop and remove the monitoring units
   include_role:
     name: component
     tasks_from: remove
@@ -9,7 +9,7 @@
     component_name: kplay-{{ metrics_name }}
     component_pattern: none
 
-- name: remove their files
+- name: Delete the files of the monitoring units
   file:
     path: "{{ item }}"
     state: absent

@@ -1,4 +1,4 @@
-- name: have a user for Prometheus and Alertmanager
+- name: Create the user for Prometheus and Alertmanager
   user:
     name: "{{ metrics_user }}"
     system: true
@@ -6,7 +6,7 @@
     create_home: false
     shell: /usr/sbin/nologin
 
-- name: make their folders
+- name: Create the directories of Prometheus and Alertmanager
   file:
     path: "{{ item | join('/') }}"
     state: directory
@@ -14,23 +14,23 @@
     mode: '0700'
   loop: "{{ [metrics_dir, metrics_data] | product(['prometheus', 'alertmanager']) }}"
 
-# A job that never ran is missed from this time on.
-- name: note since when jobs are expected
+# A job that has never run counts as overdue from this time.
+- name: Record when monitoring was installed
   copy:
     content: "kplay_metrics_since_timestamp_seconds {{ now().timestamp() | int }}\n"
     dest: "{{ metrics_textfiles }}/since.prom"
     mode: '0644'
     force: false
 
-- name: keep Alertmanager
+- name: Install Alertmanager
   include_tasks: service.yml
   vars:
     metrics_name: alertmanager
     metrics_memory_max: 512M
     metrics_files: {}
 
-# Of the cluster's authority, which etcd does not trust. Unlike a token it is worth nothing to those whom it is shown to.
-- name: certificate of Prometheus
+# Signed by the cluster CA, which etcd does not trust. Unlike a token, a client certificate cannot be replayed by a scrape target.
+- name: Issue the client certificate of Prometheus
   certificate:
     path: "{{ metrics_dir }}/prometheus/client.crt"
     key_path: "{{ metrics_dir }}/prometheus/client.key"
@@ -41,12 +41,12 @@
     renew_days: 90
     owner: "{{ metrics_user }}"
 
-- name: see whom the host trusts
+- name: Read the cluster CA bundle
   slurp:
     src: "{{ kube_pki }}/ca.crt"
   register: metrics_cluster_ca
 
-- name: keep Prometheus
+- name: Install Prometheus
   include_tasks: service.yml
   vars:
     metrics_name: prometheus

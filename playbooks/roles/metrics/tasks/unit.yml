@@ -1,5 +1,5 @@
-# Under a unit in every pattern: what watches Docker, containerd and the kubelet must outlive them.
-- name: run {{ metrics_name }}
+# A systemd unit in every deployment mode: what monitors Docker, containerd and the kubelet must not depend on them.
+- name: Run {{ metrics_name }}
   include_role:
     name: component
   vars:

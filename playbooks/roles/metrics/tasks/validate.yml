@@ -1,9 +1,9 @@
-- name: have a secret
+- name: Validate platform_secret
   include_role:
     name: platform
     tasks_from: check-secret
 
-- name: refuse settings that cannot work
+- name: Validate the monitoring settings
   assert:
     that: item.holds
     fail_msg: "{{ item.rule }}. Nothing was changed"
@@ -25,48 +25,50 @@
     label: "{{ item.rule }}"
   run_once: true
 
-- name: refuse names that could be taken for kplay's own checks
+- name: Validate the names of the custom health checks
   assert:
     that: metrics_checks | reject('match', '[A-Z][A-Za-z0-9]*$') | list == []
     fail_msg: names in metrics_checks are letters and digits, a capital first. Nothing was changed
     quiet: true
 
-- name: see what the host has
+- name: Inspect the host for monitoring
   script: look.sh {{ node_address | quote }} {% for name in metrics_local_programs %}{{ name }}:{{ metrics_programs[name].port }} {% endfor %}
   register: metrics_probe
   changed_when: false
   check_mode: false
 
-- name: refuse a host that cannot run them
+- name: Check that the host has the required programs and free ports
   assert:
     that: metrics_host_problems == []
-    fail_msg: "{{ inventory_hostname }} {{ metrics_host_problems | join(', and ') }}. Nothing was changed"
+    fail_msg: >-
+      {{ inventory_hostname }} {{ metrics_host_problems | join(', and ') }}. Install missing programs; free a port that is in use, or set
+      another metrics_*_port. Nothing was changed
     quiet: true
   vars:
     metrics_host_problems: "{{ metrics_probe.stdout_lines | select('match', 'lacks |has ') | list }}"
 
-- name: refuse a server with too little memory
+- name: Check that the host has enough memory for Prometheus
   assert:
     that: metrics_kib | int * 1024 > metrics_prometheus_bytes | int
     fail_msg: >-
-      too little memory: Prometheus may take {{ metrics_prometheus_memory }}, and {{ inventory_hostname }} has {{ metrics_kib | int // 1024 }}Mi.
-      Lower metrics_prometheus_memory, or name other metrics_servers
+      {{ inventory_hostname }} has too little memory: {{ metrics_kib | int // 1024 }}Mi, and Prometheus may use
+      {{ metrics_prometheus_memory }}. Lower metrics_prometheus_memory, or choose other metrics_servers
     quiet: true
   vars:
     metrics_kib: "{{ metrics_probe.stdout | regex_findall('MemTotal: *([0-9]+)') | first }}"
   when: metrics_is_server
 
-- name: know what the cluster is called
+- name: Determine the cluster name
   include_role:
     name: pki
     tasks_from: cluster-name
   when: cluster_pki_name is not defined
 
-- name: know whether this is the first time
+- name: Record whether this is the first installation of Prometheus
   set_fact:
     metrics_is_new: "{{ 'unit prometheus' not in groups['metrics_serving'] | default([]) | map('extract', hostvars, ['metrics_probe', 'stdout_lines']) | flatten }}"
   run_once: true
 
-- name: try rules and configuration
+- name: Validate the alerting rules and configuration
   include_tasks: check-config.yml
   when: metrics_is_server

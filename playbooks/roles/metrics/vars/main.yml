@@ -12,7 +12,7 @@ metrics_server_address_text: >-
   {% for host in metrics_servers %}{{ hostvars[host].node_address | default(hostvars[host].ansible_host | default(host)) }} {% endfor %}
 metrics_prometheus_bytes: "{{ metrics_prometheus_memory | regex_replace('i$', '') | human_to_bytes }}"
 
-# What runs on hosts; tasks are about the one that metrics_name says.
+# The programs that run on hosts. metrics_name selects the one that a task handles.
 metrics_programs:
   node-exporter: { image: "{{ metrics_exporter_image }}", port: "{{ metrics_exporter_port }}" }
   alertmanager: { image: "{{ metrics_alertmanager_image }}", port: "{{ metrics_alertmanager_port }}" }
@@ -23,12 +23,12 @@ metrics_own_dir: "{{ metrics_dir }}/{{ metrics_name }}"
 
 metrics_own_rules:
   groups: "{{ metrics_rules + query('file', *metrics_rule_files) | map('from_yaml') | map(attribute='groups') | flatten(1) }}"
-# A salt that stays, or every run would be a change.
+# A fixed salt, or every run would report a change.
 metrics_web:
   basic_auth_users:
     kplay: "{{ metrics_password | string | password_hash('bcrypt', (('metrics salt:' ~ platform_secret) | hash('sha256'))[:21] ~ 'e', rounds=6) }}"
 
-# The alert of each check, and the checks of the same host whose failure explains its own.
+# Each health check's alert, and the checks on the same host whose failure suppresses it.
 metrics_alerts:
   containerd: { alert: ContainerdDown, after: [] }
   docker: { alert: DockerDown, after: [containerd] }

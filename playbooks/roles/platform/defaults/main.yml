@@ -1,8 +1,9 @@
-# Which of them the cluster has: registry, storage, ingress, addons, metrics, logs, delivery.
+# The components to install: registry, storage, ingress, addons, metrics, logs, delivery.
 platform_parts: []
-# What the passwords between the parts are made from; 20 characters or more, out of a vault.
+# The components' passwords are derived from this secret. Use 20 characters or more, and keep it in a vault.
 platform_secret: ''
-# Seconds that a part may take to get ready.
+# Seconds that a component may take to become ready.
 platform_timeout: 300
-# Signs what the parts serve. Not the cluster's own: a certificate of that one is a login. With .crt and .key, on the controller.
+# The CA of the components' serving certificates: a path on the controller, without .crt and .key. It is separate from the cluster CA,
+# whose certificates authenticate to the API.
 platform_ca: "{{ pki_dir }}/platform-ca"

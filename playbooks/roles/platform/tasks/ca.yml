@@ -1,22 +1,22 @@
-# platform_ca is there afterwards, but for a first run with --check.
-- name: know what the cluster is called
+# Creates or renews platform_ca. After a first run with --check it does not exist yet.
+- name: Determine the cluster name
   include_role:
     name: pki
     tasks_from: cluster-name
   when: cluster_pki_name is not defined
 
-- name: keep the platform's authority
+- name: Maintain the platform CA on the controller
   delegate_to: localhost
   run_once: true
   become: false
   block:
-    - name: make a folder that only its owner reads
+    - name: Create the PKI directory
       file:
         path: "{{ pki_dir }}"
         state: directory
         mode: '0700'
 
-    - name: authority of the platform
+    - name: Create or renew the platform CA
       certificate:
         ca: true
         path: "{{ platform_ca }}.crt"

@@ -1,9 +1,10 @@
-# For a part that has passwords. Each is (purpose ~ ':' ~ platform_secret) | hash('sha256'), so none has to be kept anywhere.
-- name: refuse to go on without a secret
+# For components that have passwords. Each password is (purpose ~ ':' ~ platform_secret) | hash('sha256'), so none has to be stored.
+- name: Check that platform_secret is set
   assert:
     that: platform_secret | string | length >= 20
     fail_msg: >-
-      the inventory must say platform_secret, 20 characters or more: openssl rand -hex 24 | kplay vault encrypt_string --stdin-name platform_secret
+      platform_secret is missing or shorter than 20 characters. Generate one for the inventory: openssl rand -hex 24 | kplay vault
+      encrypt_string --stdin-name platform_secret
     quiet: true
   run_once: true
   any_errors_fatal: true

@@ -1,9 +1,9 @@
 platform_known: [registry, storage, ingress, addons, metrics, logs, delivery]
 platform_removed_parts: "{{ (remove | default('')).split(',') | select | list }}"
-# Parts that this run keeps or removes.
+# The components that this run installs or removes.
 platform_managed_parts: "{{ platform_parts + platform_removed_parts }}"
 
-# securityContext of a container that needs no rights.
+# The securityContext of an unprivileged container.
 platform_security_context:
   runAsNonRoot: true
   runAsUser: 65534
@@ -12,7 +12,7 @@ platform_security_context:
   allowPrivilegeEscalation: false
   capabilities: { drop: [ALL] }
   seccompProfile: { type: RuntimeDefault }
-# topologySpreadConstraints by which the copies of a Deployment keep apart, where they can.
+# The topologySpreadConstraints that spread a Deployment's replicas over nodes where possible.
 platform_spread:
   - maxSkew: 1
     topologyKey: kubernetes.io/hostname

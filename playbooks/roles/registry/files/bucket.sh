@@ -16,7 +16,7 @@ while :; do
   [ "$act" = empty ] || break
   objects=$(echo "$page" | tr '<' '\n' | sed -n "s|^Key>|$bucket/|p")
   [ -n "$objects" ] || break
-  [ "$objects" != "$before" ] || { echo "$bucket keeps what is deleted" >&2 && exit 1; }
+  [ "$objects" != "$before" ] || { echo "deleted objects are still listed in $bucket" >&2 && exit 1; }
   echo "$objects" | s3 DELETE
   before=$objects
 done

@@ -1,4 +1,4 @@
-- name: write the certificate that clients see
+- name: Install the certificate from registry_tls
   copy:
     content: "{{ lookup('file', registry_tls.cert) }}\n{{ lookup('file', registry_tls.key) }}\n"
     dest: "{{ registry_dir }}/given.pem"
@@ -7,39 +7,39 @@
   no_log: true
   when: registry_tls | length > 0
 
-- name: write who may push
+- name: Write the registry's user list
   template:
     src: users.cfg.j2
     dest: "{{ registry_dir }}/users.cfg"
     mode: '0600'
   diff: false
 
-- name: write what haproxy reads
+- name: Write the registry's HAProxy configuration
   template:
     src: haproxy.cfg.j2
     dest: "{{ registry_dir }}/haproxy.cfg"
     mode: '0644'
 
-- name: take pushes until garbage is collected
+- name: Create the empty list of blocked HTTP methods
   copy:
     content: ''
     dest: "{{ registry_dir }}/refused"
     force: false
     mode: '0644'
 
-- name: sum up what haproxy is to have read
+- name: Compute the checksum of HAProxy's files
   shell: cat {{ registry_dir }}/*.cfg {{ registry_dir }}/*.crt {{ registry_dir ~ '/given.pem' if registry_tls else '' }} 2>/dev/null | sha256sum | cut -c 1-16
   register: registry_config_checksum
   changed_when: false
   check_mode: false
 
-- name: let haproxy tell it
+- name: Write the checksum that HAProxy reports once loaded
   copy:
     content: "{{ registry_config_checksum.stdout }}"
     dest: "{{ registry_dir }}/mark"
     mode: '0644'
 
-- name: run haproxy
+- name: Run HAProxy for the registry
   include_tasks: run-component.yml
   vars:
     component_name: haproxy-registry
@@ -47,17 +47,17 @@
     component_reads: ["{{ registry_dir }}", "{{ registry_sockets }}"]
     component_command: [haproxy, -W, -db, -f, "{{ registry_dir }}/users.cfg", -f, "{{ registry_dir }}/haproxy.cfg"]
 
-- name: have haproxy read it
+- name: Load the registry's HAProxy configuration
   include_tasks: reload-haproxy.yml
   when: not ansible_check_mode or 'works haproxy-registry' in registry_facts
 
-- name: forget a certificate that clients see no more
+- name: Delete the certificate of a former registry_tls
   file:
     path: "{{ registry_dir }}/given.pem"
     state: absent
   when: registry_tls | length == 0
 
-- name: hold the address
+- name: Configure the registry VIP
   include_role:
     name: loadbalancer
     tasks_from: keepalived
@@ -68,14 +68,14 @@
     loadbalancer_address: "{{ registry_address }}"
     loadbalancer_router_id: "{{ registry_router_id }}"
     loadbalancer_alive_port: "{{ registry_status_port }}"
-    # A move breaks the pulls of that moment, so a host that is only busy keeps the address.
+    # A failover breaks pulls in progress, so a host that is merely busy keeps the VIP.
     loadbalancer_check_seconds: 10
     loadbalancer_advert_seconds: 1
     loadbalancer_has_duplicate_vip: "{{ registry_shares_address }}"
     component_pattern: "{{ registry_pattern if loadbalancer_keepalived_image else 'systemd' }}"
     component_unpacked: "{{ registry_unpacked }}"
 
-- name: wait until the address answers
+- name: Wait until the registry responds at its VIP
   uri:
     url: https://{{ registry_address }}:{{ registry_port }}/
     validate_certs: false

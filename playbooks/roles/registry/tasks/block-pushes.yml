@@ -1,14 +1,14 @@
-- name: refuse pushes
+- name: Block pushes to the registry
   copy:
     content: "{{ registry_gc_lock }}\nPOST\nPUT\nPATCH\nDELETE\n"
     dest: "{{ registry_dir }}/refused"
     mode: '0644'
 
-- name: have haproxy read it
+- name: Reload the registry's HAProxy
   import_tasks: reload-haproxy.yml
 
-# haproxy is two processes when those of before have ended, which they do within hard-stop-after.
-- name: wait for requests that were let in before
+# HAProxy is down to two processes once its old workers have exited, which they do within hard-stop-after.
+- name: Wait for pushes in progress to finish
   shell: |
     count() { for pid in $(pidof haproxy); do grep -lsF {{ registry_dir }}/ "/proc/$pid/cmdline"; done | wc -l; }
     while [ "$(count)" -gt 2 ]; do sleep 1; done

@@ -1,13 +1,13 @@
-- name: have an authority
+- name: Set up the platform CA
   include_role:
     name: platform
     tasks_from: ca
 
-# Registries know each other by it, whichever one clients see.
-- name: have a certificate of the platform
+# Registry hosts authenticate each other with this certificate, even if clients see the one from registry_tls.
+- name: Install the registry's platform certificate
   when: (platform_ca ~ '.crt') is file
   block:
-    - name: certificate of the registry
+    - name: Issue the registry's certificate
       certificate:
         path: "{{ registry_dir }}/own.crt"
         key_path: "{{ registry_dir }}/own.key"
@@ -17,7 +17,7 @@
         ca_key: "{{ platform_ca }}.key"
         foreign: refuse
 
-    - name: know who signs for the other registries
+    - name: Install the platform CA for connections between registries
       copy:
         src: "{{ platform_ca }}.crt"
         dest: "{{ registry_dir }}/ca.crt"

@@ -1,11 +1,11 @@
-# Docker has registry_needed afterwards: out of the bundle registry_source, or else pulled.
-- name: see which images are missing
+# Makes the images of registry_needed available to Docker: from the bundle registry_source, or else by pulling them.
+- name: List the images that Docker lacks
   shell: for image in {{ registry_needed | map('quote') | join(' ') }}; do docker image inspect "$image" >/dev/null 2>&1 || echo "$image"; done
   register: registry_missing
   changed_when: false
   check_mode: false
 
-- name: get them
+- name: Fetch the missing images
   include_tasks: fetch-image.yml
   loop: "{{ registry_missing.stdout_lines }}"
   loop_control:

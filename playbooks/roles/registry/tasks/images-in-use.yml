@@ -1,19 +1,19 @@
-# registry_running: images that something would ask for if it were started anew. registry_used: these, their digests, and what a rollback needs.
-- name: see which images the host uses
+# Sets registry_running, the images that a restart would pull, and registry_used: those, their digests, and what a rollback needs.
+- name: List the images that the host uses
   script: used.sh {{ registry | quote }}
   register: registry_host_uses
   changed_when: false
   check_mode: false
 
-- name: ask the cluster, where there is one
+- name: Query the cluster, if there is one, for its images
   when: registry_has_cluster
   block:
-    - name: find an API server
+    - name: Find a healthy API server
       include_role:
         name: cluster
         tasks_from: api
 
-    - name: see which images the cluster uses
+    - name: List the cluster's workloads and their revisions
       k8s_info:
         kubeconfig: "{{ item[0] }}"
         api_version: "{{ item[1] | dirname }}"
@@ -22,10 +22,10 @@
       delegate_to: "{{ cluster_master }}"
       run_once: true
       register: registry_objects
-      # Pods have secrets in their environments.
+      # The environment of a pod may contain secrets.
       no_log: true
 
-- name: know them
+- name: Record the images in use
   set_fact:
     registry_running: "{{ (registry_on_hosts | select('match', 'runs ') | map('split') | map('last') | list + registry_specs | to_json | regex_findall(registry_image_pattern)) | unique }}"
     registry_used: "{{ (registry_on_hosts | select('match', 'runs |keeps ') | map('split') | map('last') | list + registry_object_lists | to_json | regex_findall(registry_image_pattern)) | unique }}"

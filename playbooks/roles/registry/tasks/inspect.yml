@@ -1,10 +1,10 @@
-- name: see how the registry is
+- name: Inspect the registry on this host
   script: &look look.sh {{ registry_address | quote }} {{ registry_status }} {{ registry_redis_port }}
   register: registry_probe
   changed_when: false
   check_mode: false
 
-- name: see how those are that this run leaves out
+- name: Inspect the registry hosts that are not in this run
   script: *look
   delegate_to: "{{ item }}"
   loop: "{{ registry_hosts | difference(ansible_play_hosts) }}"

@@ -1,16 +1,16 @@
-# All that one host runs.
-- name: serve the store
+# All components of one registry host.
+- name: Configure the registry server
   import_tasks: server.yml
 
-# After the registry: it must not remember what another store had.
-- name: cache
+# After the registry server, so that the cache keeps no entries of a previous storage backend.
+- name: Configure the registry's Redis cache
   import_tasks: redis.yml
 
-- name: take requests
+- name: Configure the registry's load balancer
   import_tasks: balancer.yml
 
-# Last: a mirror starts only while its origin answers.
-- name: mirror
+# Last, because a mirror starts only while its upstream responds.
+- name: Configure the pull-through mirrors
   include_tasks: mirror.yml
   loop: "{{ registry_mirrors | list }}"
   loop_control:
@@ -18,7 +18,7 @@
   vars:
     registry_component: mirror-{{ registry_prefixes[registry_mirrored] }}-registry
 
-- name: give up mirrors that are wanted no more
+- name: Remove the mirrors that are no longer listed
   include_tasks: remove.yml
   loop: "{{ registry_facts | select('match', 'mirror-') | difference(registry_mirror_components) }}"
   loop_control:

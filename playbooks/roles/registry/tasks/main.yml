@@ -1,8 +1,8 @@
-# All registries at once: nothing here restarts one that serves.
-- name: look
+# Runs on all registry hosts at once, so nothing here may restart a registry that is serving.
+- name: Inspect the registry
   import_tasks: inspect.yml
 
-- name: refuse a host that cannot run it
+- name: Check that the host can run the registry
   assert:
     that: registry_obstacles | trim == ''
     fail_msg: "{{ registry_obstacles.splitlines() | join('; ') }}"
@@ -10,46 +10,46 @@
   vars:
     registry_obstacles: "{{ lookup('template', 'obstacles.j2') }}"
 
-- name: have one volume
+- name: Prepare the shared registry volume
   include_tasks: volume.yml
   when: registry_volume != ''
 
-- name: run Docker
+- name: Install Docker on the registry host
   include_role:
     name: runtime
     tasks_from: docker
   when: registry_owns_docker
 
-- name: refuse keys that do not open the bucket
+- name: Check the credentials for the S3 bucket
   include_tasks: bucket.yml
   vars:
     registry_bucket_action: try
   when: registry_volume == ''
 
-- name: make folders for the registry
+- name: Create the registry's directories
   file:
     path: "{{ item }}"
     state: directory
     mode: '0700'
   loop: ["{{ registry_dir }}", "{{ registry_state }}", "{{ registry_sockets }}"]
 
-- name: have certificates
+- name: Set up the registry's certificates
   import_tasks: certificates.yml
 
-- name: trust the others, which may have its images
+- name: Trust the other registry hosts, to pull the registry's own images
   include_tasks: trust.yml
   when: registry == registry_endpoint
 
-- name: have its images on the disk
+- name: Fetch the registry's own images
   include_tasks: fetch-images.yml
   vars:
     registry_needed: "{{ registry_own_images }}"
 
-- name: know whether it serves
+- name: Record whether this registry is serving
   set_fact:
     registry_is_serving: "{{ ['works kplay-registry', 'works haproxy-registry'] is subset(registry_facts) }}"
     registry_shares_address: "{{ 'holds the address' in registry_facts and registry_facts_all.count('holds the address') > 1 }}"
 
-- name: start what serves nobody
+- name: Start the registry if it is not serving
   include_tasks: instance.yml
   when: not registry_is_serving

@@ -1,5 +1,5 @@
-# A registry that mirrors takes no pushes and shares no store, so each mirror is a process, with a cache on this host.
-- name: write what the mirror of {{ registry_mirrored }} reads
+# A registry in mirror mode accepts no pushes and cannot share storage. So each mirror is a separate process with a local cache.
+- name: Write the configuration of the {{ registry_mirrored }} mirror
   template:
     src: registry.yml.j2
     dest: "{{ registry_dir }}/{{ registry_component }}.yml"
@@ -7,13 +7,13 @@
   diff: false
   register: registry_written
 
-- name: make a folder for its cache
+- name: Create the cache directory of the {{ registry_mirrored }} mirror
   file:
     path: "{{ registry_state }}/{{ registry_component }}"
     state: directory
     mode: '0700'
 
-- name: run the mirror
+- name: Run the {{ registry_mirrored }} mirror
   include_tasks: run-component.yml
   vars:
     component_name: "{{ registry_component }}"
@@ -25,7 +25,7 @@
     component_stop_seconds: "{{ registry_drain_seconds | int + 5 }}"
     component_config: "{{ registry_written.checksum }}"
 
-- name: wait until it has reached {{ registry_mirrored }}
+- name: Wait until the {{ registry_mirrored }} mirror responds
   uri:
     url: http://registry/
     unix_socket: "{{ registry_sockets }}/{{ registry_component }}"

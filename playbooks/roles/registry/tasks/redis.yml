@@ -1,4 +1,4 @@
-- name: write what Redis reads
+- name: Write the configuration of the registry's Redis
   template:
     src: redis.conf.j2
     dest: "{{ registry_dir }}/redis.conf"
@@ -6,7 +6,7 @@
   diff: false
   register: registry_written
 
-- name: run Redis
+- name: Run Redis for the registry
   include_tasks: run-component.yml
   vars:
     component_name: redis-registry

@@ -1,7 +1,7 @@
-- name: refuse to judge by a part of the hosts
+- name: Check that the run includes all registry hosts and clients
   assert:
     that: ansible_limit is not defined and registry_all is subset(ansible_play_hosts)
-    fail_msg: "every host must tell which images it uses: no --limit, and none that is away. Nothing was changed"
+    fail_msg: Every host must report which images it uses. Run again without --limit, when all hosts are reachable. Nothing was changed
     quiet: true
   vars:
     registry_all: "{{ ansible_play_hosts_all + registry_hosts }}"

@@ -1,4 +1,4 @@
-- name: run {{ component_name }}
+- name: Run {{ component_name }}
   include_role:
     name: component
   vars:

@@ -1,4 +1,4 @@
-- name: see whether the registry is to be restarted
+- name: Compute the registry's new configuration
   template: &config
     src: registry.yml.j2
     dest: "{{ registry_dir }}/kplay-registry.yml"
@@ -10,31 +10,31 @@
   register: registry_new_config
   changed_when: false
 
-- name: see what it has read
+- name: Read the checksum of the registry's current configuration
   stat:
     path: "{{ registry_dir }}/kplay-registry.yml"
   register: registry_old_config
 
-- name: refuse to restart the last one that serves
+- name: Check that another registry serves during the restart
   shell: |
     curl --silent --fail --noproxy '*' --retry 15 --retry-delay 1 {{ registry_status }}/others ||
-      { echo 'no other registry serves: bring one back first' >&2; exit 1; }
+      { echo 'no other registry is serving: start one first, or run again without --limit' >&2; exit 1; }
   changed_when: false
   check_mode: false
   when: registry_is_serving and registry_hosts | length > 1 and registry_new_config.checksum != registry_old_config.stat.checksum | default('')
 
-- name: write what the registry reads
+- name: Write the registry's configuration
   template: *config
   vars: *server
   diff: false
 
-- name: write what starts it
+- name: Install the registry's start script
   copy:
     src: serve.sh
     dest: "{{ registry_dir }}/serve.sh"
     mode: '0644'
 
-- name: run the registry
+- name: Run the registry server
   include_tasks: run-component.yml
   vars:
     component_name: kplay-registry
@@ -46,8 +46,8 @@
     component_stop_seconds: "{{ registry_drain_seconds | int + 5 }}"
     component_config: "{{ registry_new_config.checksum }}"
 
-# Only the store can tell that there is no such image.
-- name: wait until it reads its store
+# A 404 for a nonexistent image proves that the storage backend responds.
+- name: Wait until the registry can read its storage
   uri:
     url: http://registry/v2/kplay/manifests/none
     unix_socket: "{{ registry_sockets }}/kplay-registry"
@@ -59,7 +59,7 @@
   retries: 30
   delay: 1
 
-- name: remember where the images are
+- name: Record the registry's storage backend and endpoint
   copy:
     content: "store {{ registry_store }}\nendpoint {{ registry_endpoint }}\n"
     dest: "{{ registry_dir }}/served"

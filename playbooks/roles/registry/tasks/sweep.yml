@@ -1,7 +1,7 @@
-- name: let go of old images
+- name: Apply the image retention policy
   when: registry_keep | length > 0
   block:
-    - name: see which images there are
+    - name: List the registry's manifests
       shell: "{{ lookup('template', 'collector.j2') }}"
       vars:
         registry_sweeps: false
@@ -9,7 +9,7 @@
       changed_when: false
       check_mode: false
 
-    - name: delete those that are neither new nor used
+    - name: Delete the images that are neither recent nor in use
       command:
         argv: [sh, -c, "{{ lookup('file', 'retain.sh') }}", retain.sh, "{{ 'look' if ansible_check_mode else 'delete' }}", "{{ registry_sockets }}/kplay-registry"]
         stdin: |
@@ -24,17 +24,17 @@
       changed_when: registry_deleted.stdout != ''
       check_mode: false
 
-    - name: say which go
+    - name: Print the images that the retention policy deletes
       debug:
         msg: "{{ registry_deleted.stdout_lines }}"
 
-- name: free what no image needs
+- name: Delete unreferenced layers
   shell: "{{ lookup('template', 'collector.j2') }}"
   vars:
     registry_sweeps: true
   register: registry_swept
 
-- name: say how much
+- name: Print the number of deleted layers
   debug:
-    msg: "{{ registry_swept.stdout or 'the store is empty' }}"
+    msg: "{{ registry_swept.stdout or 'The registry is empty' }}"
   when: not ansible_check_mode

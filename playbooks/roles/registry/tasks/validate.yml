@@ -1,9 +1,9 @@
-- name: have a secret
+- name: Validate platform_secret
   include_role:
     name: platform
     tasks_from: check-secret
 
-- name: refuse a registry that cannot work
+- name: Validate the registry settings
   assert:
     that: registry_mistakes | trim == ''
     fail_msg: "{{ registry_mistakes.splitlines() | join('; ') }}. Nothing was changed"
@@ -12,7 +12,7 @@
     registry_mistakes: "{{ lookup('template', 'mistakes.j2') }}"
   run_once: true
 
-- name: refuse a certificate that clients would refuse
+- name: Check that clients would accept the certificate in registry_tls
   script: certificate.sh {{ [registry_name, registry_tls.cert, registry_tls.ca | default('')] | map('quote') | join(' ') }}
   delegate_to: localhost
   become: false

@@ -14,11 +14,11 @@ fi
 
 case $mounted in
   '') ;;
-  fuse.ceph-fuse) [ -e /etc/systemd/system/cephfs.service ] || [ -e /run/kplay.cephfs ] && exit; refuse "is somebody else's mount of CephFS: unmount it" ;;
+  fuse.ceph-fuse) [ -e /etc/systemd/system/cephfs.service ] || [ -e /run/kplay.cephfs ] && exit; refuse "is a CephFS mount that kplay does not manage: unmount it" ;;
   *) refuse "has a file system of type $mounted on it: unmount it" ;;
 esac
 if [ -e "$place" ]; then
-  [ -z "$(ls -A "$place")" ] || refuse "has files of this host's own, which CephFS would hide: move them away"
+  [ -z "$(ls -A "$place")" ] || refuse "contains local files, which the CephFS mount would hide: move them elsewhere"
   ! lsattr -d "$place" | grep -q '^[^ ]*i' || exit 0
 fi
 echo lock

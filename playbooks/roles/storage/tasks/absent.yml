@@ -1,7 +1,7 @@
-- name: look before anything is removed
+- name: Check that storage is safe to remove
   import_tasks: check-removal.yml
 
-- name: serve no claims
+- name: Remove the StorageClasses and their provisioners
   k8s_set:
     name: platform-storage
     state: absent
@@ -9,14 +9,14 @@
   delegate_to: "{{ cluster_master }}"
   run_once: true
 
-- name: see which volumes have outlived their claims
+- name: List the remaining PersistentVolumes
   k8s_info:
     kind: PersistentVolume
   delegate_to: "{{ cluster_master }}"
   run_once: true
   register: storage_volumes
 
-- name: forget them
+- name: Delete the remaining CephFS PersistentVolumes
   k8s:
     kind: PersistentVolume
     name: "{{ item }}"
@@ -25,23 +25,23 @@
   delegate_to: "{{ cluster_master }}"
   run_once: true
 
-- name: take it off the nodes
+- name: Remove CephFS from the nodes
   when: group_names | intersect(['masters', 'nodes']) != []
   block:
-    - name: unmount CephFS
+    - name: Unmount CephFS
       include_tasks: unmount.yml
 
-    - name: take its volumes from Kubernetes
+    - name: Remove the storage mounts from the kubelet and the controller manager
       include_tasks: kubernetes.yml
       when: kube_pattern != 'adopted'
 
-- name: take Ceph off its hosts
+- name: Remove Ceph from its hosts
   include_role:
     name: ceph
     tasks_from: absent
   when: inventory_hostname in ceph_hosts
 
-- name: remove the images of Ceph that nothing uses
+- name: Delete the unused Ceph images
   shell: |
     for repository in {{ [ceph_image, storage_client_image] | map('regex_replace', '(:[^:/@]+)?(@.*)?$', '') | unique | map('quote') | join(' ') }}; do
       for image in $(docker images --quiet "$repository" | sort -u); do

@@ -1,14 +1,14 @@
-- name: see what claims there are
+- name: List the PersistentVolumeClaims
   k8s_info:
     kind: PersistentVolumeClaim
   delegate_to: "{{ cluster_master }}"
   run_once: true
   register: storage_claims
 
-- name: refuse while there are claims
+- name: Check that no PersistentVolumeClaim uses the StorageClasses
   assert:
     that: storage_claimed == ''
-    fail_msg: "there are claims on {{ storage_classes | join(' or ') }}: {{ storage_claimed }}. Delete them first"
+    fail_msg: "PersistentVolumeClaims still use {{ storage_classes | join(' or ') }}: {{ storage_claimed }}. Delete them first"
     quiet: true
   vars:
     storage_claimed: >-

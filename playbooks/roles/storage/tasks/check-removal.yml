@@ -1,35 +1,37 @@
-- name: refuse to remove a part of it
+- name: Check that the run includes all storage hosts
   assert:
     that: storage_missing == []
-    fail_msg: storage is removed from all hosts or none, and this run lacks {{ storage_missing | join(', ') }}. Nothing was changed
+    fail_msg: >-
+      Storage must be removed from all hosts at once, but this run leaves out {{ storage_missing | join(', ') }}. Run again without
+      --limit, when all hosts are reachable. Nothing was changed
     quiet: true
   vars:
     storage_missing: "{{ (ceph_hosts + groups['masters'] + groups['nodes'] | default([])) | difference(ansible_play_hosts) }}"
   run_once: true
 
-- name: find the API
+- name: Find a healthy API server
   include_role:
     name: cluster
     tasks_from: api
 
-- name: see which classes it serves
+- name: Find the installed StorageClasses
   import_tasks: storage-classes.yml
 
-- name: refuse to take volumes from their claims
+- name: Check that no volume uses the StorageClasses
   include_tasks: check-no-claims.yml
   vars:
     storage_classes: "{{ storage_existing_classes | union(['cephfs']) }}"
 
-# Somebody else's Ceph keeps what is on it.
-- name: refuse to erase data that nobody named
+# An external Ceph cluster keeps its data.
+- name: Check that Ceph is safe to erase
   when: ceph_host_states.values() | map(attribute='made') | flatten | select('match', 'osd') | list != []
   block:
-    - name: know what the cluster is called
+    - name: Determine the cluster name
       include_role:
         name: pki
         tasks_from: cluster-name
 
-    - name: see what lies on Ceph
+    - name: List the data stored in Ceph
       guard: none
       command:
         cmd: env DISK=/dev/fuse {{ ceph_shell }}
@@ -41,14 +43,14 @@
       failed_when: false
       check_mode: false
 
-    # A removal that was cut off has left nobody to ask.
-    - name: refuse while data lie on it
+    # After an interrupted removal, no daemon may be left to query.
+    - name: Check that Ceph is empty or that erasing it is confirmed
       assert:
         that: >-
           erase | default('') == kube_cluster
           or storage_data.stdout == '' and (storage_data.rc == 0 or ceph_host_states.values() | selectattr('is_leaving') | list != [])
         fail_msg: >-
-          {{ 'data lie on Ceph: ' ~ storage_data.stdout_lines | join(', ') if storage_data.stdout else 'Ceph does not say what lies on it' }}.
-          If all of it is to be gone: -e erase={{ kube_cluster }}. Nothing was changed
+          {{ 'Ceph still stores data: ' ~ storage_data.stdout_lines | join(', ') if storage_data.stdout else 'Cannot list the data in Ceph'
+          }}. To erase all of it, pass -e erase={{ kube_cluster }}. Nothing was changed
         quiet: true
       run_once: true

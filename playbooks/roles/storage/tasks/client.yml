@@ -1,9 +1,9 @@
-- name: run the client of CephFS
+- name: Run the CephFS client
   include_role:
     name: component
   vars:
     component_name: cephfs
-    # Whatever the cluster's: what a unit mounts in a root of its own, the host does not see.
+    # In every deployment mode: a mount made by a unit with its own root directory is not visible on the host.
     component_pattern: systemd-docker
     component_image: "{{ storage_client_image }}"
     component_host: true
@@ -11,7 +11,7 @@
     component_reads: ["{{ kube_cephfs_dir }}"]
     component_shares: ["{{ kube_cephfs | dirname }}", /var/lib/kubelet]
     component_stop_seconds: 30
-    # ceph-fuse remounts to empty the kernel's cache, which FUSE refuses to util-linux 2.39 and later unless they ask in the old way.
+    # ceph-fuse remounts to invalidate the kernel's cache. With util-linux 2.39 and later, FUSE rejects that unless mount(2) is used.
     component_env: { LIBMOUNT_FORCE_MOUNT2: always }
     component_config: "{{ storage_key | hash('sha256') }}"
     component_command:

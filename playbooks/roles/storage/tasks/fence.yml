@@ -1,5 +1,5 @@
-# The host storage_lost, which is not heard of, may be cut off and still write. Its pods are given up only when it cannot.
-- name: know Ceph
+# The unreachable host storage_lost may be partitioned and still writing. Its pods are released only after it is fenced.
+- name: Discover the Ceph cluster
   include_role:
     name: ceph
     tasks_from: discover
@@ -7,15 +7,16 @@
   vars:
     ceph_skipped_hosts: ["{{ storage_lost }}"]
 
-- name: refuse where nobody can shut it out
+- name: Check that the lost host can be fenced
   assert:
     that: ceph_admin_host != '' or powered_off | default('') == storage_lost
     fail_msg: >-
-      {{ 'no other host of [cephs] answers' if storage_is_managed else 'this Ceph is not run by kplay' }}, so {{ storage_lost }} cannot be shut out of it and may
-      still write. Switch it off, and say so: -e powered_off={{ storage_lost }}
+      Cannot fence {{ storage_lost }}, which may still be writing:
+      {{ 'no other host of [cephs] is reachable' if storage_is_managed else 'kplay does not manage this Ceph cluster' }}. Power it off,
+      then confirm with -e powered_off={{ storage_lost }}
     quiet: true
 
-- name: shut it out of Ceph
+- name: Fence the lost host from Ceph
   command:
     cmd: "{{ ceph_shell }} {{ ceph_timeout | int }} {{ ('node.' ~ storage_lost_node) | quote }}"
     stdin: "{{ lookup('file', 'fence.sh') }}"

@@ -1,22 +1,25 @@
-# Kubelet and controller manager get the volumes of storage, or lose them, as with site.yaml. Their versions are upgrade.yaml's to change.
-- name: know what runs
+# Adds or removes the storage mounts of the kubelet and the controller manager, as site.yaml would. Only upgrade.yaml changes their
+# versions.
+- name: Read the running Kubernetes versions
   include_role:
     name: node
     tasks_from: skew
 
-- name: refuse to begin between versions
+- name: Check that the kubelet runs kube_version
   assert:
     that: node_running_version == kube_version or storage_existing_classes != [] or not kube_storage
-    fail_msg: "the kubelet of {{ inventory_hostname }} is {{ node_running_version or 'not there' }}, and kube_version {{ kube_version }}: site.yaml or upgrade.yaml first"
+    fail_msg: >-
+      The kubelet on {{ inventory_hostname }} is {{ node_running_version or 'not installed' }}, but kube_version is {{ kube_version }}. Run site.yaml
+      or upgrade.yaml first
     quiet: true
 
-- name: run the controller manager
+- name: Update the storage mounts of the controller manager
   include_role:
     name: masters
     tasks_from: controllers
   when: cluster_running[inventory_hostname] | default('') == kube_version
 
-- name: run the kubelet
+- name: Update the storage mounts of the kubelet
   include_role:
     name: node
     tasks_from: kubelet

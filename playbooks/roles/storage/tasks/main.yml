@@ -1,35 +1,37 @@
-- name: find the API
+- name: Find a healthy API server
   include_role:
     name: cluster
     tasks_from: api
 
-- name: see which classes it serves
+- name: Find the installed StorageClasses
   import_tasks: storage-classes.yml
 
-- name: refuse to take the driver from its volumes
+- name: Check that no volume uses the RBD driver before it is removed
   include_tasks: check-no-claims.yml
   vars:
     storage_classes: [rbd]
   when: not storage_rbd_images and 'rbd' in storage_existing_classes
 
-- name: have CephFS on the nodes
+- name: Set up CephFS on the nodes
   import_tasks: node.yml
 
-- name: let Kubernetes see it
+- name: Make CephFS available to Kubernetes
   include_tasks: kubernetes.yml
   when: storage_login != '' and kube_pattern != 'adopted'
 
-# On a node that was never prepared, a volume would be a folder on its own disk.
-- name: refuse to begin with a part of the nodes
+# On a node without CephFS, a volume would silently be a directory on the local disk.
+- name: Check that the first storage run includes all nodes
   assert:
     that: storage_existing_classes != [] or storage_missing == []
-    fail_msg: claims are served once all nodes have CephFS, and this run lacks {{ storage_missing | join(', ') }}
+    fail_msg: >-
+      The StorageClass is created only when all nodes have CephFS, but this run leaves out {{ storage_missing | join(', ') }}. Run again
+      without --limit, when all nodes are reachable
     quiet: true
   vars:
     storage_missing: "{{ (groups['masters'] + groups['nodes'] | default([])) | difference(ansible_play_hosts) }}"
   run_once: true
 
-- name: serve claims
+- name: Apply the StorageClasses and their provisioners
   k8s_set:
     name: platform-storage
     namespace: kplay-storage

@@ -1,21 +1,21 @@
-- name: pull the image of the client
+- name: Pull the CephFS client image
   docker_image:
     name: "{{ storage_client_image }}"
     source: pull
 
-- name: make a folder for the client
+- name: Create the CephFS client directory
   file:
     path: "{{ kube_cephfs_dir }}"
     state: directory
     mode: '0700'
 
-- name: write what the client reads
+- name: Write the CephFS client configuration
   template:
     src: client.conf.j2
     dest: "{{ kube_cephfs_dir }}/ceph.conf"
     mode: '0644'
 
-- name: write the client's key
+- name: Write the CephFS client keyring
   copy:
     content: "[client.{{ storage_user }}]\nkey = {{ storage_key }}\n"
     dest: "{{ kube_cephfs_dir }}/keyring"
@@ -23,13 +23,13 @@
   no_log: true
   diff: false
 
-- name: write what keeps CephFS mounted
+- name: Install the CephFS mount script
   copy:
     src: mount.sh
     dest: "{{ kube_cephfs_dir }}/mount.sh"
     mode: '0644'
 
-- name: see whether CephFS is mounted
+- name: Check whether CephFS is mounted
   guard: none
   command: grep -q " {{ kube_cephfs }} fuse.ceph-fuse " /proc/mounts
   register: storage_mounted
@@ -37,19 +37,19 @@
   failed_when: storage_mounted.rc > 1
   check_mode: false
 
-- name: mount where nothing is taken down by it
+- name: Start the CephFS client if CephFS is not mounted
   include_tasks: client.yml
   when: storage_mounted.rc != 0
 
-- name: only look
+- name: Check the CephFS client for drift in check mode
   check_mode: true
   when: storage_mounted.rc == 0
   block:
-    - name: check the client; what the next tasks call changed waits for its turn
+    - name: Check whether the CephFS client needs a restart (the changes below are applied later)
       include_tasks: client.yml
 
-# With the host's name as the item no two hosts are in there together.
-- name: mount anew, one host at a time
+# The host's name is the loop item, so that only one host at a time runs the included tasks.
+- name: Remount CephFS one host at a time
   include_tasks: remount.yml
   loop: ["{{ inventory_hostname }}"]
   loop_control:
@@ -59,5 +59,5 @@
     cordon_owner: platform-storage.yaml
     storage_cordon_owner: "{{ storage_node.resources[0].metadata.annotations['kplay.dev/cordon-owner'] | default('') }}"
 
-- name: see that it answers
+- name: Verify the CephFS mount
   import_tasks: wait-for-mount.yml

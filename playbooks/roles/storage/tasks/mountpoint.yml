@@ -1,4 +1,4 @@
-- name: keep all from writing where CephFS is not mounted
+- name: Make the bare CephFS mount point immutable
   script: place.sh {{ 'look' if ansible_check_mode else 'lock' }} {{ kube_cephfs }}
   register: storage_mountpoint
   changed_when: storage_mountpoint.stdout != ''

@@ -1,4 +1,4 @@
-- name: see what a mount needs
+- name: Look for the prerequisites of a CephFS mount
   guard: none
   shell: |
     for program in docker chattr; do command -v $program >/dev/null || echo $program; done
@@ -7,23 +7,25 @@
   changed_when: false
   check_mode: false
 
-- name: refuse a host that lacks it
+- name: Check that the host can mount CephFS
   assert:
     that: storage_missing_tools.stdout == ''
-    fail_msg: "{{ inventory_hostname }} cannot mount CephFS without {{ storage_missing_tools.stdout_lines | join(', ') }}"
+    fail_msg: >-
+      {{ inventory_hostname }} cannot mount CephFS without {{ storage_missing_tools.stdout_lines | join(', ') }}. Install what is missing,
+      then run again
     quiet: true
 
-- name: let the nodes in
+- name: Create the nodes' Ceph users
   import_tasks: users.yml
 
-- name: have a place for CephFS
+- name: Prepare the CephFS mount point
   import_tasks: mountpoint.yml
 
-- name: mount CephFS
+- name: Mount CephFS
   include_tasks: mount.yml
   when: storage_login != ''
 
-- name: give a fenced node back
+- name: Remove the out-of-service taint from a fenced node
   k8s_taint:
     name: "{{ node_name }}"
     taints: ["{{ storage_taint }}"]

@@ -1,24 +1,24 @@
-- name: see whether pods have volumes here
+- name: Check whether pods on the node use CephFS volumes
   guard: none
   shell: grep -qs ' /volumes/.* - fuse.ceph-fuse ' /proc/[0-9]*/mountinfo
   register: storage_used
   changed_when: false
   failed_when: false
 
-- name: move them away
+- name: Drain the node before remounting CephFS
   include_role:
     name: cordon
     tasks_from: drain
   when: storage_used.rc == 0
 
-- name: start the client anew
+- name: Restart the CephFS client
   include_tasks: client.yml
 
-- name: wait for it
+- name: Verify the new CephFS mount
   import_tasks: wait-for-mount.yml
 
-# Also where a run was cut off before it could; not what somebody else has cordoned.
-- name: give the node back
+# Also uncordons after an interrupted run, but never a node that another user has cordoned.
+- name: Uncordon the node after remounting CephFS
   include_role:
     name: cordon
     tasks_from: uncordon

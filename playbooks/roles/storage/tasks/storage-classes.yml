@@ -1,4 +1,4 @@
-- name: ask for the classes
+- name: List the platform's StorageClasses
   k8s_info:
     api_version: storage.k8s.io/v1
     kind: StorageClass

@@ -1,4 +1,4 @@
-- name: give up the client of CephFS
+- name: Stop and remove the CephFS client
   include_role:
     name: component
     tasks_from: remove
@@ -6,12 +6,12 @@
     component_name: cephfs
     component_pattern: none
 
-- name: remove its place
+- name: Remove the CephFS mount point
   script: place.sh remove {{ kube_cephfs }}
   register: storage_mountpoint
   changed_when: storage_mountpoint.stdout | default('') != ''
 
-- name: remove what it read
+- name: Delete the CephFS client configuration
   file:
     path: "{{ item }}"
     state: absent

@@ -1,12 +1,12 @@
-- name: see what its Node says
+- name: Read the host's Node
   k8s_info:
     kind: Node
     name: "{{ node_name }}"
   delegate_to: "{{ cluster_master }}"
   register: storage_node
 
-# A kubelet that is ready again has heard that its pods are elsewhere.
-- name: know whether it is let in
+# A fenced kubelet that is Ready again has learned that its pods were moved.
+- name: Record whether the node may access Ceph
   set_fact:
     storage_is_fenced: "{{ storage_is_tainted }}"
     storage_login: "{{ storage_user if storage_is_ready or not storage_is_tainted else '' }}"
@@ -14,14 +14,14 @@
     storage_is_tainted: "{{ storage_taint.value in storage_node.resources[0].spec.taints | default([]) | selectattr('key', 'eq', storage_taint.key) | map(attribute='value', default='') }}"
     storage_is_ready: "{{ 'True' in storage_node.resources[0].status.conditions | default([]) | selectattr('type', 'eq', 'Ready') | map(attribute='status') }}"
 
-- name: refuse to mount what is not there
+- name: Check that a Ceph host is reachable
   assert:
     that: not storage_is_managed or ceph_admin_host != '' or ansible_check_mode
-    fail_msg: no host of [cephs] that answers has Ceph. Run platform.yaml with all of them
+    fail_msg: No reachable host of [cephs] runs Ceph. Run platform.yaml with all hosts of [cephs]
     quiet: true
   run_once: true
 
-- name: have pools and users
+- name: Create the Ceph pools and users for Kubernetes
   include_role:
     name: ceph
     tasks_from: pools-and-users

@@ -1,4 +1,4 @@
-- name: see what there is of Ceph
+- name: Discover the Ceph cluster
   include_role:
     name: ceph
     tasks_from: discover
@@ -26,9 +26,11 @@
         fail_msg: storage_rbd_images names an image for each of {{ storage_rbd_parts | join(', ') }}. Nothing was changed
         quiet: true
 
-- name: refuse to put another Ceph under the volumes
+- name: Check that the cluster's volumes stay on the same Ceph cluster
   assert:
     that: storage_is_managed or ceph_fsids == []
-    fail_msg: the cluster's volumes are on its own Ceph, and [cephs] is empty. Put its hosts back, and remove it first (-e remove=storage). Nothing was changed
+    fail_msg: >-
+      The cluster's volumes are on its own Ceph cluster, but [cephs] is empty. To switch to an external one, restore [cephs] and run with
+      -e remove=storage first. Nothing was changed
     quiet: true
   run_once: true

@@ -1,5 +1,5 @@
-# Who asks a mount that hangs cannot be killed, so nobody waits for that process.
-- name: wait until CephFS answers
+# A process that accesses a hung mount cannot be killed, so the probe runs in the background.
+- name: Wait until CephFS responds
   guard: none
   shell: |
     end=$(($(date +%s) + {{ platform_timeout | int }}))
@@ -16,7 +16,9 @@
   changed_when: false
   failed_when: false
 
-- name: stop where it does not
+- name: Fail if CephFS did not respond
   fail:
-    msg: "CephFS does not answer at {{ kube_cephfs }} (journalctl -u cephfs there): {{ storage_mount_check.stdout_lines | join('; ') }}"
+    msg: >-
+      CephFS does not respond at {{ kube_cephfs }}: {{ storage_mount_check.stdout_lines | join('; ') }}. For details, run `journalctl -u
+      cephfs` on {{ inventory_hostname }}
   when: storage_mount_check is not skipped and storage_mount_check.rc != 0

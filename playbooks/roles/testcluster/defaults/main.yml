@@ -1,9 +1,9 @@
 state: present
-# In whose pods it runs: those of the cluster that this file names, or where it is empty of the inventory's.
+# The kubeconfig of the cluster that hosts the test cluster. Empty: the inventory's cluster.
 testcluster_kubeconfig: "{{ lookup('env', 'KUBECONFIG') }}"
-# Where its own kubeconfig goes, on the controller.
+# Where the test cluster's kubeconfig is written, on the controller.
 kubeconfig_to: "{{ lookup('env', 'HOME') }}/.kube/{{ cluster }}.conf"
-# Where the controller reaches the ports of nodes, if that is not the address they have as Nodes.
+# The address at which the controller reaches NodePorts, if not the Node's own address.
 testcluster_address: "{{ testcluster_pod.status.hostIP }}"
 
 testcluster_etcd_version: "{{ etcd_version | default(hostvars[groups['etcds'] | default(['localhost'], true) | first].etcd_version) }}"
@@ -13,7 +13,7 @@ testcluster_etcd_image: >-
 testcluster_kwok_image: "{{ 'registry.k8s.io/kwok' if kube_upstream else registry ~ '/root' }}/kwok:v0.8.0"
 # The stages are files/kwok-stages.yaml, mounted from a ConfigMap.
 testcluster_kwok_command: [/usr/local/bin/kwok, --config=/stages/stages.yaml]
-# What each played node has to give.
+# The capacity of each simulated node.
 testcluster_node: { cpu: '16', memory: 64Gi, pods: '110' }
-# Seconds until it must work, images included.
+# Seconds that the test cluster may take to become ready, including image pulls.
 testcluster_timeout: 300

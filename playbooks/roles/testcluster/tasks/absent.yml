@@ -1,4 +1,4 @@
-- name: take its namespace away, and all that is in it
+- name: Delete the test cluster's namespace
   k8s:
     state: absent
     kind: Namespace
@@ -9,7 +9,7 @@
     wait_timeout: "{{ testcluster_timeout }}"
   delegate_to: "{{ testcluster_delegate }}"
 
-- name: remove its kubeconfig
+- name: Delete the test cluster's kubeconfig
   file:
     path: "{{ testcluster_config }}"
     state: absent

@@ -1,13 +1,13 @@
-# Made on the controller, in a folder that only its owner reads and that is gone afterwards.
-- name: certificates
+# Issued on the controller, in a private temporary directory.
+- name: Issue the test cluster's certificates
   become: false
   block:
-    - name: make a folder for them
+    - name: Create a temporary PKI directory
       tempfile:
         state: directory
       register: testcluster_tempdir
 
-    - name: authority
+    - name: Create the test cluster's CA
       certificate:
         ca: true
         path: "{{ testcluster_tempdir.path }}/ca.crt"
@@ -15,12 +15,12 @@
         common_name: kubernetes
         days: 3650
 
-    - name: key that signs the tokens of service accounts
+    - name: Create the service account signing key
       key_pair:
         path: "{{ testcluster_tempdir.path }}/sa.key"
         public_path: "{{ testcluster_tempdir.path }}/sa.pub"
 
-    - name: certificates of its components and of its administrator
+    - name: Issue the component and admin certificates
       certificate:
         path: "{{ testcluster_tempdir.path }}/{{ item.file }}.crt"
         key_path: "{{ testcluster_tempdir.path }}/{{ item.file }}.key"
@@ -35,14 +35,14 @@
       loop_control:
         label: "{{ item.file }}"
 
-    - name: read them
+    - name: Read the issued certificates and keys
       slurp:
         src: "{{ testcluster_tempdir.path }}/{{ item }}"
       loop: "{{ testcluster_files }}"
       register: testcluster_issued
       no_log: true
   always:
-    - name: remove the folder
+    - name: Delete the temporary PKI directory
       file:
         path: "{{ testcluster_tempdir.path }}"
         state: absent

@@ -1,20 +1,20 @@
-- name: on the controller
+- name: Connect to the test cluster from the controller
   become: false
   block:
-    - name: make a folder for its kubeconfig
+    - name: Create the kubeconfig directory
       file:
         path: "{{ testcluster_config | dirname }}"
         state: directory
 
-    - name: write its kubeconfig
+    - name: Write the test cluster's kubeconfig
       template:
         src: kubeconfig.j2
         dest: "{{ testcluster_config }}"
         mode: '0600'
       diff: false
 
-    # A pod is ready until its containers are started anew with other images.
-    - name: wait until its API answers, in the version that is wanted
+    # After an image change, the pod stays Ready until its containers restart.
+    - name: Wait until the test cluster's API reports kube_version
       uri:
         url: "{{ testcluster_server }}/version"
         validate_certs: false
@@ -25,8 +25,8 @@
       retries: "{{ testcluster_timeout // 2 }}"
       delay: 2
 
-    # The controller manager makes it, and there are no pods before.
-    - name: wait until it takes pods
+    # The controller manager creates it, and no pod is admitted before that.
+    - name: Wait for the test cluster's default ServiceAccount
       k8s_info:
         kind: ServiceAccount
         name: default

@@ -1,5 +1,5 @@
-# Not before the API answers: kwok gives up where none does, and is started again later each time.
-- name: run what plays them
+# Only after the API responds: otherwise kwok exits and is restarted with a growing back-off.
+- name: Run kwok to simulate the nodes
   k8s:
     template: kwok.yaml.j2
     kubeconfig: "{{ testcluster_host_config }}"
@@ -9,17 +9,17 @@
     wait_timeout: "{{ testcluster_timeout }}"
   delegate_to: "{{ testcluster_delegate }}"
 
-- name: on the controller
+- name: Reconcile the simulated Nodes from the controller
   become: false
   block:
-    - name: see which nodes there are
+    - name: List the simulated Nodes
       k8s_info:
         kind: Node
         label_selectors: [kplay.dev/test-cluster]
         kubeconfig: "{{ testcluster_config }}"
       register: testcluster_nodes
 
-    - name: take away those that are too many
+    - name: Delete the surplus simulated Nodes
       k8s:
         state: absent
         kind: Node
@@ -27,13 +27,13 @@
         kubeconfig: "{{ testcluster_config }}"
       loop: "{{ testcluster_nodes.resources | map(attribute='metadata.name') | difference(testcluster_names) }}"
 
-    - name: add those that are missing
+    - name: Create the missing simulated Nodes
       k8s:
         template: nodes.yaml.j2
         kubeconfig: "{{ testcluster_config }}"
       when: testcluster_names | length > 0
 
-    - name: wait until they are ready
+    - name: Wait until the simulated Nodes are Ready
       k8s_info:
         kind: Node
         label_selectors: [kplay.dev/test-cluster]

@@ -1,4 +1,4 @@
-- name: see its certificates
+- name: Read the test cluster's certificates
   k8s_info:
     kind: Secret
     name: certificates
@@ -8,11 +8,11 @@
   register: testcluster_secret
   no_log: true
 
-- name: issue certificates
+- name: Create the certificates of a new test cluster
   include_tasks: certificates.yml
   when: testcluster_secret.resources | length == 0 and not ansible_check_mode
 
-- name: run its control plane
+- name: Apply the test cluster's control plane
   k8s:
     template: cluster.yaml.j2
     kubeconfig: "{{ testcluster_host_config }}"
@@ -23,14 +23,14 @@
   delegate_to: "{{ testcluster_delegate }}"
   register: testcluster_run
 
-- name: use it from here
+- name: Set up access to the test cluster
   include_tasks: kubeconfig.yml
   when: not ansible_check_mode
 
-- name: have as many nodes as are asked for
+- name: Scale the simulated nodes
   include_tasks: nodes.yml
   when: nodes is defined and not ansible_check_mode
 
-- name: say how to use it
+- name: Print how to use the test cluster
   debug:
     msg: kubectl --kubeconfig {{ testcluster_config }} get nodes

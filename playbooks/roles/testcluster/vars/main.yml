@@ -1,4 +1,3 @@
-# Why it cannot be; nothing where it can.
 testcluster_refusal: >-
   {% if cluster | default('') | string is not match('[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$') -%}
   which test cluster? -e cluster=try1: small letters, digits and hyphens, 63 at most, as a Namespace is called
@@ -14,14 +13,14 @@ testcluster_refusal: >-
 testcluster_delegate: "{{ 'localhost' if testcluster_kubeconfig else cluster_master }}"
 testcluster_host_config: "{{ testcluster_kubeconfig | default('/etc/kubernetes/admin.conf', true) }}"
 
-# What is issued once, when it begins; the authority's key is thrown away then. `name` is whom the API server takes a client for.
+# Issued once, at creation; the CA key is then discarded. `name` is the user name that the API server sees.
 testcluster_leaf_certificates:
   - { file: apiserver, name: kube-apiserver, names: [kubernetes, localhost, kube-apiserver, "kube-apiserver.{{ cluster }}", "kube-apiserver.{{ cluster }}.svc"] }
   - { file: admin, name: kubernetes-admin, organization: 'system:masters' }
   - { file: controller-manager, name: 'system:kube-controller-manager' }
   - { file: scheduler, name: 'system:kube-scheduler' }
 testcluster_files: "{{ ['ca.crt', 'sa.key', 'sa.pub'] + (testcluster_leaf_certificates | map(attribute='file') | product(['.crt', '.key']) | map('join') | list) }}"
-# In base64: just issued, or kept by the cluster.
+# Base64-encoded: newly issued, or read from the cluster's Secret.
 testcluster_certificates: >-
   {{ dict(testcluster_issued.results | map(attribute='item') | zip(testcluster_issued.results | map(attribute='content'))) if testcluster_issued is defined
   else (testcluster_secret.resources | first | default({})).data | default({}) }}
@@ -31,13 +30,14 @@ testcluster_pod: "{{ testcluster_objects | selectattr('kind', 'eq', 'Pod') | fir
 testcluster_service: "{{ testcluster_objects | selectattr('kind', 'eq', 'Service') | first }}"
 testcluster_server: "https://{{ testcluster_address }}:{{ testcluster_service.spec.ports[0].nodePort }}"
 testcluster_config: "{{ kubeconfig_to if kubeconfig_to is match('[/~]') else lookup('env', 'PWD') ~ '/' ~ kubeconfig_to }}"
-# What tells its kubeconfig from others'.
+# Identifies a kubeconfig as this test cluster's.
 testcluster_kubeconfig_header: "# The test cluster {{ cluster }}, by test-cluster.yaml."
 testcluster_names: "{{ range(1, nodes | int + 1) | map('string') | map('regex_replace', '^', 'node-') | list }}"
 
-# As the strictest of the Pod Security Standards wants pods and their containers.
+# As the `restricted` Pod Security Standard requires.
 testcluster_user: { runAsNonRoot: true, runAsUser: 65534, seccompProfile: { type: RuntimeDefault } }
 testcluster_container: { allowPrivilegeEscalation: false, capabilities: { drop: [ALL] } }
-# Upstream's kube-apiserver binary has this file capability, and the kernel refuses to execute it in a container that lacks it. The standard allows it.
+# Upstream's kube-apiserver binary has this file capability, and the kernel refuses to execute it in a container that lacks it. The
+# standard allows it.
 testcluster_apiserver_container: >-
   {{ testcluster_container | combine({'capabilities': {'add': ['NET_BIND_SERVICE']}} if kube_upstream else {}, recursive=true) }}

@@ -1,10 +1,10 @@
-# keepalived first: another balancer takes the address, and open connections are let go of with their haproxy.
-- name: stop
+# keepalived stops first, so that the VIP fails over before HAProxy closes the open connections.
+- name: Stop keepalived and HAProxy
   include_tasks: remove-components.yml
   vars:
     traffic_removed_components: ["keepalived-{{ traffic_name }}", "haproxy-{{ traffic_name }}"]
 
-- name: forget it
+- name: Delete the load balancer's files
   file:
     path: "{{ item }}"
     state: absent

@@ -1,16 +1,16 @@
-- name: make a folder for the balancer
+- name: Create the load balancer's directory
   file:
     path: "{{ traffic_dir }}"
     state: directory
     mode: '0755'
 
-- name: write what haproxy reads
+- name: Write the load balancer's HAProxy configuration
   copy:
     content: "{{ traffic_config }}  http-request return status 200 content-type text/plain string {{ traffic_config_hash }} if { path /read }\n"
     dest: "{{ traffic_dir }}/haproxy.cfg"
     mode: '0644'
 
-- name: ask haproxy what it has read
+- name: Query which configuration HAProxy has loaded
   uri:
     url: http://127.0.0.1:{{ traffic_status_port }}/read
     return_content: true
@@ -19,7 +19,7 @@
   failed_when: false
   check_mode: false
 
-- name: balance
+- name: Run HAProxy for the load balancer
   include_role:
     name: component
   vars:
@@ -32,11 +32,11 @@
     component_as_root: true
     component_command: ["{{ kube_programs.haproxy }}", -W, -db, -f, "{{ traffic_dir }}/haproxy.cfg"]
 
-- name: have haproxy read it
+- name: Load the new HAProxy configuration
   include_tasks: reload.yml
   when: not ansible_check_mode
 
-- name: hold the address
+- name: Configure the load balancer's VIP
   include_role:
     name: loadbalancer
     tasks_from: keepalived
@@ -52,7 +52,7 @@
     component_unpacked: "{{ traffic_unpacked }}"
   when: traffic_address != ''
 
-- name: hold no address
+- name: Remove keepalived if there is no VIP
   include_tasks: remove-components.yml
   vars:
     traffic_removed_components: ["keepalived-{{ traffic_name }}"]

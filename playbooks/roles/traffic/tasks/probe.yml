@@ -1,4 +1,4 @@
-- name: ask the nodes of {{ traffic_target[0] }}
+- name: Probe the nodes of {{ traffic_target[0] }}
   wait_for:
     host: "{{ (hostvars[item] | default({})).ansible_host | default(item) }}"
     port: "{{ traffic_target[1] }}"
@@ -11,9 +11,10 @@
   failed_when: false
   check_mode: false
 
-- name: refuse a cluster that does not answer
+- name: Check that a node of {{ traffic_target[0] }} accepts connections
   assert:
     that: traffic_probe.results | selectattr('state', 'defined') | list | length > 0
     fail_msg: >-
-      no node of {{ traffic_target[0] }} answers at port {{ traffic_target[1] }}, asked from {{ inventory_hostname }}: {{ traffic_clusters[traffic_target[0]].hosts | join(', ') }}.
-      Nothing was changed
+      No node of {{ traffic_target[0] }} accepts connections on port {{ traffic_target[1] }} from {{ inventory_hostname }} (tried
+      {{ traffic_clusters[traffic_target[0]].hosts | join(', ') }}). Check that the application is running and that no firewall blocks the
+      port. Nothing was changed

@@ -1,5 +1,5 @@
-# haproxy says itself what it has read: a run may have been cut off between writing and this.
-- name: have haproxy read its file again
+# HAProxy reports which configuration it has loaded, so this also repairs a run that was interrupted before the reload.
+- name: Reload the load balancer's HAProxy
   include_role:
     name: component
     tasks_from: reload
@@ -7,7 +7,7 @@
     component_file: "{{ traffic_dir }}/haproxy.cfg"
   when: traffic_loaded.status | default(0) == 200 and traffic_loaded.content != traffic_config_hash
 
-- name: make sure that it has
+- name: Wait until HAProxy has loaded its configuration
   uri:
     url: http://127.0.0.1:{{ traffic_status_port }}/read
     return_content: true

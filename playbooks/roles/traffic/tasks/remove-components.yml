@@ -1,4 +1,4 @@
-- name: give up {{ component_name }}
+- name: Stop and remove {{ component_name }}
   include_role:
     name: component
     tasks_from: remove

@@ -1,23 +1,23 @@
-- name: go back to what the balancer did before
+- name: Restore the load balancer's previous configuration
   when: traffic_previous_config != ''
   block:
-    - name: write what haproxy read before
+    - name: Write the previous HAProxy configuration
       copy:
         content: "{{ traffic_previous_config }}"
         dest: "{{ traffic_dir }}/haproxy.cfg"
         mode: '0644'
 
-    - name: have haproxy read it
+    - name: Load the previous HAProxy configuration
       include_tasks: reload.yml
       vars:
         traffic_config_hash: "{{ traffic_previous_config | regex_findall('string ([0-9a-f]+) if') | last }}"
 
-    # Whoever gets more by this is not on trial.
-    - name: watch nobody
+    # Clusters that regain traffic through a rollback are not checked.
+    - name: Skip the health check after the rollback
       set_fact:
         traffic_is_rolled_back: true
 
-- name: say that nothing was there before
+- name: Fail if there is no configuration to roll back to
   fail:
-    msg: there was no balancer to go back to
+    msg: "Cannot roll back: this load balancer is new and has no previous configuration. Fix the error above, then run again"
   when: traffic_previous_config == ''

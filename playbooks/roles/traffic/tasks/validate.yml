@@ -1,4 +1,4 @@
-# Refuses what cannot be meant, and what the clusters cannot take. Changes nothing.
+# Validates the settings and checks that the clusters can take the traffic. Changes nothing.
 - name: refuse ports that there are not
   assert:
     that:
@@ -36,7 +36,7 @@
     fail_msg: "all weights are 0: nobody would answer"
   run_once: true
 
-- name: see what the balancer does
+- name: Read the current HAProxy configuration
   slurp:
     src: "{{ traffic_dir }}/haproxy.cfg"
   register: traffic_config_file
@@ -49,35 +49,37 @@
     tasks_from: interface
   when: node_interface == '' and traffic_address != ''
 
-- name: look at the host
+- name: Inspect the host's routes and listening ports
   guard: none
   script: look.sh {{ traffic_address | default('127.0.0.1', true) }} {{ node_interface | quote }}
   register: traffic_network
   changed_when: false
   check_mode: false
 
-- name: refuse ports that something else has taken
+- name: Check that the load balancer's ports are free
   assert:
     that: traffic_taken == []
-    fail_msg: "port {{ traffic_taken | join(', ') }} of {{ inventory_hostname }} is taken already: stop what listens there (ss -ltnp), or name another one"
+    fail_msg: >-
+      Port {{ traffic_taken | join(', ') }} on {{ inventory_hostname }} is already in use. Stop the process that listens on it (`ss
+      -ltnp`), or choose another port
   vars:
     traffic_listens: "{{ dict(traffic_network.stdout_lines | map('split', '=')).ports.split(',') }}"
     traffic_binds: "{{ traffic_ports.keys() | map('string') | list + [traffic_status_port | string] }}"
     traffic_own: "{{ traffic_previous_config | regex_findall('(?m)^ +bind .*:([0-9]+)') }}"
     traffic_taken: "{{ traffic_binds | intersect(traffic_listens) | difference(traffic_own) }}"
 
-- name: refuse an address that the balancers' network does not have, or that somebody has
+- name: Check that the VIP is an unused address in the host's network
   assert:
     that:
       - "'route=link' in traffic_network.stdout_lines"
       - traffic_address not in [kube_vip] + ansible_play_hosts | map('extract', hostvars) | map(attribute='ansible_host', default='') | list
     fail_msg: >-
-      traffic_address {{ traffic_address }} must be a free address in the network of {{ node_interface }} on {{ inventory_hostname }} (node_interface): it moves
-      from balancer to balancer
+      traffic_address {{ traffic_address }} must be an unused address in the network of {{ node_interface }} on {{ inventory_hostname }},
+      because it fails over between the load balancers. Change traffic_address or node_interface
   when: traffic_address != ''
 
-# One answer is enough: haproxy finds out by itself who else is there.
-- name: make sure that those who get more can take it
+# One responding node is enough: HAProxy's health checks find the others.
+- name: Probe the clusters that get more traffic
   include_tasks: probe.yml
   loop: "{{ traffic_growing_clusters | product(traffic_ports.values()) }}"
   loop_control:

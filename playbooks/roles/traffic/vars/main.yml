@@ -1,16 +1,16 @@
-# Weights by name: what the inventory says; what is wanted now, where a name that is not told gets nothing; and the same for every declared cluster.
+# Weights by cluster: as the inventory declares them, as this run requests them, and for every declared cluster (0 unless requested).
 traffic_declared: "{% for name, cluster in traffic_clusters.items() %}{{ '' if loop.first else ',' }}{{ name }}:{{ cluster.weight | default(0) }}{% endfor %}"
 traffic_requested_weights: "{{ dict(weights | default(traffic_declared) | regex_findall('([^:,]+):([0-9]+)')) }}"
 traffic_weights_text: "{% for name in traffic_clusters %}{{ '' if loop.first else ',' }}{{ name }}:{{ traffic_requested_weights[name] | default(0) | int }}{% endfor %}"
 traffic_weights: "{{ dict(traffic_weights_text | regex_findall('([^:,]+):([0-9]+)')) }}"
 traffic_sum: "{{ traffic_weights.values() | map('int') | sum }}"
 
-# What the balancer did before this run.
+# The load balancer's state before this run.
 traffic_previous_config: "{{ traffic_config_file.content | default('') | b64decode }}"
 traffic_previous_weights_text: "{{ traffic_previous_config | regex_findall('(?m)^# Weights: (.*)$') | first | default('') }}"
 traffic_previous_weights: "{{ dict(traffic_previous_weights_text | regex_findall('([^:,]+):([0-9]+)')) }}"
 traffic_previous_sum: "{{ traffic_previous_weights.values() | map('int') | sum }}"
-# Clusters whose part grows.
+# The clusters whose share of the traffic grows.
 traffic_growing_clusters: "{{ traffic_growing_text.split() }}"
 traffic_growing_text: >-
   {% for name, weight in traffic_weights.items()
