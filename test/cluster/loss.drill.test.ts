@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { readdirSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import {
@@ -27,7 +27,6 @@ import {
 } from './_cluster.ts';
 
 const MINUTES = 60_000;
-const PAGE = 'docs/guides/disaster-recovery.md';
 
 const ready = async (): Promise<readonly string[]> =>
   (await kubectl('get nodes --no-headers', 'h3')).split('\n').map(line => line.split(/\s+/)[1] ?? '');
@@ -43,11 +42,9 @@ const isWhole = async (): Promise<void> => {
   expect([told(again), changedBy(again)]).toEqual(['', []]);
 };
 
-/** Lines of the table in docs/guides/disaster-recovery.md, by what was lost. */
-const rows: string[] = [];
+/** Prints the duration and the client impact of one recovery, as a table row. */
 const tell = (what: string, run: Run, cost: string): void => {
-  rows.push(`| ${what} | ${run.seconds.toFixed(0)} s | ${cost} |`);
-  console.log(`${rows.at(-1)} load ${crowd().toFixed(1)} a core`);
+  console.log(`| ${what} | ${run.seconds.toFixed(0)} s | ${cost} | load ${crowd().toFixed(1)} a core`);
 };
 /** One command, while a client writes and another one asks; what it cost them. */
 const watched = async (what: string, ...args: readonly string[]): Promise<Run> => {
@@ -80,11 +77,6 @@ describe.runIf(process.env['KPLAY_LAB'])('what is lost', () => {
     expect(told(await kplay('site.yaml'))).toBe('');
   }, 90 * MINUTES);
   afterAll(async () => {
-    if (rows.length > 0)
-      writeFileSync(
-        PAGE,
-        readFileSync(PAGE, 'utf8').replace(/(\| --- \| ---: \| ---: \| ---: \| ---: \|\n)(\|.*\n)*/, `$1${rows.join('\n')}\n`),
-      );
     await lab('down');
   }, 5 * MINUTES);
 
