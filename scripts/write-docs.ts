@@ -5,6 +5,7 @@ import { catalog } from '../src/tasks/index.ts';
 import { moduleDocs } from './module-docs.ts';
 import { withDrawing } from './layers.ts';
 import { settingsDocs } from '../src/cli/docs/settings-docs.ts';
+import { troubleshootingDocs } from './troubleshooting-docs.ts';
 import { variablesDocs } from './variables-docs.ts';
 
 const { get, names } = catalog();
@@ -14,4 +15,5 @@ const write = (page: string, text: string): void => writeFileSync(pathOf(page), 
 write('reference/modules.md', moduleDocs(modules));
 write('reference/settings.md', settingsDocs());
 write('reference/variables.md', variablesDocs());
+write('guides/troubleshooting.md', troubleshootingDocs());
 write('contributing/architecture.md', withDrawing(readFileSync(pathOf('contributing/architecture.md'), 'utf8')));
