@@ -16,7 +16,7 @@ test.for([
   const dir = folder({ ...PROGRAMS, [`${pod}/3.log`]: logOf(secondsAgo), [`${pod}/4.log`]: logOf(10) });
   for (const name of Object.keys(PROGRAMS)) chmodSync(join(dir, name), 0o755);
   execFileSync('touch', ['-d', '-20 seconds', join(dir, pod, '3.log')]);
-  const script = readFileSync('playbooks/roles/status/files/look.sh', 'utf8').replace('/var/log/pods', dir);
+  const script = readFileSync('playbooks/roles/status/files/probe.sh', 'utf8').replace('/var/log/pods', dir);
   const env = { PATH: `${dir}:${process.env['PATH']}` };
   const said = execFileSync('sh', ['-c', script, 'look', '-', '-', '-', dir, dir, 'flannel'], { env, encoding: 'utf8' });
   expect(said).toContain(`component flannel pod running ${counted} `);

@@ -1,7 +1,7 @@
 # Asks, and changes nothing. What does not answer is a part of the answer: each host is reached for once, and only those that were are asked more.
 - name: see what there is
   guard: none
-  script: look.sh {{ status_asked | map('quote') | join(' ') }} {{ status_components.keys() | join(' ') }}
+  script: probe.sh {{ status_asked | map('quote') | join(' ') }} {{ status_components.keys() | join(' ') }}
   register: status_look
   vars:
     status_asked:
