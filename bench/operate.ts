@@ -13,7 +13,7 @@ import { Kubernetes, NODES } from '../src/cluster/kubernetes/client.ts';
 import type { Manifest } from '../src/cluster/kubernetes/manifest.ts';
 import type { ClusterDriver } from '../src/app/operator/cluster-operator.ts';
 import { operate } from '../src/app/operator/operate.ts';
-import { asNode } from '../src/app/operator/plan.ts';
+import { asNode } from '../src/cluster/kubernetes/node.ts';
 import { answering, type Cluster, program, startCluster } from '../test/cluster/kubernetes/_cluster.ts';
 import { lineHere } from '../test/cluster/kubernetes/_task.ts';
 import { conditionOf, declare, MERGE, OURS } from '../test/app/operator/_objects.ts';

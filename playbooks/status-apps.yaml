@@ -1,18 +1,18 @@
-# What deploy.yaml has put into the cluster, and how it runs. Changes nothing.
+# Reports the applications that deploy.yaml has deployed: versions, traffic shares and pods. Read-only.
 #   kplay status --apps
-- name: applications
+- name: Report the status of the applications
   hosts: masters
   gather_facts: false
   any_errors_fatal: true
   roles:
     - cluster
   tasks:
-    - name: find the API
+    - name: Find a ready API server
       include_role:
         name: cluster
         tasks_from: api
 
-    - name: ask it
+    - name: Query the applications
       include_role:
         name: status
         tasks_from: apps

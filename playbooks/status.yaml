@@ -1,6 +1,6 @@
-# What runs, what should run, and what is out of the ordinary. Changes nothing.
+# Reports what runs on each host, the desired versions, and any problems. Read-only.
 #   kplay status        or kplay run status.yaml
-- name: status
+- name: Report the status of the cluster
   hosts: etcds:masters:nodes
   gather_facts: false
   roles:

@@ -1,4 +1,4 @@
-import { isBefore, versionIn } from './versions/upgrade-policy.ts';
+import { isBefore, versionIn } from './versions/version.ts';
 
 interface Feature {
   readonly component: string;
@@ -20,5 +20,5 @@ export const supports = (version: string, feature: string): boolean => {
   if (known === undefined) throw new RangeError(`unknown feature '${feature}'. Known features: ${Object.keys(FEATURES).join(', ')}`);
   const actual = versionIn(version.replace(MINOR_ONLY, '$1.0'));
   if (actual === undefined) throw new RangeError(`'${version}' is not a version of ${known.component}: expected MAJOR.MINOR.PATCH`);
-  return !isBefore(actual, known.since.replace(MINOR_ONLY, '$1.0-alpha.0'));
+  return !isBefore(actual, known.since);
 };

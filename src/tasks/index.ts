@@ -20,7 +20,9 @@ import { blockinfile } from './edit/blockinfile.ts';
 import { certificate } from './certificates/certificate.ts';
 import { certificateInfo } from './certificates/certificate_info.ts';
 import { clusterInspect } from './cluster/cluster_inspect.ts';
+import { clusterApps } from './cluster/cluster_apps.ts';
 import { clusterPreflight } from './cluster/cluster_preflight.ts';
+import { clusterStatus } from './cluster/cluster_status.ts';
 import { clusterProbe, clusterProbePlan } from './cluster/cluster_probe.ts';
 import { command, shell } from './commands/command.ts';
 import { containerdConfig } from './cluster/containerd_config.ts';
@@ -114,7 +116,9 @@ const modules: readonly (AnyModule | AnyApiModule | Action)[] = [
   certificate,
   certificateInfo,
   clusterInspect,
+  clusterApps,
   clusterPreflight,
+  clusterStatus,
   clusterProbe,
   clusterProbePlan,
   command,

@@ -49,7 +49,7 @@ describe.runIf(process.env['KPLAY_LAB']).each(RELEASED)('a cluster that %s found
     const before = await containers();
     expect(await unnoticed('site.yaml')).toEqual([]);
     expect(await containers()).toEqual(before);
-    expect((await status()).stdout).toContain('nothing out of the ordinary');
+    expect((await status()).stdout).toContain('No problems found.');
   });
 
   test('is patched', { timeout: 40 * MINUTES }, async () => {

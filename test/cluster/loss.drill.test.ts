@@ -34,7 +34,7 @@ const isWhole = async (): Promise<void> => {
   expect(await ready()).toEqual(HOSTS.map(() => 'Ready'));
   expect(MASTERS).toContain(await addressHolder());
   // Who was started anew on purpose has settled after two minutes.
-  await vi.waitFor(async () => expect((await status()).stdout).toContain('nothing out of the ordinary'), {
+  await vi.waitFor(async () => expect((await status()).stdout).toContain('No problems found.'), {
     timeout: 180_000,
     interval: 10_000,
   });

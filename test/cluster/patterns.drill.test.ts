@@ -60,7 +60,7 @@ describe.runIf(process.env['KPLAY_LAB'])('every runbook in every pattern', () =>
 
     test('a node leaves, and joins again', { timeout: 15 * MINUTES }, async () => {
       await twice('scale-in.yaml', '-e', 'leaving=h6');
-      expect((await status('-e', `kube_pattern=${pattern}`)).stdout).toContain('h6 is no Node of the cluster');
+      expect((await status('-e', `kube_pattern=${pattern}`)).stdout).toContain('h6: not registered as a Node');
       await twice('scale-out.yaml', '-e', 'new=h6');
     });
 
@@ -90,7 +90,7 @@ describe.runIf(process.env['KPLAY_LAB'])('every runbook in every pattern', () =>
     test('a member of etcd is made anew', { timeout: 10 * MINUTES }, async () => {
       const replaced = await run('etcd-replace.yaml', '-e', 'member=h2', '-e', 'force=true', '-e', `kube_version=${NEW}`);
       expect(told(replaced)).toBe('');
-      expect((await status('-e', `kube_version=${NEW}`, '-e', `kube_pattern=${pattern}`)).stdout).toContain('nothing out of the ordinary');
+      expect((await status('-e', `kube_version=${NEW}`, '-e', `kube_pattern=${pattern}`)).stdout).toContain('No problems found.');
     });
 
     test('and down', { timeout: 5 * MINUTES }, async () => {

@@ -55,6 +55,6 @@ describe.runIf(process.env['KPLAY_LAB'])('a whole cluster', () => {
     expect(told(run)).toBe('');
     expect(changedBy(run)).toEqual([]);
     expect(await containers()).toEqual(before);
-    expect((await status('-e', `kube_version=${NEW}`)).stdout).toContain('nothing out of the ordinary');
+    expect((await status('-e', `kube_version=${NEW}`)).stdout).toContain('No problems found.');
   });
 });

@@ -43,6 +43,7 @@ const RUNNING = docker('running 0 2026-01-01T00:00:00.5Z');
 const status = async (
   hosts: Readonly<Record<string, Host>>,
   programs: Readonly<Record<string, string>> = {},
+  options: readonly string[] = [],
 ): Promise<readonly string[]> => {
   const members: { id: number; name: string; clientURLs: readonly string[] }[] = [];
   const lines: string[] = [];
@@ -97,91 +98,73 @@ const status = async (
     writeFileSync(join(bin, name), `#!/bin/sh\n${script}\n`);
     chmodSync(join(bin, name), 0o755);
   }
-  const { code, stdout } = await kplay(dir, ['status', '-i', 'hosts'], { PATH: `${bin}:${process.env['PATH']}` });
+  const { code, stdout } = await kplay(dir, ['status', '-i', 'hosts', ...options], { PATH: `${bin}:${process.env['PATH']}` });
   expect(code).toBe(0);
   return stdout.trimEnd().split('\n');
 };
-/** Below the table: what is out of the ordinary, each with its command. */
+/** The lines below the table: the findings, each with its command. */
 const remarks = async (...args: Parameters<typeof status>): Promise<readonly string[]> =>
   (await status(...args)).slice(2 + Object.keys(args[0]).length).map(line => line.trim());
 
-test('members that are well have a leader, and nothing is out of the ordinary', async () => {
+test('healthy members have a leader, and there are no findings', async () => {
   expect(await status({ h1: { etcd: {} }, h2: { etcd: {} }, h3: { etcd: {} } })).toEqual([
-    'wanted: Kubernetes 1.34.4, etcd 3.5.35; 192.0.2.1 is held by nobody',
+    'Desired: Kubernetes 1.34.4, etcd 3.5.35. VIP 192.0.2.1: not found on any host.',
     'host  etcd           API server  kubelet  node  certificates',
     'h1    3.5.35 leader  -           -        -     -',
     'h2    3.5.35         -           -        -     -',
     'h3    3.5.35         -           -        -     -',
-    'nothing out of the ordinary',
+    'No problems found.',
   ]);
 });
 
-test.for<[what: string, hosts: Readonly<Record<string, Host>>, first: string, command: string]>([
-  [
-    'one member is down',
-    { h1: { etcd: {} }, h2: { etcd: {} }, h3: { etcd: 'down' } },
-    'etcd has 2 of 3 members left: with one more it loses its quorum',
-    'run k8s.yaml --tags etcd',
-  ],
-  [
-    'two are',
-    { h1: { etcd: { leader: 0 } }, h2: { etcd: 'down' }, h3: { etcd: 'down' } },
-    'etcd has no quorum: 1 of 3 members answer, and 2 are needed',
-    'run k8s.yaml --tags etcd',
-  ],
-  ['all are', { h1: { etcd: 'down' } }, 'etcd has no quorum: 0 of 1 members answer, and 1 are needed', 'run k8s.yaml --tags etcd'],
-  [
-    'a member is corrupt',
-    { h1: { etcd: { errors: ['memberID:1 alarm:CORRUPT '] } } },
-    'the data of etcd on h1 is corrupt',
-    'run etcd-replace.yaml -e member=h1',
-  ],
-  [
-    'the store is full',
-    { h1: { etcd: { errors: ['memberID:1 alarm:NOSPACE '] } } },
-    'etcd takes no more writes: h1 raised the alarm NOSPACE',
-    "exec h1 -m shell -a 'docker exec etcd etcdctl defrag --cluster && docker exec etcd etcdctl alarm disarm'",
-  ],
-  [
-    'versions are mixed',
-    { h1: { etcd: { version: '3.5.16' } } },
-    'etcd on h1 runs 3.5.16, and 3.5.35 is wanted',
-    'run upgrade.yaml --limit etcds --check',
-  ],
-  ['no API server is there', { h1: { api: 'down' } }, 'no API server takes requests', 'run k8s.yaml --tags etcd,masters'],
-])('%s', async ([, hosts, first, command]) => {
-  expect((await remarks(hosts)).slice(0, 2)).toEqual([first, `kplay ${command} -i hosts`]);
+test('a member that is down is found through its peers', async () => {
+  expect((await remarks({ h1: { etcd: {} }, h2: { etcd: {} }, h3: { etcd: 'down' } })).slice(0, 2)).toEqual([
+    'critical: etcd has 2 of 3 members up: one more failure loses quorum',
+    'kplay run k8s.yaml --tags etcd -i hosts',
+  ]);
 });
 
-test('releases that are known to do harm are named', async () => {
-  const said = await remarks({ h1: { etcd: { version: '3.5.1' } } });
-  expect(said.join(' ')).toMatch(
-    /^etcd on h1 runs 3\.5\.1: etcd 3\.5\.0 to 3\.5\.2 can corrupt data .*kplay run upgrade\.yaml --limit etcds -e etcd_version=/,
-  );
+test('--json adds the state and the findings to the event stream', async () => {
+  const lines = await status({ h1: { etcd: { errors: ['memberID:1 alarm:CORRUPT {{ not_a_template }}'] } } }, {}, ['--json']);
+  const events = lines.map(line => JSON.parse(line) as { readonly type: string });
+  expect(events[0]?.type).toBe('run-start');
+  expect(events.filter(({ type }) => type === 'status')).toMatchObject([
+    {
+      state: { hosts: [{ name: 'h1', probe: 'ok', etcd: { version: '3.5.35', leaderId: '1' } }] },
+      findings: [
+        {
+          check: 'etcd-alarms',
+          severity: 'critical',
+          message: 'etcd member h1 has corrupt data',
+          remedy: 'kplay run etcd-replace.yaml -e member=h1 -i hosts',
+        },
+      ],
+    },
+  ]);
 });
 
-test('an API server that is not ready says why, and one that knows nobody says so', async () => {
+test('an API server that is not ready is reported with its status and its failed checks', async () => {
   const said = await remarks({
     h1: { api: [503, '[+]ping ok\n[-]etcd failed: reason withheld\nreadyz check failed'] },
     h2: { api: [401, '{}'] },
   });
-  expect(said).toContain('the API server on h1 takes no requests: it answers 503 (etcd)');
-  expect(said).toContain('the API server on h2 takes no requests: it answers 401');
+  expect(said).toContain('error: h1: the API server is not ready: /readyz returns 503 (failed: etcd)');
+  expect(said).toContain('error: h2: the API server is not ready: /readyz returns 401');
   expect(said).toContain("kplay exec h2 -a 'docker logs --tail 20 kube-apiserver' -i hosts");
 });
 
 const SELF = "exec h1 -a 'docker logs --tail 20 etcd'";
 test.for<[remark: string, when: string, command: string, programs: Readonly<Record<string, string>>]>([
   [
-    'etcd on h1 does not run (exited)',
+    'critical: h1: etcd is not running (exited)',
     'its container is stopped',
     "exec h1 -a 'docker start etcd'",
     { docker: docker('exited 0 2026-01-01T00:00:00Z') },
   ],
-  ['etcd on h1 is started again and again', 'Docker waits to start it', SELF, { docker: docker('restarting 7 2026-01-01T00:00:00Z') }],
-  ['etcd on h1 is started again and again', 'it runs at the moment', SELF, { docker: docker('running 7 $(date -u +%FT%TZ)') }],
+  ['critical: h1: etcd is crash-looping', 'Docker waits to start it', SELF, { docker: docker('restarting 7 2026-01-01T00:00:00Z') }],
+  ['critical: h1: etcd is crash-looping', 'it runs at the moment', SELF, { docker: docker('running 7 $(date -u +%FT%TZ)') }],
   [
-    'etcd on h1 is started again and again',
+    'critical: h1: etcd is crash-looping',
     'systemd waits to start it',
     "exec h1 -a 'journalctl -n 20 -u etcd'",
     {
@@ -190,56 +173,56 @@ test.for<[remark: string, when: string, command: string, programs: Readonly<Reco
     },
   ],
   [
-    'etcd on h1 does not run (failed)',
+    'critical: h1: etcd is not running (failed)',
     'its unit failed',
     "exec h1 -a 'systemctl start etcd'",
     { docker: NONE, systemctl: 'printf "Id=etcd.service\\nLoadState=loaded\\nActiveState=failed\\nSubState=failed\\n"' },
   ],
   [
-    'Docker on h1 does not answer, and nobody knows what it runs',
+    'critical: h1: Docker is not responding, so the state of its containers is\nunknown',
     'it is stopped',
     "exec h1 -a 'systemctl status docker'",
     { docker: 'exit 1' },
   ],
   [
-    '/var on h1 is 97 % full',
+    'critical: h1: /var is 97% full',
     'df says so',
     "exec h1 -m shell -a 'du -xh /var | sort -h | tail'",
     { df: 'printf "Filesystem blocks Used Available Capacity Mounted\\n/dev/x 100 97 3 97%% /var\\n"' },
   ],
 ])('%s: %s', async ([remark, , command, programs]) => {
-  expect(await remarks({ h1: { etcd: {} } }, programs)).toEqual([remark, `kplay ${command} -i hosts`]);
+  expect(await remarks({ h1: { etcd: {} } }, programs)).toEqual([...remark.split('\n'), `kplay ${command} -i hosts`]);
 });
 
 test('a member that lost its data is not to be started by hand', async () => {
   const exited = { docker: docker('exited 0 2026-01-01T00:00:00Z') };
   expect(await remarks({ h1: { etcd: {} }, h2: { etcd: {} }, h3: { etcd: 'lost' } }, exited)).toContain(
-    'etcd on h3 has no data, and must not be started by hand',
+    'critical: h3: the etcd data directory is empty: do not start etcd manually',
   );
   // Who is not root does not see any.
   const said = await remarks({ h1: { etcd: {} }, h2: { etcd: {} }, h3: { etcd: 'lost' } }, { ...exited, id: 'echo 1000' });
-  expect(said.join(' ')).not.toMatch(/no data/);
+  expect(said.join(' ')).not.toMatch(/data directory is empty/);
 });
 
-test('hosts on which nothing was installed yet are told what to do', async () => {
+test('a host without any component gets the command that installs the cluster', async () => {
   expect(await remarks({ h1: { etcd: 'down', api: 'down' } }, { docker: NONE })).toEqual([
-    'nothing of the cluster is on h1',
+    'error: no cluster components are installed on h1',
     'kplay run site.yaml -i hosts',
   ]);
 });
 
-test('nodes are told of by whichever master answers', async () => {
+test('Nodes are listed through any control plane node that is ready', async () => {
   const nodes = { m2: { ready: false }, m3: { ready: true, unschedulable: true } };
   const said = await status({ m1: { api: 'down' }, m2: { api: [200, 'ok'], nodes }, m3: { api: [503, ''] } });
   expect(said.slice(2).filter(line => !line.startsWith(' '))).toEqual([
-    'm1    -     down        -        -                               -',
-    'm2    -     1.34.4      1.34.4   NotReady                        -',
-    'm3    -     1.34.4      1.34.4   Ready, cordoned by an operator  -',
-    '192.0.2.1 is held by nobody',
-    'the API server on m1 runs and does not answer',
-    'the API server on m3 takes no requests: it answers 503',
-    'Node m2 is not ready',
-    'm1 is no Node of the cluster',
-    'Node m3 is cordoned by an operator',
+    'm1    -     down        -        -                -',
+    'm2    -     1.34.4      1.34.4   NotReady         -',
+    'm3    -     1.34.4      1.34.4   Ready, cordoned  -',
+    'critical: the VIP 192.0.2.1 is not assigned to any host',
+    'error: m1: the API server is running but not responding',
+    'error: m3: the API server is not ready: /readyz returns 503',
+    'error: m2: the Node is NotReady',
+    'error: m1: not registered as a Node',
+    'warning: m3: the Node is cordoned',
   ]);
 });

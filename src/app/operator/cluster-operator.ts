@@ -1,21 +1,11 @@
 import { type Kubernetes, NODES } from '../../cluster/kubernetes/client.ts';
+import { asNode, type Node } from '../../cluster/kubernetes/node.ts';
 import { Watched } from '../../cluster/kubernetes/watched.ts';
 import type { Clock } from '../../model/clock.ts';
 import { retryLoop, PAUSE_MS } from './retry-loop.ts';
 import { Wakeup } from './wakeup.ts';
 import { digestOf, machinesOf, rolesDigestOf } from './inventory.ts';
-import {
-  runKeyOf,
-  asNode,
-  failureOf,
-  type Node,
-  nodeNameOf,
-  type Plan,
-  planFor,
-  type Replacement,
-  type Run,
-  withoutFinalizer,
-} from './plan.ts';
+import { runKeyOf, failureOf, nodeNameOf, type Plan, planFor, type Replacement, type Run, withoutFinalizer } from './plan.ts';
 import { BROKEN, type Cluster, FINALIZER, GROUP_LABEL, type Machine, REPLACES } from './resources.ts';
 import type { StatusWriter } from './status-writer.ts';
 

@@ -1,51 +1,7 @@
-import * as z from 'zod';
-import type { Manifest } from '../../cluster/kubernetes/manifest.ts';
+import type { Node } from '../../cluster/kubernetes/node.ts';
 import type { Plain } from '../../model/module.ts';
 import { digestOf, GROUPS, rolesDigestOf } from './inventory.ts';
 import { BROKEN, type Cluster, type Failure, FINALIZER, type Machine, mayMostLeave, MOST_LEAVE, pauseOf, REPLACES } from './resources.ts';
-
-/** The fields of a Node that planning needs. */
-export interface Node {
-  readonly isReady: boolean;
-  /** The last transition of its Ready condition. */
-  readonly since: number;
-  readonly version: string;
-  /** Cordoned Nodes are under maintenance, and are never replaced. */
-  readonly isCordoned: boolean;
-  /** A problem condition that the kubelet or node-problem-detector reports. */
-  readonly problem?: string | undefined;
-}
-const node = z.object({
-  metadata: z.object({ creationTimestamp: z.string() }),
-  spec: z.object({ unschedulable: z.boolean().default(false) }).prefault({}),
-  status: z
-    .object({
-      conditions: z
-        .array(
-          z.object({ type: z.string(), status: z.string(), message: z.string().default(''), lastTransitionTime: z.string().default('') }),
-        )
-        .default([]),
-      nodeInfo: z.object({ kubeletVersion: z.string().default('') }).prefault({}),
-    })
-    .prefault({}),
-});
-export const asNode = (object: Manifest): Node => {
-  const {
-    metadata,
-    spec,
-    status: { conditions, nodeInfo },
-  } = node.parse(object);
-  const ready = conditions.find(({ type }) => type === 'Ready');
-  // All other conditions are True when there is a problem (https://kubernetes.io/docs/reference/node/node-status/).
-  const problem = conditions.find(({ type, status: is }) => type !== 'Ready' && is === 'True');
-  return {
-    isReady: ready?.status === 'True',
-    since: Date.parse(ready?.lastTransitionTime || metadata.creationTimestamp),
-    version: nodeInfo.kubeletVersion.replace(/^v/, ''),
-    isCordoned: spec.unschedulable,
-    problem: problem && `${problem.type}: ${problem.message}`,
-  };
-};
 
 export interface Observed {
   readonly cluster: Cluster;
@@ -260,6 +216,7 @@ const replacing = ({ cluster, machines, nodes, now }: Observed): Replacement | O
   return { lost: lost.machine, by, reason: `${name} has been NotReady for ${minutes} min: replacing it with ${nameOf(by)}` };
 };
 const lostAfterMs = ({ spec }: Cluster): number => (spec.lostAfterSeconds === 0 ? Number.POSITIVE_INFINITY : spec.lostAfterSeconds * 1000);
+/** A cordoned Node is under maintenance, and does not count as lost. */
 const notReadyOf = (machines: readonly Machine[], nodes: Observed['nodes']): readonly { machine: Machine; since: number }[] =>
   machines.flatMap(machine => {
     const found = isLeaving(machine) || !hasNode(machine) ? undefined : nodes?.get(nodeNameOf(machine));

@@ -77,7 +77,7 @@ const becomeFindings = ({ hosts }: Layout, reached: readonly Reached[]): readonl
   reached.flatMap(({ becomeError }, i): readonly Finding[] => {
     if (becomeError === undefined) return [];
     const remedy = becomeError.hint ?? 'let this user run sudo, or log in as root';
-    return [{ host: hosts[i]!.name, check: 'root', severity: 'error', problem: becomeError.message, remedy }];
+    return [{ host: hosts[i]!.name, check: 'root', severity: 'error', message: becomeError.message, remedy }];
   });
 
 /** The options that later runs need and an inventory must not or cannot hold. */

@@ -3,6 +3,9 @@ import { type Member, memberTitle } from './answers.ts';
 /** The number of votes needed, with that many voting members: https://etcd.io/docs/v3.5/faq/#what-is-failure-tolerance */
 export const quorumOf = (voters: number): number => Math.floor(voters / 2) + 1;
 
+/** How many of that many voting members may fail without losing quorum. */
+export const failuresTolerated = (voters: number): number => voters - quorumOf(voters);
+
 /** Members and whether each takes requests. */
 export type Health = ReadonlyMap<Member, boolean>;
 

@@ -1,3 +1,4 @@
+import { isBefore } from '../versions/version.ts';
 import { sh } from '../../hosts/shell/sh.ts';
 import { parseCidr } from '../ipv4.ts';
 import { blockText } from './blocks.ts';
@@ -41,8 +42,7 @@ const command = ({ isRoute, protocol, ports, source, destination }: UfwRule, ver
   ]}`;
 
 /** ufw knows the protocol since 0.36.2; Ubuntu 22.04 has 0.36.1. */
-const knowsVrrp = (version: string): boolean =>
-  (/\d+(?:\.\d+)+/.exec(version)?.[0] ?? '0').localeCompare('0.36.2', 'en', { numeric: true }) >= 0;
+const supportsVrrp = (version: string): boolean => !isBefore(version, '0.36.2');
 
 /** ufw stores a CIDR by its network address. */
 const stored = (cidr: string): string => {
@@ -59,7 +59,7 @@ export const ufwCommands = (
 ): readonly string[] => {
   const present = parseRules(tuples);
   const ours = present.filter(({ isOurs }) => isOurs);
-  const expressible = openings.map(one => (one.protocol === 'vrrp' && !knowsVrrp(version) ? { ...one, protocol: 'any' } : one));
+  const expressible = openings.map(one => (one.protocol === 'vrrp' && !supportsVrrp(version) ? { ...one, protocol: 'any' } : one));
   const all = { protocol: 'any', ports: '' };
   const wanted: readonly UfwRule[] = [
     ...rulesFor(

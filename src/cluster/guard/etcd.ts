@@ -1,6 +1,7 @@
 import { type Member, status } from '../etcd/answers.ts';
 import { quorumOf } from '../etcd/quorum.ts';
-import { versionIn, whyNotGo } from '../versions/upgrade-policy.ts';
+import { checkUpgrade } from '../versions/upgrade-policy.ts';
+import { versionIn } from '../versions/version.ts';
 import { type Cluster, look, registeredFor } from './etcd-cluster.ts';
 import { etcdComponent } from './etcd-component.ts';
 import { first, isGone, isStopped, registeredBy, type MemberHost, memberHostOf, titles, versionOf } from './etcd-members.ts';
@@ -39,12 +40,15 @@ export const etcdQuorum: Guard = {
     const memberHost = await memberHostOf(host, ask);
     const registered = await registeredFor(memberHost, group, ask);
     const versions = await Promise.all((registered?.members ?? []).map(member => versionOf(member, memberHost, ask)));
-    const refused = whyNotGo(
-      'etcd',
-      versions.filter(version => version !== undefined),
-      image,
-    );
-    return refused && { permit: 'refused', ...refused };
+    const running = [...new Set(versions.filter(version => version !== undefined))];
+    const violation = checkUpgrade('etcd', running, image);
+    if (violation === undefined) return undefined;
+    const { why, hint, see } = violation;
+    return {
+      permit: 'refused',
+      why: `etcd runs ${running.join(', ')} and cannot go to ${versionIn(image)}: ${why}`,
+      hint: [hint, see && `(${see})`].filter(Boolean).join(' '),
+    };
   },
 
   /** A leader that is merely stopped costs the writers an election (https://etcd.io/docs/v3.5/learning/api/, MoveLeader). */

@@ -1,4 +1,5 @@
-import type { Cluster, InspectedHost, Problem } from './cluster.ts';
+import type { Finding as AnyFinding, Severity } from '../finding.ts';
+import type { Cluster, InspectedHost } from './cluster.ts';
 
 /** The checks by the names that reports, `preflight_ignore` and docs/getting-started/requirements.md use. */
 export const CHECKS = [
@@ -31,20 +32,13 @@ export const CHECKS = [
   'artifacts',
 ] as const;
 export type CheckName = (typeof CHECKS)[number];
-export type Severity = 'error' | 'warning';
-
-export interface Finding extends Problem {
-  readonly check: CheckName;
-  readonly severity: Severity;
-  /** Unset for a problem of the inventory as a whole. */
-  readonly host?: string;
-}
+export type Finding = AnyFinding<CheckName>;
 
 export type HostCheck = (host: InspectedHost, cluster: Cluster) => readonly Finding[];
 export type ClusterCheck = (cluster: Cluster) => readonly Finding[];
 
-export const finding = (check: CheckName, severity: Severity, problem: string, remedy: string): readonly Finding[] => [
-  { check, severity, problem, remedy },
+export const finding = (check: CheckName, severity: Severity, message: string, remedy: string): readonly Finding[] => [
+  { check, severity, message, remedy },
 ];
 
 /** The host has joined, and this run does not change how it is set up. */
@@ -55,6 +49,6 @@ export const errorUnlessSettled = (host: InspectedHost, cluster: Cluster): Sever
 
 /** One line for each problem, with all the hosts that have it. */
 export const findingLines = (findings: readonly Finding[]): readonly string[] =>
-  [...Map.groupBy(findings, ({ check, problem, remedy }) => `${problem.replace(/\.$/, '')} [${check}]. Fix: ${remedy}`)].map(
+  [...Map.groupBy(findings, ({ check, message, remedy }) => `${message.replace(/\.$/, '')} [${check}]. Fix: ${remedy}`)].map(
     ([text, same]) => `${[...new Set(same.map(({ host }) => host ?? 'inventory'))].join(', ')}: ${text}`,
   );

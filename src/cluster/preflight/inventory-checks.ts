@@ -1,5 +1,6 @@
+import type { Severity } from '../finding.ts';
 import { type Cluster, controlPlaneOf, hasFloatingVip, type InventoryHost, isAdopted } from './cluster.ts';
-import { type ClusterCheck, finding, type Severity } from './finding.ts';
+import { type ClusterCheck, finding } from './finding.ts';
 import { overlaps, parseCidr } from '../ipv4.ts';
 
 const PATTERNS = ['docker', 'systemd', 'systemd-docker', 'static-pods', 'self-hosted', 'adopted'];
@@ -105,7 +106,7 @@ const etcdTls: ClusterCheck = cluster => {
       host: name,
       check: 'etcd-tls',
       severity: 'error',
-      problem,
+      message: problem,
       remedy: `set etcd_tls=${!cluster.etcdTls}`,
     }));
   }

@@ -1,15 +1,10 @@
 import { MACHINES, OLDEST_CONTAINERD } from '../artifacts/table.ts';
+import { isBefore } from '../versions/version.ts';
 import { installsUpstream, isAdopted } from './cluster.ts';
 import { errorUnlessSettled, finding, type HostCheck, isSettled } from './finding.ts';
 import { KERNEL_MODULES } from './report.ts';
 
-const numbersOf = (version: string): readonly number[] => (/\d+(\.\d+)*/.exec(version)?.[0] ?? '').split('.').map(Number);
-const isOlder = (version: string, than: string): boolean => {
-  const own = numbersOf(version);
-  const differences = numbersOf(than).map((number, i) => (own[i] ?? 0) - number);
-  return (differences.find(difference => difference !== 0) ?? 0) < 0;
-};
-export const minorOf = (version: string): string => numbersOf(version).slice(0, 2).join('.');
+export const minorOf = (version: string): string => /\d+(\.\d+)?/.exec(version)?.[0] ?? '0';
 
 const root: HostCheck = (host, cluster) =>
   host.report.isRoot
@@ -42,7 +37,7 @@ const architecture: HostCheck = (host, cluster) =>
 /** The oldest that kubeadm's system validators accept. */
 const OLDEST_KERNEL = '5.4';
 const kernel: HostCheck = (host, cluster) =>
-  host.isNode && !isSettled(host, cluster) && isOlder(host.report.kernel, OLDEST_KERNEL)
+  host.isNode && !isSettled(host, cluster) && isBefore(host.report.kernel, OLDEST_KERNEL)
     ? finding(
         'kernel',
         'warning',
@@ -55,7 +50,7 @@ const kernelModules: HostCheck = (host, cluster) => {
   const { modules, packageManager, osVersion } = host.report;
   const needed = cluster.layers.includes('network') ? KERNEL_MODULES : ['overlay'];
   // RHEL 10 moved br_netfilter to kernel-modules-extra, which role host installs.
-  const installed = packageManager === 'dnf' && !isOlder(osVersion, '10') ? ['br_netfilter'] : [];
+  const installed = packageManager === 'dnf' && !isBefore(osVersion, '10') ? ['br_netfilter'] : [];
   const missing = needed.filter(module => !modules.includes(module) && !installed.includes(module));
   if (!host.isNode || isAdopted(cluster) || missing.length === 0) return [];
   return finding(
@@ -76,7 +71,7 @@ const cgroups: HostCheck = (host, cluster) => {
     return finding('cgroups', errorUnlessSettled(host, cluster), `the cgroup controller ${missing.join(', ')} is disabled`, remedy);
   }
   const isAllowed = !host.settings.failCgroupV1 || (isAdopted(cluster) && kubeletAllowsCgroup1);
-  if (isAllowed || isOlder(cluster.kubeVersion, '1.35')) return [];
+  if (isAllowed || isBefore(cluster.kubeVersion, '1.35')) return [];
   const config = isAdopted(cluster) ? "the kubelet's configuration" : 'node_kubelet_config';
   return finding(
     'cgroups',
@@ -93,15 +88,15 @@ const ownContainerd: HostCheck = (host, cluster) => {
   if (!host.isNode || installsUpstream(cluster) || version === undefined) return [];
   const migration = isAdopted(cluster) ? '' : ', or move the cluster to kube_defaults=2 (kplay run migrate.yaml)';
   const remedy = (least: string): string => `upgrade containerd to ${least} or later${migration}`;
-  const needed = isOlder(kubeVersion, '1.26') ? '1.0' : isOlder(kubeVersion, '1.38') ? '1.6' : '2.0';
-  if (isOlder(version, needed)) {
+  const needed = isBefore(kubeVersion, '1.26') ? '1.0' : isBefore(kubeVersion, '1.38') ? '1.6' : '2.0';
+  if (isBefore(version, needed)) {
     // An adopted node may use another runtime beside an idle containerd.
     const severity = isAdopted(cluster) && cluster.operation !== 'upgrade' ? errorUnlessSettled(host, cluster) : 'error';
     return finding('containerd', severity, `Kubernetes ${kubeVersion} does not work with containerd ${version}`, remedy(needed));
   }
   const listed = OLDEST_CONTAINERD[minorOf(kubeVersion)];
   const isNews = cluster.operation === 'upgrade' || !isSettled(host, cluster);
-  return isNews && listed !== undefined && !isOlder(kubeVersion, '1.35') && isOlder(version, listed)
+  return isNews && listed !== undefined && !isBefore(kubeVersion, '1.35') && isBefore(version, listed)
     ? finding('containerd', 'warning', `containerd ${version} is older than is recommended for Kubernetes ${kubeVersion}`, remedy(listed))
     : [];
 };
@@ -109,7 +104,7 @@ const ownContainerd: HostCheck = (host, cluster) => {
 const installedContainerd: HostCheck = (host, cluster) => {
   const { kubeVersion, containerdVersion } = cluster;
   const listed = OLDEST_CONTAINERD[minorOf(kubeVersion)];
-  if (!host.isNode || !installsUpstream(cluster) || listed === undefined || !isOlder(containerdVersion, listed)) return [];
+  if (!host.isNode || !installsUpstream(cluster) || listed === undefined || !isBefore(containerdVersion, listed)) return [];
   return finding(
     'containerd',
     cluster.operation === 'upgrade' ? 'error' : errorUnlessSettled(host, cluster),

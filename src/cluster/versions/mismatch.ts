@@ -1,4 +1,4 @@
-import { isBefore } from './upgrade-policy.ts';
+import { isBefore } from './version.ts';
 
 /** Why hosts cannot join API servers that run these versions with this `kube_version`, and what to do. Undefined if they can. */
 export const versionMismatch = (running: readonly string[], wanted: string): string | undefined => {

@@ -1,73 +1,81 @@
-import data from '../../../playbooks/roles/versions/vars/main.json' with { type: 'json' };
+import { DEPENDENCIES, KNOWN_ISSUES, type KnownIssue, MINIMUM_PATCHES, ONE_MINOR_AT_A_TIME, SKEW_RULES } from './rules.ts';
+import { isBefore, majorOf, minorOf, versionIn } from './version.ts';
 
-export interface Refusal {
+/** A broken rule of the version policy. */
+export interface Violation {
   readonly why: string;
-  readonly hint: string;
+  readonly hint?: string;
+  readonly see?: string;
 }
 
-const PATTERN = new RegExp(data.versions_pattern);
-/** The version in a tag or an image's name, without `v` and without marks of its build: `3.5.16` of `r/etcd:v3.5.16-0`. Undefined where there is none. */
-export const versionIn = (text: string): string | undefined => {
-  const [found, numbers, stage = ''] = PATTERN.exec(text.replace(/@.*$/, '').replace(/^.*:/, '')) ?? [];
-  return found === undefined ? undefined : `${numbers}${stage}`;
-};
-
-/** alpha, beta, rc, and last the release itself: in the order of ASCII. */
-const partsOf = (version: string): readonly (number | string)[] => {
-  const [, numbers = '', stage = '~', count = '0'] = /^([\d.]+)(?:-([a-z]+)\.(\d+))?$/.exec(version) ?? [];
-  return [...numbers.split('.').map(Number), stage, Number(count)];
-};
-export const isBefore = (left: string, right: string): boolean => {
-  const others = partsOf(right);
-  const at = partsOf(left).findIndex((part, i) => part !== others[i]);
-  return at >= 0 && partsOf(left)[at]! < others[at]!;
-};
-const majorOf = (version: string): number => Number(version.split('.')[0]);
-const minorOf = (version: string): number => Number(version.split('.')[1]);
-const isOf = (version: string, release: string): boolean => version.startsWith(`${release}.`);
+export const knownIssuesOf = (component: string, version: string): readonly KnownIssue[] =>
+  KNOWN_ISSUES.filter(issue => issue.component === component && !isBefore(version, issue.from) && isBefore(version, issue.fixedIn));
 
 /**
- * Why parts of a component that run these versions, all of them together, must not go to another one, by the release notes of etcd and Kubernetes.
- * Where nothing runs yet, whether that version may be begun with. An image's name will do for a version.
+ * Checks a change from the versions that a component's instances run to the `target`. With no instances, checks a new installation.
+ * Versions may be tags or image references.
  */
-export const whyNotGo = (component: string, from: readonly string[], to: string): Refusal | undefined => {
-  const wanted = versionIn(to);
-  const running = from.map(versionIn).filter(version => version !== undefined);
-  if (wanted === undefined || running.length < from.length) {
-    const unclear = wanted === undefined ? to : from.find(text => versionIn(text) === undefined);
-    return { why: `${unclear} does not say which version of ${component} it is`, hint: 'name one such as 3.5.35' };
-  }
-  const rule =
-    data.versions_steps.find(step => step.component === component && !isStep(running, wanted)) ?? harm(component, running, wanted);
-  const least = data.versions_least.find(
-    one =>
-      one.component === component &&
-      isOf(wanted, one.to) &&
-      running.some(version => isOf(version, one.from) && isBefore(version, one.least)),
-  );
-  const broken = rule ?? (least && { ...least, hint: `take all of them to ${least.least} or a later ${least.from} first` });
+export const checkUpgrade = (component: string, current: readonly string[], target: string): Violation | undefined => {
+  const [wanted] = versionsIn([target]);
+  const invalid = invalidVersion([target, ...current]);
+  if (invalid !== undefined || wanted === undefined) return invalid;
+  const running = versionsIn(current);
   return (
-    broken && {
-      why: `${component} runs ${[...new Set(running)].join(', ')} and cannot go to ${wanted}: ${broken.why}`,
-      hint: `${broken.hint} (${broken.see})`,
-    }
+    ONE_MINOR_AT_A_TIME.find(rule => rule.component === component && !isOneStep(running, wanted)) ??
+    // A release that is already running may stay, and may be rolled back to.
+    knownIssuesOf(component, wanted).find(issue => issue.isRefused && !running.includes(wanted)) ??
+    missingPatch(component, running, wanted)
   );
 };
 
-/** From the oldest one at most one minor version up, and not behind it. */
-const isStep = (running: readonly string[], wanted: string): boolean => {
-  const oldest = Math.min(...running.map(minorOf));
+/** Checks that a component may run each of its `versions` beside each of the `otherVersions` of the `other` component. */
+export const checkSkew = (
+  component: string,
+  versions: readonly string[],
+  other: string,
+  otherVersions: readonly string[],
+): Violation | undefined => {
+  const pairs = versionsIn(versions).flatMap(own => versionsIn(otherVersions).map(theirs => [own, theirs] as const));
+  const applies = (rule: { readonly component: string; readonly other: string }): boolean =>
+    rule.component === component && rule.other === other;
+  const skew = SKEW_RULES.filter(applies).find(({ before, maxMinorsBehind }) =>
+    pairs.some(([own, theirs]) => {
+      const behind = minorOf(theirs) - minorOf(own);
+      return (before === undefined || isBefore(own, before)) && (behind < 0 || behind > maxMinorsBehind);
+    }),
+  );
+  const unmet = DEPENDENCIES.filter(applies).find(({ from, minimum }) =>
+    pairs.some(([own, theirs]) => !isBefore(own, from) && isBefore(theirs, minimum)),
+  );
   return (
-    running.length === 0 || (running.every(version => majorOf(version) === majorOf(wanted)) && [0, 1].includes(minorOf(wanted) - oldest))
+    invalidVersion([...versions, ...otherVersions]) ??
+    skew ??
+    (unmet && { ...unmet, hint: `upgrade ${other} to ${unmet.minimum} or later first` })
   );
 };
-/** What runs already is no worse for running on, nor for being gone back to. */
-const harm = (component: string, running: readonly string[], wanted: string) =>
-  data.versions_harmful.find(
+
+/** A violation as the runbooks print it. They check versions before they change anything. */
+export const refusalText = ({ why, hint, see }: Violation): string =>
+  [why, hint && `Fix: ${hint}`, 'Nothing was changed', see && `See ${see}`].filter(Boolean).join('. ');
+
+const versionsIn = (texts: readonly string[]): readonly string[] => [...new Set(texts.flatMap(text => versionIn(text) ?? []))];
+
+const invalidVersion = (texts: readonly string[]): Violation | undefined => {
+  const invalid = texts.find(text => versionIn(text) === undefined);
+  return invalid === undefined ? undefined : { why: `'${invalid}' is not a version`, hint: 'use the form MAJOR.MINOR.PATCH' };
+};
+
+/** The target has the minor version of the oldest instance, or the next one. */
+const isOneStep = (running: readonly string[], wanted: string): boolean =>
+  running.length === 0 ||
+  (running.every(version => majorOf(version) === majorOf(wanted)) && [0, 1].includes(minorOf(wanted) - Math.min(...running.map(minorOf))));
+
+const missingPatch = (component: string, running: readonly string[], wanted: string): Violation | undefined => {
+  const rule = MINIMUM_PATCHES.find(
     one =>
       one.component === component &&
-      one.refused &&
-      !isBefore(wanted, one.from) &&
-      isBefore(wanted, one.before) &&
-      !running.includes(wanted),
+      wanted.startsWith(`${one.to}.`) &&
+      running.some(version => version.startsWith(`${one.from}.`) && isBefore(version, one.minimum)),
   );
+  return rule && { ...rule, hint: `upgrade all members to ${rule.minimum} or a later ${rule.from} first` };
+};

@@ -1,6 +1,7 @@
 import * as z from 'zod';
+import type { Severity } from '../../cluster/finding.ts';
 import { parseConnectivity } from '../../cluster/preflight/connectivity.ts';
-import { CHECKS, type Finding, findingLines, type Severity } from '../../cluster/preflight/finding.ts';
+import { CHECKS, type Finding, findingLines } from '../../cluster/preflight/finding.ts';
 import { preflight } from '../../cluster/preflight/preflight.ts';
 import { argsOf, choice, listOf, str } from '../arguments/args.ts';
 import { defineAction } from '../arguments/define.ts';
@@ -19,7 +20,7 @@ const uninspected = ([host, message]: readonly [string, string]): Finding => ({
   host,
   check: 'inspection',
   severity: 'error',
-  problem: `the host cannot be inspected: ${message}`,
+  message: `the host cannot be inspected: ${message}`,
   remedy: 'log in as root or as a user who may use sudo (-K asks for its password)',
 });
 
@@ -33,8 +34,9 @@ export const clusterPreflight = defineAction({
     const hosts = cluster.hosts.map(host => ({ ...host, connectivity: parseConnectivity(outputs.get(host.name) ?? '') }));
     const failed = Object.entries(failures).filter(([, message]) => message !== '');
     const findings = [...failed.map(uninspected), ...preflight({ ...cluster, hosts }, ignore)];
-    const lines = (severity: Severity): readonly string[] => findingLines(findings.filter(one => one.severity === severity));
-    const [errors, warnings] = [lines('error'), lines('warning')];
+    const lines = (...severities: readonly Severity[]): readonly string[] =>
+      findingLines(findings.filter(one => severities.includes(one.severity)));
+    const [errors, warnings] = [lines('critical', 'error'), lines('warning')];
     if (errors.length === 0) return { changed: false, warnings };
     const heading = `Preflight found ${errors.length === 1 ? 'a problem' : `${errors.length} problems`}. Nothing was changed.`;
     return { changed: false, failed: true, warnings, msg: [heading, ...errors].join('\n    - ') };

@@ -1,6 +1,6 @@
 import type { Manifest } from '../../../src/cluster/kubernetes/manifest.ts';
 import { asCluster, asMachine, type Cluster, type Machine } from '../../../src/app/operator/resources.ts';
-import type { Node } from '../../../src/app/operator/plan.ts';
+import type { Node } from '../../../src/cluster/kubernetes/node.ts';
 
 const metadata = (name: string, more: Manifest = {}): Manifest => ({
   name,

@@ -18,7 +18,7 @@ const remarks = async (inventory: string): Promise<{ readonly said: readonly str
 };
 
 test('members that are well, one that is stopped, and one whose host hangs', async () => {
-  expect((await remarks(INVENTORY)).said).toEqual(['nothing out of the ordinary']);
+  expect((await remarks(INVENTORY)).said).toEqual(['No problems found.']);
 
   on(second, 'docker stop -t 1 etcd');
   onTestFinished(async () => {
@@ -27,8 +27,8 @@ test('members that are well, one that is stopped, and one whose host hangs', asy
   });
   const { said } = await remarks(INVENTORY);
   expect(said.filter(line => !line.startsWith(' '))).toEqual([
-    'etcd has 2 of 3 members left: with one more it loses its quorum',
-    `etcd on ${second} does not run (exited)`,
+    'critical: etcd has 2 of 3 members up: one more failure loses quorum',
+    `critical: ${second}: etcd is not running (exited)`,
   ]);
 
   // An address of the bridge that nobody has.
@@ -40,7 +40,7 @@ test('members that are well, one that is stopped, and one whose host hangs', asy
       .replace('[masters]', `[masters]\n${first.replace(/[0-9]+$/, '8')}`),
   );
   const silent = await remarks(inventory);
-  expect(silent.said[0]).toBe('no API server takes requests');
-  expect(silent.said.join('\n')).toContain('cannot log in to');
+  expect(silent.said[0]).toBe('critical: no API server is ready');
+  expect(silent.said.join('\n')).toContain('unreachable over SSH');
   expect(silent.seconds).toBeLessThan(15 * crowd());
 });

@@ -1,29 +1,9 @@
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { Plain } from '../../../src/model/module.ts';
-import { versionIn, whyNotGo } from '../../../src/cluster/versions/upgrade-policy.ts';
-import { plainScope, templar } from '../../ansible/template/_templar.ts';
+import { checkSkew, checkUpgrade, refusalText } from '../../../src/cluster/versions/upgrade-policy.ts';
+import { isBefore, versionIn } from '../../../src/cluster/versions/version.ts';
 
-const ROLE = join(import.meta.dirname, '../../../playbooks/roles/versions');
-const DATA = JSON.parse(readFileSync(join(ROLE, 'vars/main.json'), 'utf8')) as Record<string, Plain>;
-const engine = templar();
-
-/** What the playbooks say to it. */
-const said = (template: string, vars: Readonly<Record<string, Plain>>): string =>
-  String(engine.renderFile(join(ROLE, 'templates', template), plainScope({ ...DATA, ...vars }, engine), [ROLE])).trim();
-const saidOf = (component: string, from: readonly string[], to: string): string =>
-  said('step.j2', { versions_component: component, versions_running: [...from], versions_wanted: to });
-/** Guards and playbooks are of one mind, or the test ends. */
-const may = (component: string, from: readonly string[], to: string): boolean => {
-  const refusal = whyNotGo(component, from, to);
-  const said = saidOf(component, from, to);
-  expect(said === '', `${from.join(', ')} → ${to}: guards say ${refusal?.why ?? 'yes'}, playbooks ${said || 'yes'}`).toBe(
-    refusal === undefined,
-  );
-  return refusal === undefined;
-};
+const may = (component: string, from: readonly string[], to: string): boolean => checkUpgrade(component, from, to) === undefined;
 
 test.for([
   // The member that was promoted on 3.5.16 and did not start on 3.6.
@@ -99,12 +79,7 @@ test('API servers go up one minor version at a time, and back while one is there
 
 describe('what runs side by side', () => {
   const mayStand = (component: string, wanted: readonly string[], other: string, running: readonly string[]): boolean =>
-    said('beside.j2', {
-      versions_component: component,
-      versions_wanted: [...wanted],
-      versions_other: other,
-      versions_running: [...running],
-    }) === '';
+    checkSkew(component, wanted, other, running) === undefined;
 
   test.for([
     ['kubelet', 3],
@@ -136,10 +111,23 @@ describe('what runs side by side', () => {
   );
 });
 
-test('a refusal says what to do', () => {
-  const { why, hint } = whyNotGo('etcd', ['3.5.16', '3.5.16'], 'registry:5000/root/etcd:v3.6.16-0@sha256:12') ?? { why: '', hint: '' };
-  expect(why).toMatch(/^etcd runs 3\.5\.16 and cannot go to 3\.6\.16: .*too many learner members/);
-  expect(hint).toMatch(/^take all of them to 3\.5\.32 or a later 3\.5 first \(https:/);
+test('a refusal has the cause, the fix and the source', () => {
+  expect(refusalText(checkUpgrade('etcd', ['3.5.16', '3.5.16'], 'registry:5000/root/etcd:v3.6.16-0@sha256:12')!)).toMatch(
+    /too many learner members.*Fix: upgrade all members to 3\.5\.32 or a later 3\.5 first\. Nothing was changed\. See https:/,
+  );
+});
+
+test.for([
+  ['1.34.9', '1.34.10', true],
+  ['3.6.0-rc.2', '3.6.0', true],
+  ['3.6.0-beta.9', '3.6.0-rc.1', true],
+  ['3.6.0-alpha.0', '3.6', false],
+  ['v1.34.4+k3s1', '1.34.4', false],
+  ['ufw 0.36', '0.36.2', true],
+  ['5.4.0-216-generic', '5.10', true],
+] as const)('%s is before %s: %s', ([version, bound, expected]) => expect(isBefore(version, bound)).toBe(expected));
+
+test('the version in an image reference', () => {
   expect(['registry:5000/etcd', 'etcd@sha256:3.5.1', '3.5.1.2', '3.6.0-rc.12'].map(versionIn)).toEqual([
     undefined,
     undefined,

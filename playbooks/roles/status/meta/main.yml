@@ -1,3 +1,2 @@
 dependencies:
   - cluster
-  - versions

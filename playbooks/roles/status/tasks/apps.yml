@@ -1,4 +1,4 @@
-- name: ask for what was deployed
+- name: List the deployment records
   k8s_info:
     kind: ConfigMap
     label_selectors: [kplay.dev/record]
@@ -6,7 +6,7 @@
   run_once: true
   register: status_apps
 
-- name: ask for its pods
+- name: List the pods of the deployed applications
   k8s_info:
     kind: Pod
     namespace: "{{ item }}"
@@ -16,7 +16,14 @@
   run_once: true
   register: status_pods
 
-- name: status
+- name: Summarize the applications
+  cluster_apps:
+    records: "{{ status_apps.resources }}"
+    pods: "{{ status_pods.results | map(attribute='resources') | flatten }}"
+  register: status_report
+  run_once: true
+
+- name: Print the status
   debug:
-    msg: "{{ lookup('template', 'apps.j2').splitlines() | map('regex_replace', ' +$', '') | list }}"
+    msg: "{{ status_report.lines }}"
   run_once: true

@@ -1,12 +1,12 @@
-# Asks, and changes nothing. What does not answer is a part of the answer: each host is reached for once, and only those that were are asked more.
-- name: see what there is
+# Read-only. A host that is down is a result, not an error: each host gets one connection attempt, and later tasks skip those that failed.
+- name: Probe the host's components
   guard: none
-  script: probe.sh {{ status_asked | map('quote') | join(' ') }} {{ status_components.keys() | join(' ') }}
-  register: status_look
+  script: probe.sh {{ status_probe_arguments | map('quote') | join(' ') }} {{ status_components | join(' ') }}
+  register: status_probe
   vars:
-    status_asked:
-      - "{{ status_etcd_url if status_is_member else '-' }}"
-      - "{{ 'https://127.0.0.1:' ~ kube_api_port if status_is_master else '-' }}"
+    status_probe_arguments:
+      - "{{ status_etcd_url if status_is_etcd else '-' }}"
+      - "{{ 'https://127.0.0.1:' ~ kube_api_port if status_is_control_plane else '-' }}"
       - "{{ kube_vip or '-' }}"
       - "{{ kube_pki }}"
       - "{{ etcd_data_dir | default('/var/etcd/data') }}"
@@ -16,7 +16,7 @@
   ignore_unreachable: true
   check_mode: false
 
-- name: see how long certificates are good for
+- name: Read the expiry dates of the certificates
   certificate_info:
     paths: "{{ status_certificates }}"
   register: status_certificate
@@ -24,34 +24,48 @@
   ignore_errors: true
   ignore_unreachable: true
   check_mode: false
-  when: status_is_heard
+  when: status_probe.stdout | default('') != ''
 
-- name: ask a master what the nodes say, and the next one when it does not
+# With --limit, the control plane nodes that were not probed are the fallback.
+- name: List the Nodes through the first control plane node that responds
   include_tasks: nodes.yml
-  loop: "{{ status_serving.split() or groups['masters'] | default([]) | difference(ansible_play_hosts_all) }}"
+  loop: "{{ status_ready_masters.split() or groups['masters'] | default([]) | difference(ansible_play_hosts_all) }}"
   loop_control:
     loop_var: status_master
   vars:
-    status_serving: >-
-      {% for host in groups['masters'] | default([]) if (hostvars[host].status_look | default({})).stdout | default('') is search('(?m)^ready 200') %}{{ host }} {% endfor %}
+    status_ready_masters: >-
+      {% for host in groups['masters'] | default([])
+      if (hostvars[host].status_probe | default({})).stdout | default('') is search('(?m)^ready 200') %}{{ host }} {% endfor %}
 
-- name: know what that says of the host
+- name: Record the host's variables and probe results
   set_fact:
-    status_heard:
-      row: "{{ status_row }}"
-      odd: "{{ lookup('template', 'odd.j2').splitlines() | map('trim') | select | list }}"
-      is_heard: "{{ status_is_heard }}"
-      is_bare: "{{ status_is_bare }}"
-      found: "{{ status_found | map(attribute=1) | list }}"
-      holds: "{{ status_holds }}"
-      serves: "{{ status_api_answers == '200' }}"
-      errors: "{{ status_etcd_says.errors | default([]) }}"
-      leader: "{{ status_etcd_leader }}"
-      cluster: "{{ (status_etcd_says.header | default({})).cluster_id | default('') }}"
-      members: "{{ status_members }}"
-      peers: "{{ status_peers }}"
+    status_host:
+      name: "{{ inventory_hostname }}"
+      node_name: "{{ node_name }}"
+      is_node: "{{ status_is_node }}"
+      components: "{{ status_components }}"
+      expected_certificates: "{{ status_certificates }}"
+      etcd_version: "{{ etcd_version | default('', true) }}"
+      kube_version: "{{ kube_version | default('', true) }}"
+      certificate_days: "{{ status_certificate_days | int }}"
+      disk_percent: "{{ status_disk_percent | int }}"
+      settled_seconds: "{{ status_settled_seconds | int }}"
+      unreachable: "{{ status_probe.unreachable | default(false) }}"
+      probe_output: "{{ status_probe.stdout | default('') }}"
+      certificates: "{{ status_certificate.certificates | default([]) }}"
+      certificate_error: "{{ status_certificate.msg if status_certificate is failed else '' }}"
 
-- name: status
+- name: Run the health checks
+  cluster_status:
+    cluster: "{{ status_cluster }}"
+    hosts: "{{ ansible_play_hosts_all | map('extract', hostvars, 'status_host') | list }}"
+    nodes: "{{ status_nodes | default(omit) }}"
+    nodes_error: "{{ status_node_list.msg | default('') }}"
+    options: "{{ status_options }}"
+  register: status_report
+  run_once: true
+
+- name: Print the status
   debug:
-    msg: "{{ lookup('template', 'status.j2').splitlines() | map('regex_replace', ' +$', '') | list }}"
+    msg: "{{ status_report.lines }}"
   run_once: true

@@ -1,9 +1,9 @@
-# One answer is enough.
-- name: ask for the nodes
+# Included once for each candidate control plane node, and skipped after the first success.
+- name: List the Nodes
   k8s_info:
     kind: Node
     kubeconfig: "{{ status_kubeconfig }}"
-  register: status_answer
+  register: status_node_list
   delegate_to: "{{ status_master }}"
   run_once: true
   timeout: 6
@@ -12,8 +12,8 @@
   check_mode: false
   when: status_nodes is not defined
 
-- name: know them
+- name: Record the list of Nodes
   set_fact:
-    status_nodes: "{{ status_answer.resources }}"
+    status_nodes: "{{ status_node_list.resources }}"
   run_once: true
-  when: status_answer.resources is defined
+  when: status_node_list.resources is defined

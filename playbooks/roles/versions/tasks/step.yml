@@ -1,8 +1,9 @@
-# May parts of versions_component that run versions_running go to versions_wanted? versions_subject says what is refused. The rules are in vars/main.json.
-- name: refuse a version that release notes advise against
+# Checks a change of versions_component from versions_running, a list, to versions_wanted. versions_subject starts the error message.
+# The rules are in src/cluster/versions/rules.ts.
+- name: Check the upgrade path of {{ versions_component }}
   assert:
     that: versions_refusal == ''
     fail_msg: "{{ versions_subject }}: {{ versions_refusal }}"
   run_once: true
   vars:
-    versions_refusal: "{{ lookup('template', 'step.j2') | trim }}"
+    versions_refusal: "{{ versions_running | kplay.cluster.upgrade_refusal(versions_component, versions_wanted) }}"

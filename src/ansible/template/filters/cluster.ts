@@ -3,6 +3,7 @@ import { quorumOf } from '../../../cluster/etcd/quorum.ts';
 import { supports } from '../../../cluster/features.ts';
 import { resolverOf } from '../../../cluster/resolver.ts';
 import { versionMismatch } from '../../../cluster/versions/mismatch.ts';
+import { checkSkew, checkUpgrade, refusalText, type Violation } from '../../../cluster/versions/upgrade-policy.ts';
 import { dictOf } from '../../value/dict.ts';
 import { evaluationError, requireDefined } from '../../value/errors.ts';
 import { iterate } from '../../value/iterate.ts';
@@ -26,6 +27,8 @@ const votersOf = (input: Value): number => {
   return Number(text);
 };
 
+const refusalOf = (violation: Violation | undefined): string => (violation === undefined ? '' : refusalText(violation));
+
 /** How the runbooks call the decisions in src/cluster, as `kplay.cluster.NAME`. */
 export const clusterFilters: Filters = {
   firewall_commands: firewallCommandsFilter,
@@ -39,6 +42,18 @@ export const clusterFilters: Filters = {
       ['nameservers', [...nameservers]],
     ]);
   }),
+  upgrade_refusal: defineFilter(
+    ['component', 'target'],
+    (running, [component = '', target = '']) =>
+      refusalOf(checkUpgrade(str(requireDefined(component)), textsOf(running), str(requireDefined(target)))),
+    2,
+  ),
+  skew_refusal: defineFilter(
+    ['component', 'other', 'other_versions'],
+    (versions, [component = '', other = '', otherVersions = []]) =>
+      refusalOf(checkSkew(str(requireDefined(component)), textsOf(versions), str(requireDefined(other)), textsOf(otherVersions))),
+    3,
+  ),
   version_mismatch: defineFilter(
     ['wanted'],
     (input, [wanted = '']) => versionMismatch(textsOf(input), str(requireDefined(wanted))) ?? '',
