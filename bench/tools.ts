@@ -51,7 +51,7 @@ const playbookFile = ({ home }: Bench, playbook: string): string => join(home, '
 /** Compiled code is kept for them as kplay keeps its own. */
 const floorsOf = ({ home, scratch, hostsFile }: Bench): NonNullable<Tool['floors']> => {
   const floor = (...flags: readonly string[]): Command => ({
-    argv: [process.execPath, join(home, 'bench/floor.ts'), hostsFile, ...flags],
+    argv: [process.execPath, join(home, 'bench/baseline.ts'), hostsFile, ...flags],
     env: { NODE_COMPILE_CACHE: join(scratch, 'compiled'), NODE_NO_WARNINGS: '1' },
   });
   const looking = [

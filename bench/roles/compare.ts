@@ -1,4 +1,4 @@
-/** What one tool said in its two runs, and what it left: a line for each file, package and unit of the host (left.sh). */
+/** What one tool said in its two runs, and what it left: a line for each file, package and unit of the host (state.sh). */
 export interface Trial {
   readonly first: string;
   readonly second: string;

@@ -81,7 +81,7 @@ const tryRole = async (role: string, tool: Tool, folder: string): Promise<void> 
   const login = `ansible_user=root ansible_ssh_private_key_file=${keyOf(lab)} ansible_ssh_common_args='-o UserKnownHostsFile=${knownHostsOf(lab)}'`;
   writeFileSync(inventory, `${NAME} ansible_host=${address} ${login} ansible_python_interpreter=/usr/bin/python3\n`);
   for (const time of ['first', 'second']) await run([...TOOLS[tool], '-i', inventory, playbook], join(folder, `${tool}.${time}`));
-  await run([kplay, 'lab', 'ssh', name, readFileSync(join(import.meta.dirname, 'left.sh'), 'utf8')], join(folder, `${tool}.left`));
+  await run([kplay, 'lab', 'ssh', name, readFileSync(join(import.meta.dirname, 'state.sh'), 'utf8')], join(folder, `${tool}.left`));
   const copies = join(folder, `${tool}.files`);
   rmSync(copies, { recursive: true, force: true });
   for (const part of ['etc', 'var/spool/cron']) {
