@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
-import { askAll, type Host } from './hosts.ts';
+import { runOnAll, type Host } from './hosts.ts';
 import { CHANGES, TREE } from './tree.ts';
 
 /**
- * What no tool on Node and ssh2 can undercut: a process starts, logs in to all hosts at once, looks at all files with one program, and ends.
- * It checks no host key and knows no playbook.
+ * The lower bound for any tool built on Node.js and ssh2: start, log in to all hosts at once, inspect all files with one script, and exit.
+ * It verifies no host key and reads no playbook.
  */
 const hosts = JSON.parse(readFileSync(process.argv[2]!, 'utf8')) as readonly Host[];
-await askAll(hosts, process.argv.includes('--changes') ? CHANGES : TREE, process.argv.includes('--at-once'));
+await runOnAll(hosts, process.argv.includes('--changes') ? CHANGES : TREE, process.argv.includes('--no-delay'));

@@ -1,28 +1,29 @@
 import { readFileSync } from 'node:fs';
 import { loadavg } from 'node:os';
 import { join } from 'node:path';
-import { askAll, type Host } from './hosts.ts';
+import { runOnAll, type Host } from './hosts.ts';
 import { untilIdle } from './idle.ts';
-import { type Case, isFloor, median, OWN, type Row } from './table.ts';
+import { type Case, isBaseline, median, type Row } from './table.ts';
 import { type Command, timed } from './timed.ts';
 import { type Kind, KINDS, type Tool } from './tools.ts';
 import { RESET, ROOT, SERVICE, TREE } from './tree.ts';
+import { requireExpectedChanges } from './validate.ts';
 
 export interface Playbook {
   readonly name: string;
-  /** The commands that a run of each kind has the hosts run: what they take, no tool can spare. */
+  /** The commands that each kind of run executes on the hosts. No tool can save their time. */
   readonly commands?: Readonly<Partial<Record<Kind, string>>>;
-  /** Shell text that makes what its tasks work on, before each first run. */
+  /** A shell script that creates the tasks' fixtures before each first run. */
   readonly prepare?: string;
 }
 
-const always = `cd ${ROOT} && uname -r && id -un && pwd`;
+const everyRun = `cd ${ROOT} && uname -r && id -un && pwd`;
 const built = 'cp etc/platform built && cat etc/parts/*.conf >all.conf && wc -l <all.conf >count';
-const served = `systemctl --no-reload disable ${SERVICE} && systemctl enable ${SERVICE} && systemctl daemon-reload && systemctl restart ${SERVICE}`;
+const restarted = `systemctl --no-reload disable ${SERVICE} && systemctl enable ${SERVICE} && systemctl daemon-reload && systemctl restart ${SERVICE}`;
 const text = (file: string): string => readFileSync(join(import.meta.dirname, 'playbooks', file), 'utf8');
 export const PLAYBOOKS: readonly Playbook[] = [
   { name: 'files' },
-  { name: 'mixed', commands: { first: `${always} && ${built} && { ${served}; } 2>&1`, converged: always } },
+  { name: 'mixed', commands: { first: `${everyRun} && ${built} && { ${restarted}; } 2>&1`, converged: everyRun } },
   { name: 'loops' },
   { name: 'modules', prepare: text('modules.sh'), commands: { converged: text('programs.sh') } },
 ];
@@ -30,138 +31,134 @@ export const PLAYBOOKS: readonly Playbook[] = [
 interface Sample {
   readonly seconds: number;
   readonly load: number;
-  /** What it printed. */
+  /** stdout and stderr. */
   readonly output: string;
 }
-type Samples = Readonly<Record<Kind, Sample[]>>;
-const none = (): Samples => ({ first: [], converged: [] });
+type Results = Pick<Row, 'changed' | 'files'>;
 
 const progress = (line: string): void => void process.stderr.write(`${line}\n`);
-const sample = async (name: string, command: Command): Promise<Sample> => {
-  await untilIdle();
-  const load = loadavg()[0]!;
-  const { seconds, stdout, stderr } = await timed(command);
-  progress(`  ${name} ${seconds.toFixed(2)} s`);
-  return { seconds, load, output: stdout + stderr };
-};
-const rowOf = (tool: string, samples: readonly Sample[], more: Pick<Row, 'changed' | 'files'> = {}): Row => ({
-  tool,
-  seconds: samples.map(({ seconds }) => seconds),
-  load: samples.map(({ load }) => load),
-  ...more,
-});
 
-/** What was measured, by the names of the rows, in the order of the first time. */
-class Taken {
-  readonly rows = new Map<string, Samples>();
+/** The samples of each table row, in the order in which the rows were first measured. */
+class Recorder {
+  readonly #samples = new Map<string, Readonly<Record<Kind, Sample[]>>>();
 
-  async take(row: string, kind: Kind, command: Command): Promise<void> {
-    const samples = this.rows.get(row) ?? none();
-    this.rows.set(row, samples);
-    samples[kind].push(await sample(`${row}, ${kind}`, command));
+  async measure(row: string, kind: Kind, command: Command): Promise<void> {
+    await untilIdle();
+    const load = loadavg()[0]!;
+    const { seconds, stdout, stderr } = await timed(command);
+    progress(`  ${row}, ${kind} ${seconds.toFixed(2)} s`);
+    this.#samples.set(row, this.#samples.get(row) ?? { first: [], converged: [] });
+    this.#samples.get(row)![kind].push({ seconds, load, output: stdout + stderr });
+  }
+
+  samples(row: string, kind: Kind): readonly Sample[] {
+    return this.#samples.get(row)?.[kind] ?? [];
+  }
+
+  /** With the baselines last. `results` is keyed by `TOOL, KIND`. */
+  rows(kind: Kind, results: ReadonlyMap<string, Results> = new Map()): readonly Row[] {
+    return [...this.#samples]
+      .map(([tool, { [kind]: samples }]) => ({
+        tool,
+        seconds: samples.map(({ seconds }) => seconds),
+        load: samples.map(({ load }) => load),
+        ...results.get(`${tool}, ${kind}`),
+      }))
+      .filter(({ seconds }) => seconds.length > 0)
+      .toSorted((one, other) => Number(isBaseline(one)) - Number(isBaseline(other)));
   }
 }
 
-interface Wanted {
+interface Workload {
   readonly playbook: string;
   readonly command: Command;
   readonly prepare?: string | undefined;
   readonly kinds: readonly Kind[];
   readonly hosts: readonly Host[];
-  readonly taken: Taken;
 }
-/** Every first run starts from nothing; every converged run follows a first one. */
+/** Resets the hosts before each first run. Each converged run follows a first run. */
 const measure = async (
-  { name, runs, floors, opens, release }: Tool,
-  { playbook, command, prepare = '', kinds, hosts, taken }: Wanted,
+  { name, runs, baselines, connect, disconnect }: Tool,
+  { playbook, command, prepare = '', kinds, hosts }: Workload,
+  recorder: Recorder,
 ): Promise<void> => {
-  if (opens) await timed(opens(command));
+  if (connect) await timed(connect(command));
   for (let i = 0; i < runs; i++) {
-    if (kinds.includes('first')) await askAll(hosts, `${RESET}\n${prepare}`);
+    if (kinds.includes('first')) await runOnAll(hosts, `${RESET}\n${prepare}`);
     for (const kind of kinds) {
-      await taken.take(name, kind, command);
-      for (const [floor, beside] of floors?.(playbook, kind) ?? []) await taken.take(floor, kind, beside);
+      await recorder.measure(name, kind, command);
+      for (const [row, baseline] of baselines?.(playbook, kind) ?? []) await recorder.measure(row, kind, baseline);
     }
   }
-  if (release) await timed(release);
+  if (disconnect) await timed(disconnect);
 };
 
-/** In two halves, the second when all have had their first: the machine is slower at times, and then for all. */
-const inTurns = (tools: readonly Tool[]): readonly Tool[] =>
-  [Math.ceil, Math.floor].flatMap(part => tools.map(tool => ({ ...tool, runs: part(tool.runs / 2) }))).filter(({ runs }) => runs > 0);
+/** Splits each tool's runs into two rounds, so that a slow period of the machine affects all tools. */
+const inTwoRounds = (tools: readonly Tool[]): readonly Tool[] =>
+  [Math.ceil, Math.floor].flatMap(round => tools.map(tool => ({ ...tool, runs: round(tool.runs / 2) }))).filter(({ runs }) => runs > 0);
 
-/** What commands take in one shell on every host, all at once: the seconds of the slowest host, of several times the middle one. */
+/** Runs commands in one shell on all hosts at once. Returns the time of the slowest host, as the median of five runs. */
 const secondsOf = async (commands: string, hosts: readonly Host[]): Promise<number> => {
   const script = `begin=$(date +%s%N)\n{\n${commands}\n} </dev/null >/dev/null 2>&1 || exit\necho $(($(date +%s%N) - begin))\n`;
   const slowest: number[] = [];
-  for (let i = 0; i < 5; i++) slowest.push(Math.max(...(await askAll(hosts, script)).map(Number)) / 1e9);
+  for (let i = 0; i < 5; i++) slowest.push(Math.max(...(await runOnAll(hosts, script)).map(Number)) / 1e9);
   return median(slowest);
 };
 
-/** Whether a tool has left the files that kplay left. Where not, progress tells what is different. */
-const comparison = (hosts: readonly Host[], own: readonly string[], others: readonly string[]): string => {
-  const different = hosts.filter((_, i) => own[i] !== others[i]);
+/** Compares the files that a tool left with those that kplay left, and prints the differences on the first host that has any. */
+const compareTrees = (hosts: readonly Host[], expected: readonly string[], actual: readonly string[]): string => {
+  const different = hosts.filter((_, i) => expected[i] !== actual[i]);
   if (different.length === 0) return 'same';
   const lines = (text: string): ReadonlySet<string> => new Set(text.split('\n'));
   const only = (a: string, b: string): string => [...lines(a)].filter(line => !lines(b).has(line)).join('\n');
   const i = hosts.indexOf(different[0]!);
-  progress(`${hosts[i]!.name} differs\nkplay:\n${only(own[i]!, others[i]!)}\nnow:\n${only(others[i]!, own[i]!)}`);
+  progress(`${hosts[i]!.name} differs\nkplay:\n${only(expected[i]!, actual[i]!)}\nthis tool:\n${only(actual[i]!, expected[i]!)}`);
   return `different on ${different.length} of ${hosts.length} hosts`;
 };
 
-const changes = (tool: Tool, kind: Kind, samples: readonly Sample[]): number => {
-  const changed = tool.changedIn(samples.at(-1)!.output);
-  if (tool.name === OWN && kind === 'converged' && changed > 0) throw new Error(`a second run of kplay changed ${changed} tasks`);
-  return changed;
-};
+const TITLES: Readonly<Record<Kind, string>> = { first: 'first run', converged: 'converged' };
 
-/** One playbook with all tools, kplay first: a case for each kind of run. */
+/** Runs one playbook with all tools, kplay first. Returns one case for each kind of run. */
 export const playbookCases = async (
   { name, commands, prepare }: Playbook,
   tools: readonly Tool[],
   hosts: readonly Host[],
 ): Promise<readonly Case[]> => {
   progress(`${name}.yml`);
-  const taken = new Taken();
-  const told = new Map<string, Pick<Row, 'changed' | 'files'>>();
+  const recorder = new Recorder();
+  const results = new Map<string, Results>();
   const commandsSeconds = { first: 0, converged: 0 };
-  let own: readonly string[] | undefined;
-  for (const tool of inTurns(tools)) {
+  let expected: readonly string[] | undefined;
+  for (const tool of inTwoRounds(tools)) {
     const kinds = tool.kinds(name);
     if (kinds.length === 0) continue;
-    await measure(tool, { playbook: name, command: tool.play(name), prepare, kinds, hosts, taken });
-    const trees = await askAll(hosts, TREE);
-    if (own === undefined)
+    await measure(tool, { playbook: name, command: tool.play(name), prepare, kinds, hosts }, recorder);
+    const trees = await runOnAll(hosts, TREE);
+    const compared = compareTrees(hosts, expected ?? trees, trees);
+    for (const kind of kinds) {
+      const counts = recorder.samples(tool.name, kind).map(({ output }) => tool.changedIn(output));
+      for (const changed of counts) requireExpectedChanges({ tool: tool.name, playbook: name, kind, changed });
+      const previous = results.get(`${tool.name}, ${kind}`)?.files ?? 'same';
+      results.set(`${tool.name}, ${kind}`, { changed: counts.at(-1)!, files: previous === 'same' ? compared : previous });
+    }
+    if (expected === undefined)
       for (const [kind, script] of Object.entries(commands ?? {}) as [Kind, string][])
         commandsSeconds[kind] = await secondsOf(script, hosts);
-    own ??= trees;
-    const compared = comparison(hosts, own, trees);
-    for (const kind of kinds) {
-      const before = told.get(`${tool.name}, ${kind}`)?.files ?? 'same';
-      const changed = changes(tool, kind, taken.rows.get(tool.name)![kind]);
-      told.set(`${tool.name}, ${kind}`, { changed, files: before === 'same' ? compared : before });
-    }
+    expected ??= trees;
   }
-  await askAll(hosts, RESET);
+  await runOnAll(hosts, RESET);
   return KINDS.map(kind => ({
-    name: `${name}-${kind}`,
-    title: `${name}.yml, ${kind}`,
-    rows: rowsOf(taken, kind, told),
+    title: `${name}.yml, ${TITLES[kind]}`,
+    rows: recorder.rows(kind, results),
     commandsSeconds: commandsSeconds[kind],
   }));
 };
 
-/** The floors last. */
-const rowsOf = ({ rows }: Taken, kind: Kind, told: ReadonlyMap<string, Pick<Row, 'changed' | 'files'>> = new Map()): readonly Row[] =>
-  [...rows]
-    .filter(([, samples]) => samples[kind].length > 0)
-    .map(([name, samples]) => rowOf(name, samples[kind], told.get(`${name}, ${kind}`)))
-    .toSorted((one, other) => Number(isFloor(one)) - Number(isFloor(other)));
-
-/** All facts of all hosts, by the tools that can tell them. */
+/** Gathers all facts of all hosts, with the tools that support it. */
 export const factsCase = async (tools: readonly Tool[], hosts: readonly Host[]): Promise<Case> => {
   progress('facts');
-  const taken = new Taken();
-  for (const tool of inTurns(tools)) if (tool.facts) await measure(tool, { playbook: 'facts', command: tool.facts, kinds: ['converged'], hosts, taken });
-  return { name: 'facts', title: `the facts of ${hosts.length} hosts`, rows: rowsOf(taken, 'converged'), commandsSeconds: 0 };
+  const recorder = new Recorder();
+  for (const tool of inTwoRounds(tools))
+    if (tool.facts) await measure(tool, { playbook: 'facts', command: tool.facts, kinds: ['converged'], hosts }, recorder);
+  return { title: 'gathering facts', rows: recorder.rows('converged'), commandsSeconds: 0 };
 };

@@ -1,11 +1,10 @@
-// What a large file to some hosts takes, beside scp to all of them at once. `node bench/copy.ts` after a build.
+// Measures copying a large file to several hosts, with kplay and with parallel scp. See bench/README.md.
 import { createHash, randomBytes } from 'node:crypto';
 import { createReadStream, closeSync, mkdirSync, openSync, rmSync, writeFileSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { parseArgs } from 'node:util';
 import { fleetOf } from './fleet.ts';
-import { atLeast, atMost, goalsLine } from './goals.ts';
 import { startSshd } from './sshd.ts';
 import { row } from './table.ts';
 import { type Ran, timed } from './timed.ts';
@@ -48,53 +47,52 @@ const digest = async (file: string): Promise<string> => {
 const byKplay = (file: string): Promise<Ran> =>
   timed({ argv: [join(home, 'bin/kplay'), 'run', playbook, '-i', inventory, '-e', `file=${file}`, '-T', '60'] });
 
-/** A shell, so that what all of them used is known as of kplay. */
+/** One shell starts all scp processes, so that their CPU time is summed. */
 const byScp = (file: string): Promise<Ran> => {
   const own = `-F none -q -i ${sshd.keyFile} -P ${sshd.port} -o UserKnownHostsFile=${sshd.knownHostsFile} -o IdentitiesOnly=yes`;
   const each = hosts.map(({ name, address }) => `scp ${own} ${file} root@${address}:${destinations}/${name} &`);
   return timed({ argv: ['sh', '-c', `${each.join(' ')} wait`] });
 };
 
-const often = async (file: string, tool: (file: string) => Promise<Ran>): Promise<Ran> => {
+const measure = async (file: string, tool: (file: string) => Promise<Ran>): Promise<Ran> => {
   const wanted = await digest(file);
   rmSync(destinations, { recursive: true, force: true });
   mkdirSync(destinations);
   const ran = await tool(file);
-  for (const { name } of hosts) if ((await digest(join(destinations, name))) !== wanted) throw new Error(`${name} got something else`);
+  for (const { name } of hosts)
+    if ((await digest(join(destinations, name))) !== wanted) throw new Error(`${name} received a file with a different checksum`);
   return ran;
 };
 
-const tell = (tool: string, taken: readonly Ran[], targets: readonly number[]): number => {
-  const seconds = Math.min(...taken.map(ran => ran.seconds));
+const printRow = (tool: string, samples: readonly Ran[], targets: readonly number[]): number => {
+  const seconds = Math.min(...samples.map(ran => ran.seconds));
   const perSecond = (megabytes * hosts.length) / seconds;
-  const [cpu, target] = [Math.min(...taken.map(ran => ran.cpu)), Math.min(...targets)];
+  const [cpu, target] = [Math.min(...samples.map(ran => ran.cpu)), Math.min(...targets)];
   console.log(row([tool, seconds.toFixed(2), perSecond.toFixed(0), cpu.toFixed(2), target.toFixed(2)]));
   return perSecond;
 };
 
 try {
   const [small, large] = [make('small', 1), make('large', megabytes)];
-  const taken = { scp: [] as Ran[], kplay: [] as Ran[] };
+  const samples = { scp: [] as Ran[], kplay: [] as Ran[] };
   const targets = { scp: [] as number[], kplay: [] as number[] };
   const tools = { scp: byScp, kplay: byKplay };
   for (let i = 0; i < runs; i++)
     for (const which of ['scp', 'kplay'] as const) {
       const before = sshd.cpu();
-      taken[which].push(await often(large, tools[which]));
+      samples[which].push(await measure(large, tools[which]));
       targets[which].push(sshd.cpu() - before);
     }
-  const little = Math.min((await often(small, byKplay)).own.peakBytes, (await often(small, byKplay)).own.peakBytes);
-  const most = Math.max(...taken.kplay.map(ran => ran.own.peakBytes));
-  console.log(`${row(['tool', 's', 'MiB/s in total', 'controller s', 'target s'])}\n${row(['---', '---:', '---:', '---:', '---:'])}`);
-  const scp = tell('scp', taken.scp, targets.scp);
-  const kplay = tell('kplay', taken.kplay, targets.kplay);
-  const more = (most - little) / 2 ** 20;
-  console.log(`\n${megabytes} MiB to ${hosts.length} hosts at once, checked by sum; the fastest of ${runs} runs each, in turns.\n`);
-  const goals = [
-    atLeast("a large file, share of scp's throughput", (kplay / scp) * 100, 80, value => `${value.toFixed(0)} %`),
-    atMost('the same, memory above that for a file of 1 MiB', more, 50, value => `${value.toFixed(0)} MB`),
-  ];
-  console.log(goalsLine(goals));
+  const smallPeak = Math.min((await measure(small, byKplay)).own.peakBytes, (await measure(small, byKplay)).own.peakBytes);
+  const largePeak = Math.max(...samples.kplay.map(ran => ran.own.peakBytes));
+  console.log(`${row(['tool', 's', 'MiB/s in total', 'controller CPU s', 'host CPU s'])}\n${row(['---', '---:', '---:', '---:', '---:'])}`);
+  const scp = printRow('scp', samples.scp, targets.scp);
+  const kplay = printRow('kplay', samples.kplay, targets.kplay);
+  const more = (largePeak - smallPeak) / 2 ** 20;
+  console.log(`\n${megabytes} MiB to ${hosts.length} hosts at once, verified by checksum. The fastest of ${runs} alternating runs.`);
+  console.log(
+    `kplay reaches ${((kplay / scp) * 100).toFixed(0)} % of scp's throughput, with ${more.toFixed(0)} MB more memory than for 1 MiB.`,
+  );
 } finally {
   await sshd.stop();
 }

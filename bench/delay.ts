@@ -1,32 +1,32 @@
-// What a slow network costs: 50 file tasks on one host behind a round trip of 50 ms, and without it. `node bench/delay.ts` after a build.
+// Measures 50 file tasks on one host, with and without 50 ms of network latency. See bench/README.md.
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import type { Event } from '../src/model/event.ts';
 import { ansible, changedInRecap } from './ansible.ts';
-import { atMost, type Goal, goalsLine } from './goals.ts';
 import { slowNetwork } from './network.ts';
 import { startSshd } from './sshd.ts';
 import { median, row } from './table.ts';
 import { timed } from './timed.ts';
+import { KINDS } from './tools.ts';
+import { requireExpectedChanges } from './validate.ts';
 
 const { values: flags } = parseArgs({
   options: {
     /** Milliseconds each way. */
     delay: { type: 'string', default: '25' },
-    /** Runs of kplay, of each kind. */
+    /** Runs of kplay per case. */
     runs: { type: 'string', short: 'k', default: '5' },
   },
 });
 const delayMs = Number(flags.delay);
 const home = join(import.meta.dirname, '..');
 const oracle = process.env['KPLAY_ORACLE'];
-const KINDS = ['first', 'converged'] as const;
 
 interface Run {
   readonly seconds: number;
   readonly changed: number;
-  /** Of Ansible, which does not say when its connection is open, they are not counted. */
+  /** Not counted for Ansible, which does not report when its connection is open. */
   readonly roundTrips?: { readonly login: number; readonly after: number };
 }
 type Kinds = Record<(typeof KINDS)[number], Run[]>;
@@ -62,27 +62,22 @@ const peer: Tool = async inventory => {
 const measure = async (tool: Tool, runs: number, ms: number): Promise<Kinds> => {
   const network = await slowNetwork(sshd.port, ms);
   const inventory = sshd.inventory([{ name: 'far', address: '127.0.0.1', port: network.port }]);
-  const taken: Kinds = { first: [], converged: [] };
+  const samples: Kinds = { first: [], converged: [] };
   for (let i = 0; i < runs; i++) {
     rmSync(root, { recursive: true, force: true });
-    for (const kind of KINDS) taken[kind].push(await tool(inventory, network.answered));
+    for (const kind of KINDS) samples[kind].push(await tool(inventory, network.answered));
   }
   await network.stop();
-  return taken;
+  return samples;
 };
 
-const tripsAfterLogin = (runs: readonly Run[]): number => median(runs.map(({ roundTrips }) => roundTrips?.after ?? NaN));
-const goals = ({ first, converged }: Kinds): readonly Goal[] => [
-  atMost('round trips after the login, files.yml converged', tripsAfterLogin(converged), 3, String),
-  atMost(`the same on the first run, of ${first.at(-1)!.changed} changes`, tripsAfterLogin(first), 6, String),
-];
-
-/** Other work on the machine only adds to the time, so the fastest run is taken; the round trips are the median. */
-const tell = (name: string, near: Kinds, far: Kinds): readonly string[] =>
+/** Uses the fastest run, because other load only adds time, and the median of the round trips. */
+const rowsOf = (name: string, near: Kinds, far: Kinds): readonly string[] =>
   KINDS.map(kind => {
     const seconds = (runs: Kinds): number => Math.min(...runs[kind].map(run => run.seconds));
     const waited = ((seconds(far) - seconds(near)) * 1000) / (2 * delayMs);
     const changed = far[kind].at(-1)!.changed;
+    requireExpectedChanges({ tool: name, playbook: 'files', kind, changed });
     const trips = far[kind].flatMap(({ roundTrips }) => roundTrips ?? []);
     const login = trips.length === 0 ? '' : median(trips.map(each => each.login));
     const after = trips.length === 0 ? '' : median(trips.map(each => each.after));
@@ -93,21 +88,21 @@ const tell = (name: string, near: Kinds, far: Kinds): readonly string[] =>
 try {
   const runs = Number(flags.runs);
   const [near, far] = [await measure(kplay, runs, 0), await measure(kplay, runs, delayMs)];
-  const theirs = withAnsible ? tell('ansible', await measure(peer, 1, 0), await measure(peer, 1, delayMs)) : [];
+  const ansibleRows = withAnsible ? rowsOf('ansible', await measure(peer, 1, 0), await measure(peer, 1, delayMs)) : [];
   const head = [
     'tool',
     'run',
     'changed',
     's without delay',
     `s at ${2 * delayMs} ms`,
-    'round trips: by time',
-    'login',
-    'after it',
+    'round trips, from added time',
+    'during login',
+    'after login',
     'per change',
   ];
-  for (const line of [row(head), row(head.map((_, i) => (i < 2 ? '---' : '---:'))), ...tell('kplay', near, far), ...theirs])
+  for (const line of [row(head), row(head.map((_, i) => (i < 2 ? '---' : '---:'))), ...rowsOf('kplay', near, far), ...ansibleRows])
     console.log(line);
-  console.log(`\nkplay: the fastest of ${runs} runs, ansible: one.\n\n${goalsLine(goals(far))}`);
+  console.log(`\nkplay: the fastest of ${runs} runs. Ansible: one run.`);
 } finally {
   await sshd.stop();
 }

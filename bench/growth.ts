@@ -1,5 +1,5 @@
 // How CPU time and peak memory grow with the input: each case at 1 × and at 10 ×, on this machine alone.
-// Prints the table of docs/reference/limits.md.
+// The ratios are in docs/reference/limits.md.
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -8,7 +8,7 @@ import { timed } from './timed.ts';
 
 interface Case {
   readonly name: string;
-  /** At 1 ×. The tasks have it as `n`. */
+  /** The size at 1 ×, available to the tasks as `n`. */
   readonly size: number;
   readonly tasks: readonly object[];
 }
@@ -18,23 +18,23 @@ interface Cost {
 }
 
 const ITEMS = '{{ range(n) | list }}';
-const holds = (that: string): object => ({ assert: { that, quiet: true } });
+const assertThat = (that: string): object => ({ assert: { that, quiet: true } });
 const CASES: readonly Case[] = [
   {
     name: 'registered loop, items',
     size: 3000,
-    tasks: [{ debug: { msg: '{{ item }}' }, loop: ITEMS, register: 'r' }, holds('r.results | length == n')],
+    tasks: [{ debug: { msg: '{{ item }}' }, loop: ITEMS, register: 'r' }, assertThat('r.results | length == n')],
   },
-  { name: '`set_fact` loop, items', size: 3000, tasks: [{ set_fact: { 'v{{ item }}': 'x' }, loop: ITEMS }, holds('v0 == "x"')] },
+  { name: '`set_fact` loop, items', size: 3000, tasks: [{ set_fact: { 'v{{ item }}': 'x' }, loop: ITEMS }, assertThat('v0 == "x"')] },
   {
     name: '`no_log` output, lines',
     size: 12_000,
-    tasks: [{ command: 'seq -f secret-line-%09.0f {{ n }}', register: 'r', no_log: true }, holds('r.stdout_lines | length == n')],
+    tasks: [{ command: 'seq -f secret-line-%09.0f {{ n }}', register: 'r', no_log: true }, assertThat('r.stdout_lines | length == n')],
   },
   {
     name: 'registered output, bytes',
     size: 10_000_000,
-    tasks: [{ shell: 'seq -f "line %094.0f" {{ n // 100 }}', register: 'r' }, holds('r.stdout | length == n - 1')],
+    tasks: [{ shell: 'seq -f "line %094.0f" {{ n // 100 }}', register: 'r' }, assertThat('r.stdout | length == n - 1')],
   },
   {
     name: 'registered `slurp`, bytes',
@@ -42,17 +42,17 @@ const CASES: readonly Case[] = [
     tasks: [
       { shell: 'head -c {{ n }} /dev/urandom >{{ playbook_dir }}/file' },
       { slurp: { src: '{{ playbook_dir }}/file' }, register: 'r' },
-      holds('r.content | length > n'),
+      assertThat('r.content | length > n'),
     ],
   },
-  { name: '`unique` and `difference`, items', size: 20_000, tasks: [holds('range(n) | unique | difference(range(1, n)) == [0]')] },
-  { name: '`to_json` and `from_json`, items', size: 50_000, tasks: [holds('range(n) | list | to_json | from_json | length == n')] },
+  { name: '`unique` and `difference`, items', size: 20_000, tasks: [assertThat('range(n) | unique | difference(range(1, n)) == [0]')] },
+  { name: '`to_json` and `from_json`, items', size: 50_000, tasks: [assertThat('range(n) | list | to_json | from_json | length == n')] },
 ];
 
 const { values } = parseArgs({ options: { runs: { type: 'string', default: '3' }, only: { type: 'string', default: '' } } });
 const dir = mkdtempSync(join(tmpdir(), 'kplay-growth-'));
 
-/** The least of several runs, of kplay's process alone. */
+/** The minimum of several runs, for kplay's process alone. */
 const measure = async (tasks: readonly object[], n: number): Promise<Cost> => {
   writeFileSync(join(dir, 'play.yml'), JSON.stringify([{ hosts: 'all', gather_facts: false, vars: { n }, tasks }]));
   const argv = [join(import.meta.dirname, '../bin/kplay'), 'run', 'play.yml', '-i', 'localhost,', '-c', 'local'];
@@ -65,7 +65,7 @@ const megabytes = ({ peakBytes }: Cost): string => `${Math.round(peakBytes / 1e6
 const ratio = (small: number, large: number): string => (large / small).toFixed(1);
 
 try {
-  const empty = await measure([holds('true')], 0);
+  const empty = await measure([assertThat('true')], 0);
   console.log('| case | 1 × | CPU, 1 × → 10 × | ratio | peak memory, 1 × → 10 × | ratio |\n| --- | ---: | --- | ---: | --- | ---: |');
   console.log(`| one trivial task | | ${seconds(empty)} | | ${megabytes(empty)} | |`);
   for (const { name, size, tasks } of CASES.filter(one => one.name.includes(values.only))) {

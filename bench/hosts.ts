@@ -10,10 +10,10 @@ export interface Host {
 }
 
 /**
- * ssh2 and nothing else: logs in, runs one script in a shell, says goodbye. Resolves with what the script prints. As ssh2 connects by itself, the
- * kernel keeps small packets back while others are not acknowledged; `atOnce` has it send them.
+ * Runs a shell script on a host with plain ssh2, and returns its stdout. By default ssh2 leaves Nagle's algorithm on; `noDelay` sets
+ * TCP_NODELAY.
  */
-const ask = (host: Host, script: string, atOnce: boolean): Promise<string> =>
+const runOn = (host: Host, script: string, noDelay: boolean): Promise<string> =>
   new Promise((resolve, reject) => {
     const client = new ssh2.Client();
     client.on('error', reject);
@@ -33,11 +33,11 @@ const ask = (host: Host, script: string, atOnce: boolean): Promise<string> =>
       }),
     );
     client.connect({
-      ...(atOnce ? { sock: connect({ host: host.address, port: 22, noDelay: true }) } : { host: host.address }),
+      ...(noDelay ? { sock: connect({ host: host.address, port: 22, noDelay: true }) } : { host: host.address }),
       username: host.user,
       privateKey: readFileSync(host.keyFile),
     });
   });
 
-export const askAll = (hosts: readonly Host[], script: string, atOnce = false): Promise<readonly string[]> =>
-  Promise.all(hosts.map(host => ask(host, script, atOnce)));
+export const runOnAll = (hosts: readonly Host[], script: string, noDelay = false): Promise<readonly string[]> =>
+  Promise.all(hosts.map(host => runOn(host, script, noDelay)));

@@ -1,10 +1,9 @@
-// What many hosts cost the controller alone: inventories, variables and skipped tasks. `KPLAY_ORACLE=… node bench/large.ts` after a build.
+// Measures the controller alone, with large inventories, variables and skipped tasks. See bench/README.md.
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { ansible } from './ansible.ts';
-import { atLeast, atMost, type Goal, goalsLine } from './goals.ts';
 import { median, row, times } from './table.ts';
 import { type Command, type Ran, timed } from './timed.ts';
 
@@ -17,11 +16,8 @@ interface Case {
   readonly name: string;
   readonly hosts: number;
   readonly playbook?: string;
-  /** Where the whole would take Ansible hours: the hosts that it is limited to. Both run this part, too. */
-  readonly part?: number;
-  /** Of the whole, seconds at most; of the part, times of Ansible's at least. */
-  readonly within?: number;
-  readonly faster?: number;
+  /** If all hosts would take Ansible hours, both tools also run on this many hosts. */
+  readonly subset?: number;
 }
 
 const play = (...tasks: readonly string[]): string => `- hosts: all\n  gather_facts: false\n  tasks:\n${tasks.join('\n')}\n`;
@@ -31,15 +27,14 @@ const PAGE = `    - assert: {that: page | length > 10000}
         page: "{% for name in groups['all'] %}{{ name }} {{ hostvars[name].address }};{% endfor %}"`;
 
 const CASES: readonly Case[] = [
-  { name: 'inventory --list', hosts: 10_000, within: 1 },
-  { name: 'a page of all hosts, made for each', hosts: 1000, playbook: play(PAGE), part: 5 },
-  { name: '1 task, all skipped', hosts: 10_000, playbook: play(skipped('never')), part: 500, within: 2 },
+  { name: 'inventory --list', hosts: 10_000 },
+  { name: 'a template over all hosts, rendered for each', hosts: 1000, playbook: play(PAGE), subset: 5 },
+  { name: '1 task, all skipped', hosts: 10_000, playbook: play(skipped('never')), subset: 500 },
   {
     name: '1,000 tasks, all skipped',
     hosts: 50,
     playbook: play(...Array.from({ length: 1000 }, (_, n) => skipped(`never ${n}`))),
-    part: 20,
-    faster: 200,
+    subset: 20,
   },
 ];
 
@@ -68,8 +63,8 @@ const commands = ({ playbook }: Case, hosts: string, limit: readonly string[]): 
   return { kplay: { argv: [kplay, 'run', ...args] }, ansible: runAnsible?.('ansible-playbook', args) };
 };
 
-const told = ({ seconds, cpu }: Ran): string => `${seconds.toFixed(2)} s, ${cpu.toFixed(2)} s of processor`;
-const often = async (command: Command): Promise<{ text: string; seconds: number }> => {
+const formatRun = ({ seconds, cpu }: Ran): string => `${seconds.toFixed(2)} s, ${cpu.toFixed(2)} s CPU`;
+const measure = async (command: Command): Promise<{ text: string; seconds: number }> => {
   const seconds: number[] = [];
   const cpu: number[] = [];
   for (let run = 0; run < runs; run += 1) {
@@ -79,31 +74,26 @@ const often = async (command: Command): Promise<{ text: string; seconds: number 
   }
   const [low, high] = [Math.min(...seconds), Math.max(...seconds)];
   const middle = median(seconds);
-  return { text: `${middle.toFixed(2)} [${low.toFixed(2)}–${high.toFixed(2)}], processor ${median(cpu).toFixed(2)}`, seconds: middle };
+  return { text: `${middle.toFixed(2)} [${low.toFixed(2)}–${high.toFixed(2)}], CPU ${median(cpu).toFixed(2)}`, seconds: middle };
 };
 
-const goals: Goal[] = [];
 try {
   console.log('| case | hosts | kplay s | ansible s | ratio |\n| --- | ---: | ---: | ---: | ---: |');
   for (const each of CASES) {
     const file = join(scratch, 'hosts');
     writeFileSync(file, inventory(each.hosts));
-    for (const part of each.part === undefined ? [undefined] : [undefined, each.part]) {
-      const limit = part === undefined ? [] : ['--limit', `all[0:${part - 1}]`];
+    for (const subset of each.subset === undefined ? [undefined] : [undefined, each.subset]) {
+      const limit = subset === undefined ? [] : ['--limit', `all[0:${subset - 1}]`];
       const both = commands(each, file, limit);
-      const own = await often(both.kplay);
-      const isWhole = part === undefined && each.part !== undefined;
-      const peer = both.ansible && !isWhole ? await timed(both.ansible) : undefined;
+      const own = await measure(both.kplay);
+      const kplayOnly = subset === undefined && each.subset !== undefined;
+      const peer = both.ansible && !kplayOnly ? await timed(both.ansible) : undefined;
       const ratio = peer && peer.seconds / own.seconds;
-      const hosts = part === undefined ? String(each.hosts) : `${part} of ${each.hosts}`;
-      console.log(row([each.name, hosts, own.text, peer ? told(peer) : '', ratio === undefined ? '' : times(ratio)]));
-      const { within, faster } = each;
-      const what = `${each.name}, ${hosts} hosts`;
-      if (within && part === undefined) goals.push(atMost(what, own.seconds, within, value => `${value.toFixed(2)} s`));
-      if (faster && part !== undefined && ratio) goals.push(atLeast(`${what}: ansible over kplay`, ratio, faster, times));
+      const hosts = subset === undefined ? String(each.hosts) : `${subset} of ${each.hosts}`;
+      console.log(row([each.name, hosts, own.text, peer ? formatRun(peer) : '', ratio === undefined ? '' : times(ratio)]));
     }
   }
-  console.log(`\nkplay: median [min–max] of ${runs} runs, ansible: one.\n\n${goalsLine(goals)}`);
+  console.log(`\nkplay: median [min–max] of ${runs} runs. Ansible: one run.`);
 } finally {
   rmSync(scratch, { recursive: true });
 }

@@ -1,20 +1,19 @@
 import { connect, createServer, type Socket } from 'node:net';
 
-/** A slow network in front of a port of this machine. */
+/** A proxy that adds latency in front of a local port. */
 export interface Network {
   readonly port: number;
-  /** When bursts of the client's were answered, as Date.now() has it: each waited one round trip at least. */
+  /** The Date.now() at which each round trip completed. */
   readonly answered: readonly number[];
   stop(): Promise<void>;
 }
 
-/** What timers of whole milliseconds, rounded on both ways, may be early. */
+/** How early the millisecond timers of both directions may fire in total. */
 const EARLY_MS = 3;
 
 /**
- * A TCP proxy that delays what goes either way. Timers of one length run in the order they were set, which keeps the bytes in order. A round
- * trip, seen from the client's end: what it sends after an answer begins one, and what arrives no sooner than the network allows ends it; what
- * was underway already is no answer.
+ * A TCP proxy that delays both directions. Timers of equal length fire in order, which keeps the bytes in order. A round trip starts when
+ * the client sends after a response, and ends when data arrives at least one round-trip time later. Data already in flight does not count.
  */
 export const slowNetwork = async (to: number, delayMs: number): Promise<Network> => {
   const sockets = new Set<Socket>();
@@ -28,19 +27,19 @@ export const slowNetwork = async (to: number, delayMs: number): Promise<Network>
       answered.push(Date.now());
       asked = undefined;
     };
-    // Connecting takes a round trip as well: the server hears of it half way, the client may send after all of it.
+    // The TCP handshake takes a round trip too: the server accepts after half of it, and the client can send after all of it.
     later(() => {
       const upstream = connect({ port: to, host: '127.0.0.1', noDelay: true, allowHalfOpen: true });
       for (const socket of [client, upstream]) {
         sockets.add(socket);
         socket.on('close', () => sockets.delete(socket)).on('error', () => undefined);
       }
-      carry(client, upstream, sent, () => undefined);
-      carry(upstream, client, () => undefined, received);
+      forward(client, upstream, sent, () => undefined);
+      forward(upstream, client, () => undefined, received);
       later(() => client.resume());
     });
   });
-  const carry = (from: Socket, into: Socket, left: () => void, arrived: () => void): void => {
+  const forward = (from: Socket, into: Socket, left: () => void, arrived: () => void): void => {
     from.on('data', (chunk: Buffer) => {
       left();
       later(() => {

@@ -1,5 +1,5 @@
-// What `kplay operate` costs with thousands of Machines. `node bench/operate.ts` after a build: a real API server, whose Nodes kwok runs
-// (https://kwok.sigs.k8s.io); of runbooks only what they do to Nodes.
+// Measures `kplay operate` with thousands of Machines, against a real API server with Nodes simulated by kwok (https://kwok.sigs.k8s.io).
+// Runbooks are replaced by their effect on Nodes. See bench/README.md.
 import { type ChildProcess, spawn } from 'node:child_process';
 import { subscribe } from 'node:diagnostics_channel';
 import { once } from 'node:events';
@@ -17,19 +17,18 @@ import { asNode } from '../src/cluster/kubernetes/node.ts';
 import { answering, type Cluster, program, startCluster } from '../test/cluster/kubernetes/_cluster.ts';
 import { lineHere } from '../test/cluster/kubernetes/_task.ts';
 import { conditionOf, declare, MERGE, OURS } from '../test/app/operator/_objects.ts';
-import { atMost, goalsLine } from './goals.ts';
 import { median, row } from './table.ts';
 
 const { values: flags } = parseArgs({
   options: {
     machines: { type: 'string', default: '5000' },
-    /** Set where this program is the operator, and not the bench. */
+    /** Set in the child process that runs the operator. */
     operator: { type: 'string' },
   },
 });
 
 const VERSION = '1.34.3';
-/** By this label kwok knows whose kubelet it is. */
+/** The label that selects the Nodes that kwok manages. */
 const RUN_BY = 'run-by';
 const nodeNamed = (name: string): Manifest => ({
   apiVersion: 'v1',
@@ -69,7 +68,8 @@ const runOperator = async (kubeconfig: string): Promise<void> => {
 /** Without Leases: the operator reads none, and 500 renewals a second are more than a small machine's API server takes. */
 const runKwok = async ({ dir, kubeconfig }: Cluster): Promise<ChildProcess> => {
   const stages = join(dir, 'kwok.yaml');
-  // A kubelet reports its Node's status every five minutes. kwok's first report would come after ten; so it is on average after five, and the first ones at once.
+  // A kubelet reports its Node's status every five minutes.
+  // kwok waits ten minutes plus jitter; with a minimum of one second, it waits five on average.
   const usual = readFileSync(await program('kwok.yaml', 'kwok'), 'utf8');
   writeFileSync(stages, usual.replace('durationMilliseconds: 600000', 'durationMilliseconds: 1000'));
   const args = [
@@ -81,7 +81,7 @@ const runKwok = async ({ dir, kubeconfig }: Cluster): Promise<ChildProcess> => {
   return spawn('setpriv', ['--pdeathsig', 'KILL', await program('kwok', 'kwok'), ...args], { cwd: dir, stdio: 'ignore' });
 };
 
-/** Its host is gone for good, and its Node says what the controller manager would have it say. */
+/** Simulates a lost host: sets the condition that the controller manager would set. */
 const breakNode = async (api: Cluster, name: string): Promise<void> => {
   const node = `/api/v1/nodes/${name}`;
   const conditions = [{ type: 'Ready', status: 'Unknown', lastTransitionTime: new Date().toISOString() }];
@@ -97,7 +97,7 @@ const isGone = async (api: Cluster, name: string): Promise<void> => {
   if (items.length > 0) throw new Error(`${name} is still there`);
 };
 
-/** Seconds from a change until the operator has done what follows from it. */
+/** Seconds from a change until the operator has reconciled it. */
 const reaction = async (change: () => Promise<unknown>, isDone: () => Promise<void>): Promise<number> => {
   const from = performance.now();
   await change();
@@ -112,7 +112,7 @@ const requestsOf = async (operator: ChildProcess): Promise<number> => {
   return Number((await answer)[0]);
 };
 const QUIET_MS = 2_000;
-/** Until it has told everybody what there is to tell. */
+/** Waits until the operator has written all statuses. */
 const untilQuiet = async (operator: ChildProcess): Promise<void> => {
   for (let before = -1, now = await requestsOf(operator); before !== now; now = await requestsOf(operator)) {
     before = now;
@@ -120,7 +120,7 @@ const untilQuiet = async (operator: ChildProcess): Promise<void> => {
   }
 };
 
-/** One Machine more, the same one less, and a spare one in the place of one that is lost: seconds. */
+/** Seconds to add a Machine, to remove it, and to replace a lost Machine with a spare. */
 const changes = async (api: Cluster, round: number): Promise<Readonly<Record<'more' | 'less' | 'lost', number>>> => {
   const [added, broken, spare] = [`new${round}`, `m${round}`, `spare${round}`];
   const add = () => declare(api, 'Machine', added, { cluster: 'large', groups: ['nodes'] });
@@ -145,7 +145,7 @@ const measure = async (count: number): Promise<void> => {
   });
   try {
     createInterface({ input: operator.stdout! }).on('line', line => process.stderr.write(`${line}\n`));
-    // A Node that is away for a second is lost.
+    // A Node counts as lost after one second.
     await answering(() => declare(api, 'Cluster', 'large', { version: VERSION, lostAfterSeconds: 1 }));
     const limit = pLimit(16);
     const names = Array.from({ length: count }, (_each, index) => `m${index}`);
@@ -162,32 +162,29 @@ const measure = async (count: number): Promise<void> => {
     const rounds = [await changes(api, 1), await changes(api, 2), await changes(api, 3)];
     const more = median(rounds.map(round => round.more));
     await untilQuiet(operator);
-    const look = async () => ({ requests: await requestsOf(operator), cpu: cpuOf(operator.pid!), version: await versionOf(api) });
-    const before = await look();
+    const sample = async () => ({ requests: await requestsOf(operator), cpu: cpuOf(operator.pid!), version: await versionOf(api) });
+    const before = await sample();
     await wait(60_000);
-    const after = await look();
+    const after = await sample();
     const columns = [
       ['machines', count],
-      ['declared s', ((declared - started) / 1000).toFixed(1)],
-      ['all told s', ((settled - declared) / 1000).toFixed(1)],
-      ['one more s', more.toFixed(1)],
-      ['one less s', median(rounds.map(({ less }) => less)).toFixed(1)],
-      ['one lost s', median(rounds.map(({ lost }) => lost)).toFixed(1)],
+      ['create all s', ((declared - started) / 1000).toFixed(1)],
+      ['all statuses written s', ((settled - declared) / 1000).toFixed(1)],
+      ['add one s', more.toFixed(1)],
+      ['remove one s', median(rounds.map(({ less }) => less)).toFixed(1)],
+      ['replace one s', median(rounds.map(({ lost }) => lost)).toFixed(1)],
       ['memory MB', memoryOf(operator.pid!).toFixed(0)],
-      ['at rest: heartbeats a minute', after.version - before.version],
-      ['requests a minute', after.requests - before.requests],
-      ['processor s a minute', (after.cpu - before.cpu).toFixed(1)],
+      ['idle: heartbeats per minute', after.version - before.version],
+      ['requests per minute', after.requests - before.requests],
+      ['CPU s per minute', (after.cpu - before.cpu).toFixed(1)],
     ] as const;
     console.log([columns.map(([name]) => name), columns.map(() => '---:'), columns.map(([, cell]) => cell)].map(row).join('\n'));
-    console.log(
-      `\n${goalsLine([atMost(`a Machine more, of ${count}: until it is in the cluster, without its runbook`, more, 3, value => `${value.toFixed(1)} s`)])}`,
-    );
   } finally {
     for (const child of [operator, kwok]) child.kill('SIGKILL');
     await api.stop();
   }
 };
-/** Grows by one with each change of anything: at rest, with each heartbeat. */
+/** The resourceVersion, which grows with every write: in an idle cluster, with every heartbeat. */
 const versionOf = async (api: Cluster): Promise<number> =>
   Number(((await api.api('GET', '/api/v1/nodes?limit=1'))['metadata'] as Manifest)['resourceVersion']);
 const memoryOf = (pid: number): number => Number(/VmRSS:\s+(\d+)/.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))![1]) / 1024;

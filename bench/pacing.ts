@@ -1,5 +1,5 @@
-// What pacing costs on a running cluster: `node bench/pacing.ts INVENTORY [OTHER_KPLAY]` after a build. With another version's bin/kplay, also a
-// converged site.yaml beside that version's.
+// Measures the cost of pacing on a running cluster: `node bench/pacing.ts INVENTORY [OTHER_KPLAY]`. Given another version's bin/kplay, it also
+// compares a converged site.yaml between the two versions.
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -19,7 +19,7 @@ const commands = (name: string, keywords: object): readonly string[] => {
 };
 const site = (program: string): readonly string[] => [program, 'run', '-i', inventory, 'site.yaml'];
 
-/** Medians of runs that alternate, after one of each that is not counted. */
+/** Compares the medians of alternating runs, after one warm-up run of each. */
 const compare = async (title: string, ...pair: readonly (readonly string[])[]): Promise<void> => {
   const times: number[][] = [[], []];
   for (let run = 0; run <= RUNS; run++)
@@ -34,8 +34,8 @@ const compare = async (title: string, ...pair: readonly (readonly string[])[]): 
 };
 
 try {
-  await compare(`${COMMANDS} commands, beside \`guard: none\``, commands('paced.json', {}), commands('none.json', { guard: 'none' }));
-  if (other !== undefined) await compare('converged site.yaml, beside the other version', site(kplay), site(other));
+  await compare(`${COMMANDS} commands, vs. \`guard: none\``, commands('paced.json', {}), commands('none.json', { guard: 'none' }));
+  if (other !== undefined) await compare('converged site.yaml, vs. the other version', site(kplay), site(other));
 } finally {
   rmSync(directory, { recursive: true });
 }

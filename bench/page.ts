@@ -1,25 +1,38 @@
-import { goalsIn, goalsLine, goalsOf, goalsTable } from './goals.ts';
-import { type Case, table } from './table.ts';
+import { type Case, median, netSeconds, row, times, TOOLS } from './table.ts';
 
-export const plotFile = ({ name }: Pick<Case, 'name'>): string => `performance/${name}.svg`;
-
-/** A case's plot and table, as Markdown beside the folder of plots. */
-export const section = (of: Case): string => {
-  const { title, commandsSeconds } = of;
-  const commands = commandsSeconds === 0 ? [] : ['', `The commands themselves take ${commandsSeconds.toFixed(3)} s on the slowest host.`];
-  return [`### ${title}`, '', `![${title}](${plotFile(of)})`, ...commands, '', table(of), '', goalsLine(goalsOf(of))].join('\n');
+const markers = (page: string, name: string): readonly [begin: number, end: number] => {
+  const [opening, closing] = [`<!-- bench ${name} -->`, `<!-- /bench ${name} -->`];
+  const [begin, end] = [page.indexOf(opening), page.indexOf(closing)];
+  if (begin < 0 || end < begin) throw new Error(`the page lacks ${opening} and ${closing}`);
+  return [begin + opening.length, end];
 };
 
-/** The page with what stands between the markers of a part replaced: `<!-- bench NAME -->` and `<!-- /bench NAME -->`. */
-export const withPart = (page: string, name: string, text: string): string => {
-  const [before, after] = [`<!-- bench ${name} -->`, `<!-- /bench ${name} -->`];
-  const [begin, end] = [page.indexOf(before), page.indexOf(after)];
-  if (begin < 0 || end < begin) throw new Error(`the page lacks ${before} and ${after}`);
-  return `${page.slice(0, begin + before.length)}\n\n${text}\n\n${page.slice(end)}`;
+/** Replaces the text between `<!-- bench NAME -->` and `<!-- /bench NAME -->`. */
+export const withSection = (page: string, name: string, text: string): string => {
+  const [begin, end] = markers(page, name);
+  return `${page.slice(0, begin)}\n\n${text}\n\n${page.slice(end)}`;
 };
 
-/** The page with a part measured anew, and with all goals that its parts tell of in one table. */
-export const withMeasured = (page: string, name: string, text: string): string => {
-  const measured = withPart(page, name, text);
-  return withPart(measured, 'goals', goalsTable(goalsIn(measured)));
+const COLUMNS = [TOOLS.kplay, TOOLS.persistent, TOOLS.ansible, TOOLS.mitogen, TOOLS.pyinfra];
+
+/** A case's row in docs/reference/performance.md. There is none unless both kplay and Ansible ran, as times from different runs do not compare. */
+export const summaryRow = (of: Case, date: string): string | undefined => {
+  const measured = COLUMNS.map(name => of.rows.find(({ tool }) => tool === name));
+  const [kplay, , ansible] = measured;
+  if (!kplay || !ansible) return undefined;
+  const seconds = measured.map(each => (each ? median(each.seconds).toFixed(2) : ''));
+  return row([of.title, ...seconds, times(netSeconds(of, ansible) / netSeconds(of, kplay)), kplay.seconds.length, date]);
+};
+
+const titleOf = (line: string): string | undefined => line.split(' | ')[0];
+
+/** Updates the rows of these cases in the page's table, and appends those that are new. */
+export const withCases = (page: string, cases: readonly Case[], date: string): string => {
+  const current = page
+    .slice(...markers(page, 'playbooks'))
+    .trim()
+    .split('\n');
+  const updated = cases.flatMap(each => summaryRow(each, date) ?? []);
+  const lines = new Map([...current, ...updated].map(line => [titleOf(line), line]));
+  return withSection(page, 'playbooks', [...lines.values()].join('\n'));
 };

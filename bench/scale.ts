@@ -1,12 +1,11 @@
-// What many hosts cost over real ssh: 50 file tasks on each, converged. `node bench/scale.ts` after a build.
+// Measures a converged run of 50 file tasks on thousands of hosts over SSH. See bench/README.md.
 import { mkdirSync } from 'node:fs';
 import { loadavg } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { changedInRecap } from './ansible.ts';
 import { fit, fleetOf, replicate, spreadOf } from './fleet.ts';
-import { atMost, type Goal, goalsLine } from './goals.ts';
-import { type Place, startSshd } from './sshd.ts';
+import { type Endpoint, startSshd } from './sshd.ts';
 import { row, times } from './table.ts';
 import { type Ran, timed } from './timed.ts';
 
@@ -29,11 +28,11 @@ const command = (name: 'run' | 'plan', inventory: string, ...more: readonly stri
 const kplay = (inventory: string, ...more: readonly string[]): Promise<Ran> => command('run', inventory, ...more);
 
 /**
- * kplay sets up the first host; the others get the same from here, as 45 acts on each would take long. What is left is one file on each, with a number made
- * from the host's name: kplay writes that without a login.
+ * kplay sets up the first host, and the others get a copy of its files, which is much faster. One file contains a number derived from the
+ * host name; kplay renders that one for each host over the local connection.
  */
-const setUp = async (hosts: readonly Place[], inventory: string): Promise<void> => {
-  const [first, ...others] = hosts as readonly [Place, ...Place[]];
+const setUp = async (hosts: readonly Endpoint[], inventory: string): Promise<void> => {
+  const [first, ...others] = hosts as readonly [Endpoint, ...Endpoint[]];
   mkdirSync(trees);
   await kplay(inventory, '-l', first.name);
   for (const other of others) replicate(join(trees, first.name), join(trees, other.name), first, other);
@@ -65,72 +64,61 @@ const measurePlan = async (...args: readonly [inventory: string, ...more: string
   return seconds;
 };
 
-const tell = ({ hosts, seconds, cpu, megabytes, targetCpu }: Measured, more: readonly string[]): void => {
+const printRow = ({ hosts, seconds, cpu, megabytes, targetCpu }: Measured, more: readonly string[]): void => {
   const perHost = (total: number): string => ((total * 1000) / hosts).toFixed(1);
   const cells = [seconds.toFixed(1), cpu.toFixed(1), perHost(cpu), megabytes.toFixed(0), targetCpu.toFixed(1), perHost(targetCpu)];
   console.log(row([hosts, ...cells, ...more]));
 };
 
-const tellFit = (measured: readonly Measured[]): void => {
+const printFit = (measured: readonly Measured[]): void => {
   if (measured.length < 2) return;
   const of = (what: (one: Measured) => number): ReturnType<typeof fit> => fit(measured.map(one => [one.hosts, what(one)]));
   const [wall, cpu, memory] = [of(one => one.seconds), of(one => one.cpu), of(one => one.megabytes)];
   const line = ({ base, each }: ReturnType<typeof fit>, unit: string, small: string, times: number): string =>
-    `${base.toFixed(1)} ${unit} + ${(each * times).toFixed(1)} ${small} a host`;
+    `${base.toFixed(1)} ${unit} + ${(each * times).toFixed(1)} ${small} per host`;
   console.log(
-    `\nFitted: wall ${line(wall, 's', 'ms', 1000)}; processor ${line(cpu, 's', 'ms', 1000)}; memory ${line(memory, 'MB', 'kB', 1024)}.\n`,
+    `\nLinear fit: wall ${line(wall, 's', 'ms', 1000)}; CPU ${line(cpu, 's', 'ms', 1000)}; memory ${line(memory, 'MB', 'kB', 1024)}.`,
   );
 };
 
+/** Larger inventories get no plan and no profiled run, which would take too long. */
+const MAX_PROFILED_HOSTS = 1000;
 const HEAD = [
   'hosts',
   'wall s',
-  'controller s',
-  'ms a host',
+  'controller CPU s',
+  'ms per host',
   'peak MB',
-  'target s',
-  'ms a host',
+  'host CPU s',
+  'ms per host',
   'median host s',
   'slowest s',
-  'requests a host',
+  'requests per host',
   'plan s',
 ];
 const table = async (counts: readonly number[]): Promise<void> => {
   console.log(`${row(HEAD)}\n${row(HEAD.map(() => '---:'))}`);
   const hosts = fleetOf(Math.max(...counts));
   const inventory = sshd.inventory(hosts);
-  progress(`making the files of ${hosts.length} hosts`);
+  progress(`creating the files of ${hosts.length} hosts`);
   await setUp(hosts, inventory);
   const measured: Measured[] = [];
-  const goals: Goal[] = [];
   for (const count of counts) {
     const args = [inventory, '-l', `all[0:${count - 1}]`] as const;
     progress(`${count}: load ${loadavg()[0]!.toFixed(1)}`);
     const one = await measure(count, ...args);
     measured.push(one);
-    // Of a fleet the time is enough.
-    if (count > MOST_SPREAD) {
-      tell(one, ['', '', '', '']);
-      goals.push(atMost(`memory for ${count} hosts`, one.megabytes, 500, megabytes));
+    if (count > MAX_PROFILED_HOSTS) {
+      printRow(one, ['', '', '', '']);
       continue;
     }
     const plan = await measurePlan(...args);
     const { median, slowest, requests } = spreadOf((await kplay(...args, '--json', '--profile')).stdout);
     const spread = [median.toFixed(2), `${slowest.toFixed(2)} (${times(slowest / median)})`, requests.toFixed(1)];
-    tell(one, [...spread, `${plan.toFixed(1)} (${times(plan / one.seconds)})`]);
-    if (count === MOST_SPREAD) goals.push(...goalsFor(one, slowest / median, plan / one.seconds));
+    printRow(one, [...spread, `${plan.toFixed(1)} (${times(plan / one.seconds)})`]);
   }
-  tellFit(measured);
-  console.log(goalsLine(goals));
+  printFit(measured);
 };
-const MOST_SPREAD = 1000;
-const megabytes = (value: number): string => `${value.toFixed(0)} MB`;
-const goalsFor = ({ hosts, cpu, megabytes: used }: Measured, slowest: number, plan: number): readonly Goal[] => [
-  atMost(`${hosts} hosts over ssh: processor time of each`, (cpu * 1000) / hosts, 25, value => `${value.toFixed(1)} ms`),
-  atMost('the same: memory', used, 250, megabytes),
-  atMost('the same: the slowest host over the median one', slowest, 3, times),
-  atMost('the same: `kplay plan` over the run', plan, 1.1, times),
-];
 
 try {
   await table(flags.hosts.split(',').map(Number));

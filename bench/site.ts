@@ -1,4 +1,4 @@
-// A cluster by site.yaml and by a naive script, on fresh hosts each time. `node bench/site.ts` after a build; bench/README.md says what is measured.
+// Measures installing a cluster on fresh hosts, with site.yaml and with a minimal shell script. See bench/README.md.
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { cpus, loadavg, tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -11,11 +11,11 @@ import { type Ran, timed } from './timed.ts';
 
 const { values: flags } = parseArgs({
   options: {
-    /** Runs of each; every other one begins with site.yaml. */
+    /** Runs of each, in alternating order. */
     runs: { type: 'string', short: 'n', default: '1' },
-    /** Where the events of the last site.yaml go, a line each. */
+    /** A file for the events of the last site.yaml run, as NDJSON. */
     events: { type: 'string' },
-    /** Afterwards site.yaml again on the cluster that is there, and teardown.yaml. */
+    /** Also measure a converged site.yaml and teardown.yaml. */
     more: { type: 'boolean', default: false },
     dir: { type: 'string', default: '/var/lib/kplay-bench' },
     network: { type: 'string', default: '10.89.4' },
@@ -29,7 +29,7 @@ const progress = (line: string): void => void process.stderr.write(`${line}\n`);
 const kplay = (...args: readonly string[]): Promise<Ran> => timed({ argv: [join(home, 'bin/kplay'), ...args], env });
 
 const down = (): Promise<Ran> => kplay('lab', 'down');
-/** Hosts that nothing ever ran on; the registry has all images already. */
+/** Boots new hosts and fills the registry with all images. */
 const freshHosts = async (): Promise<void> => {
   await down();
   await kplay('lab', 'up', String(HOSTS.length), '--docker');
@@ -37,10 +37,10 @@ const freshHosts = async (): Promise<void> => {
   rmSync(join(scratch, 'pki'), { recursive: true, force: true });
 };
 
-/** User and system seconds of all hosts since they booted; NaN where systemd, and not the lab, made their control groups. */
+/** CPU seconds of all hosts since they booted; NaN if systemd manages their cgroups. */
 const cpuOfHosts = async (): Promise<number> => {
-  const folders = await Promise.all(HOSTS.map(number => cgroupsFor(hostOf(labFromEnv(env), number).machine)));
-  const stats = folders.flat().map(folder => join(folder, 'cpu.stat'));
+  const cgroups = await Promise.all(HOSTS.map(number => cgroupsFor(hostOf(labFromEnv(env), number).machine)));
+  const stats = cgroups.flat().map(cgroup => join(cgroup, 'cpu.stat'));
   const used = stats.flatMap(stat => (existsSync(stat) ? (/^usage_usec (\d+)$/m.exec(readFileSync(stat, 'utf8')) ?? []).slice(1) : []));
   return used.length === HOSTS.length ? used.reduce((sum, microseconds) => sum + Number(microseconds) / 1e6, 0) : NaN;
 };
@@ -89,25 +89,26 @@ const measure = async (which: Builder): Promise<void> => {
   progress(`${which}: ${one.seconds.toFixed(1)} s (${[...one.phases].map(([name, took]) => `${name} ${took.toFixed(1)}`).join(', ')})`);
 };
 
-const tell = (): readonly string[] => {
-  const middle = (which: Builder, of: (one: Measured) => number | undefined): number => median(built[which].map(one => of(one) ?? NaN));
+const report = (): readonly string[] => {
+  const medianOf = (which: Builder, of: (one: Measured) => number | undefined): number => median(built[which].map(one => of(one) ?? NaN));
   const row = (name: string, of: (one: Measured) => number | undefined): string => {
-    const cells = [middle('naive', of), middle('site', of)].map(seconds => (Number.isNaN(seconds) ? '' : seconds.toFixed(1)));
+    const cells = [medianOf('naive', of), medianOf('site', of)].map(seconds => (Number.isNaN(seconds) ? '' : seconds.toFixed(1)));
     return `| ${[name, ...cells].join(' | ')} |`;
   };
   const each = (which: Builder): string => built[which].map(one => `${one.seconds.toFixed(1)} s (${one.load.toFixed(1)})`).join(', ');
-  const ratio = middle('site', one => one.seconds) / middle('naive', one => one.seconds);
+  const phases = new Set([...built.naive[0]!.phases.keys(), ...built.site[0]!.phases.keys()]);
+  const ratio = medianOf('site', one => one.seconds) / medianOf('naive', one => one.seconds);
   return [
-    `- ${cpus().length} cores of ${cpus()[0]?.model ?? 'an unknown kind'}, which hosts and controller share`,
-    `- seconds, and the load (1 minute) when it started: naive ${each('naive')}; site.yaml ${each('site')}`,
+    `- ${cpus().length} cores of ${cpus()[0]?.model ?? 'an unknown CPU'}, shared by the hosts and the controller`,
+    `- seconds (load average at the start): naive ${each('naive')}; site.yaml ${each('site')}`,
     `- site.yaml takes **${ratio.toFixed(2)} ×** the naive script's time`,
     '',
     '| median s | naive | site.yaml |',
     '| --- | ---: | ---: |',
-    ...[...built.site[0]!.phases.keys()].map(name => row(name, one => one.phases.get(name))),
+    ...[...phases].map(name => row(name, one => one.phases.get(name))),
     row('**from fresh hosts to the smoke test**', one => one.seconds),
-    row('processor time on the controller', one => one.cpu),
-    row('processor time on the hosts', one => one.hostsCpu),
+    row('CPU time on the controller', one => one.cpu),
+    row('CPU time on the hosts', one => one.hostsCpu),
   ];
 };
 
@@ -120,11 +121,11 @@ try {
     ['site', 'naive'],
   ];
   for (let i = 0; i < Number(flags.runs); i++) for (const which of orders[i % 2]!) await measure(which);
-  lines.push(...tell());
+  lines.push(...report());
   if (flags.more) {
     if (Number(flags.runs) % 2 === 0) await measure('site');
     const again = await play('site.yaml');
-    lines.push('', `- site.yaml again: ${again.seconds.toFixed(1)} s, changed=${changed(again.events)}`);
+    lines.push('', `- site.yaml, converged: ${again.seconds.toFixed(1)} s, changed=${changed(again.events)}`);
     lines.push(`- teardown.yaml: ${(await play('teardown.yaml', '-e', 'cluster=site')).seconds.toFixed(1)} s`);
   }
 } finally {

@@ -5,29 +5,29 @@ import { basename, join } from 'node:path';
 import { cgroupsFor, makeCgroups, removeCgroups } from '../src/lab/cgroup.ts';
 import { freePort, keygen } from '../test/hosts/transport/_keys.ts';
 
-export interface Place {
+export interface Endpoint {
   readonly name: string;
   readonly address: string;
   readonly port?: number;
 }
 
-/** A real sshd on a port of its own, with keys of its own; nothing of the machine's ssh is touched. */
+/** A real sshd with its own port and keys. The machine's SSH configuration is not touched. */
 export interface Sshd {
-  /** Everything of the bench's hosts is beneath it. */
+  /** Holds all files of the benchmark's hosts. */
   readonly dir: string;
   readonly port: number;
   readonly keyFile: string;
   readonly knownHostsFile: string;
-  /** Writes an inventory of these hosts and resolves with its path. */
-  inventory(hosts: readonly Place[]): string;
-  /** User and system seconds of sshd and all it started so far; NaN where systemd made the control groups. */
+  /** Writes an inventory of these hosts and returns its path. */
+  inventory(hosts: readonly Endpoint[]): string;
+  /** CPU seconds of sshd and its descendants so far; NaN if systemd manages the cgroups. */
   cpu(): number;
   stop(): Promise<void>;
 }
 
 /**
- * Which machine an address is: kplay goes by machine-id, and would share one connection among all names of one machine. So each address of this
- * machine gets a machine-id of its own, in a mount namespace of its own; all else, files too, is this machine's.
+ * kplay shares one connection among hosts with the same machine-id. So each loopback address gets its own machine-id in a mount namespace.
+ * All other files are shared.
  */
 const MACHINE = `#!/bin/sh
 set -- $SSH_CONNECTION
@@ -40,7 +40,7 @@ exec unshare -m /bin/sh -c 'mount --bind "$id" /etc/machine-id && exec /bin/sh -
 /** `listen`: 0.0.0.0 makes every address of 127.0.0.0/8 a host. */
 export const startSshd = async (listen = '127.0.0.1'): Promise<Sshd> => {
   const dir = mkdtempSync(join(tmpdir(), 'kplay-bench-'));
-  for (const folder of ['/run/sshd', join(dir, 'machines')]) mkdirSync(folder, { recursive: true });
+  for (const directory of ['/run/sshd', join(dir, 'machines')]) mkdirSync(directory, { recursive: true });
   const port = await freePort();
   const [hostKey, keyFile, knownHostsFile] = ['host', 'user', 'known_hosts'].map(name => join(dir, name)) as [string, string, string];
   writeFileSync(knownHostsFile, `[127.*]:* ${keygen(hostKey)}\n`);
@@ -52,7 +52,7 @@ export const startSshd = async (listen = '127.0.0.1'): Promise<Sshd> => {
   const groups = await cgroupsFor(basename(dir));
   await makeCgroups(groups);
   const child = spawn('/usr/sbin/sshd', ['-D', '-e', '-f', join(dir, 'sshd_config')], { stdio: ['ignore', 'ignore', 'pipe'] });
-  // Before anybody logs in, so that all it starts is in them, too.
+  // Before the first login, so that all child processes inherit the cgroups.
   for (const group of groups) writeFileSync(join(group, 'cgroup.procs'), String(child.pid));
   await listening(child);
   return {
@@ -76,7 +76,7 @@ export const startSshd = async (listen = '127.0.0.1'): Promise<Sshd> => {
   };
 };
 
-/** Away from home, so that the login shell reads no .bashrc: what that does would be measured. */
+/** HOME is changed so that no .bashrc adds to the measured time. */
 const configOf = (dir: string, listen: string, port: number, machine: string): string => `Port ${port}
 ListenAddress ${listen}
 HostKey ${dir}/host
@@ -92,7 +92,7 @@ ForceCommand ${machine}
 SetEnv HOME=${dir}
 `;
 
-const inventoryOf = (hosts: readonly Place[], port: number, keyFile: string, knownHostsFile: string): string =>
+const inventoryOf = (hosts: readonly Endpoint[], port: number, keyFile: string, knownHostsFile: string): string =>
   `[fleet]
 ${hosts.map(({ name, address, port: own = port }) => `${name} ansible_host=${address} ansible_port=${own}`).join('\n')}
 [fleet:vars]
@@ -115,5 +115,5 @@ const listening = (child: ChildProcess): Promise<void> =>
       if (log.length < 65_536) log += chunk.toString();
       if (log.includes('Server listening')) resolve();
     });
-    child.once('exit', code => reject(new Error(`sshd exits ${code}: ${log}`)));
+    child.once('exit', code => reject(new Error(`sshd exited with ${code}: ${log}`)));
   });

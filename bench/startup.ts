@@ -1,4 +1,4 @@
-// How long starting takes: medians of 20 warm runs, and how many times a bare `node -e 0` that is. `node bench/startup.ts` after a build.
+// Measures startup time: medians of 20 warm runs, relative to `node -e 0`. See bench/README.md.
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
@@ -18,21 +18,21 @@ const COMMANDS: readonly (readonly [string, ...string[]])[] = [
 
 interface Cost {
   readonly wallMs: number;
-  /** User and system time: what remains comparable on a busy machine. */
+  /** User and system time, which stays comparable on a busy machine. */
   readonly cpuMs: number;
 }
-/** The shell's `times` tells what its children used. */
+/** The shell's `times` prints the CPU time of its children. */
 const run = (command: readonly string[]): Cost => {
   const before = performance.now();
   const { stdout, status } = spawnSync('sh', ['-c', '"$@" >/dev/null 2>&1 </dev/null && times', 'sh', ...command], { encoding: 'utf8' });
   const wallMs = performance.now() - before;
-  if (status !== 0) throw new Error(`${command.join(' ')} ended with status ${status}`);
+  if (status !== 0) throw new Error(`${command.join(' ')} exited with ${status}`);
   const spent = [...(stdout.trim().split('\n').at(-1) ?? '').matchAll(/(\d+)m([\d.]+)s/g)];
   return { wallMs, cpuMs: spent.reduce((sum, [, minutes, seconds]) => sum + (Number(minutes) * 60 + Number(seconds)) * 1000, 0) };
 };
 const median = (values: readonly number[]): number => values.toSorted((a, b) => a - b)[Math.floor(values.length / 2)] ?? 0;
 
-// In turns, so that whatever else the machine does falls on all of them alike; the first round warms the caches.
+// The commands alternate, so that other load affects them equally. The first round warms the caches.
 const rounds = Array.from({ length: RUNS + 1 }, () => COMMANDS.map(run)).slice(1);
 const costs = COMMANDS.map((_, index) => ({
   wallMs: median(rounds.map(round => round[index]?.wallMs ?? 0)),

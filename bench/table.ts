@@ -1,30 +1,36 @@
-/** One line of a table, one bar of a plot: how long some runs of one tool took. */
+/** The runs of one tool in one case. */
 export interface Row {
   readonly tool: string;
   readonly seconds: readonly number[];
-  /** The machine's load average (1 minute) when each of them started. */
+  /** The 1-minute load average at the start of each run. */
   readonly load: readonly number[];
-  /** Tasks that changed something, over all hosts, in the last of the runs. */
+  /** Changed tasks in the last run, summed over all hosts. */
   readonly changed?: number;
-  /** Whether the hosts hold the files that kplay left there. */
+  /** `same` if the tool left the same files on the hosts as kplay. */
   readonly files?: string;
 }
 
-/** What was done, and how long each tool took for it. */
+/** One workload, measured with each tool. */
 export interface Case {
-  /** Names its plot's file. */
-  readonly name: string;
   readonly title: string;
   readonly rows: readonly Row[];
-  /** What the playbook's commands take on the hosts, whoever runs them; 0 where it has none. */
+  /** How long the playbook's own commands take on the hosts, with any tool; 0 if it has none. */
   readonly commandsSeconds: number;
 }
 
-/** The row that the others are compared with, and what none can undercut; there may be more floors, whose names begin so. */
-export const OWN = 'kplay';
-export const FLOOR = 'ssh2 floor';
+export const FORKS = 20;
+/** The names of the rows. */
+export const TOOLS = {
+  kplay: 'kplay',
+  persistent: 'kplay, persistent connections',
+  ansible: `ansible, ${FORKS} forks`,
+  mitogen: 'mitogen',
+  pyinfra: 'pyinfra',
+  /** Also the prefix of its variants. */
+  baseline: 'ssh2 baseline',
+} as const;
 
-export const isFloor = ({ tool }: Row): boolean => tool.startsWith(FLOOR);
+export const isBaseline = ({ tool }: Row): boolean => tool.startsWith(TOOLS.baseline);
 
 export const median = (values: readonly number[]): number => {
   const sorted = values.toSorted((a, b) => a - b);
@@ -34,20 +40,20 @@ export const median = (values: readonly number[]): number => {
 
 export const times = (ratio: number): string => `${ratio.toFixed(ratio < 10 ? 1 : 0)} ×`;
 
-/** A line of a table in Markdown. */
+/** One line of a Markdown table. */
 export const row = (cells: readonly (string | number)[]): string => `| ${cells.join(' | ')} |`;
 
 type Column = readonly [name: string, cell: (row: Row) => string];
 
-/** A row's median without what takes the same time whoever asks for it; the floor asks for nothing of it. */
-export const net = ({ commandsSeconds }: Case, of: Row): number => median(of.seconds) - (isFloor(of) ? 0 : commandsSeconds);
+/** A row's median without the playbook's own commands, which the baseline does not run. */
+export const netSeconds = ({ commandsSeconds }: Case, of: Row): number => median(of.seconds) - (isBaseline(of) ? 0 : commandsSeconds);
 
 const columnsOf = (of: Case): readonly Column[] => {
   const { rows, commandsSeconds } = of;
   const seconds = (value: number): string => value.toFixed(2);
-  const over = (name: string): Column => {
+  const ratioTo = (name: string): Column[1] => {
     const base = rows.find(({ tool }) => tool === name);
-    return [`over ${name === FLOOR ? 'floor' : name}`, each => (base && each !== base ? times(net(of, each) / net(of, base)) : '')];
+    return each => (base && each !== base ? times(netSeconds(of, each) / netSeconds(of, base)) : '');
   };
   return [
     ['tool', each => each.tool],
@@ -55,16 +61,16 @@ const columnsOf = (of: Case): readonly Column[] => {
     ['min s', each => seconds(Math.min(...each.seconds))],
     ['median s', each => seconds(median(each.seconds))],
     ['max s', each => seconds(Math.max(...each.seconds))],
-    ['without commands s', each => (commandsSeconds > 0 && !isFloor(each) ? seconds(net(of, each)) : '')],
+    ['without commands s', each => (commandsSeconds > 0 && !isBaseline(each) ? seconds(netSeconds(of, each)) : '')],
     ['load', each => median(each.load).toFixed(1)],
     ['changed', each => String(each.changed ?? '')],
     ['files', each => each.files ?? ''],
-    over(OWN),
-    over(FLOOR),
+    ['vs. kplay', ratioTo(TOOLS.kplay)],
+    ['vs. baseline', ratioTo(TOOLS.baseline)],
   ];
 };
 
-/** Markdown, without the columns that nothing is in. Ratios are of medians, less what the commands themselves take. */
+/** A Markdown table without empty columns. Ratios compare medians, excluding the playbook's own commands. */
 export const table = (of: Case): string => {
   const columns = columnsOf(of).filter(([, cell]) => of.rows.some(each => cell(each) !== ''));
   const lines = [
@@ -73,4 +79,11 @@ export const table = (of: Case): string => {
     ...of.rows.map(each => columns.map(([, cell]) => cell(each))),
   ];
   return lines.map(row).join('\n');
+};
+
+/** A case's title and table. */
+export const report = (of: Case): string => {
+  const { title, commandsSeconds } = of;
+  const commands = commandsSeconds === 0 ? [] : [`The playbook's commands take ${commandsSeconds.toFixed(3)} s on the slowest host.`];
+  return [`### ${title}`, ...commands, table(of)].join('\n\n');
 };

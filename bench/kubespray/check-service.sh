@@ -1,4 +1,4 @@
-# On a master, with the lab's gateway as $1: all nodes are Ready, and a Service answers by its name, which the cluster's DNS tells the host.
+# Run on a control plane node, with the lab's gateway as $1. Checks that all nodes are Ready and that a Service responds by its DNS name.
 set -eu
 export KUBECONFIG=/etc/kubernetes/admin.conf
 {

@@ -1,4 +1,4 @@
-// All that kubespray downloads, as its offline mode wants it: files and Debian packages served on the lab's bridge, images in the lab's registry.
+// Builds the artifacts for kubespray's offline mode: files and Debian packages served on the lab's bridge, images in the lab's registry.
 import { createHash } from 'node:crypto';
 import { copyFile, mkdir, readFile, readdir, symlink, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
@@ -21,7 +21,7 @@ import { run } from '../../src/lab/run.ts';
 const lab = labFromEnv();
 const progress = (line: string): void => void process.stderr.write(`${line}\n`);
 
-/** What kubespray installs on Debian 12, and what it takes for granted there. */
+/** The packages that kubespray installs or expects on Debian 12. */
 const PACKAGES = [
   'apparmor apt-transport-https bash-completion conntrack curl ebtables gnupg ipset iptables mergerfs openssl python3-apt python3-minimal rsync',
   'socat software-properties-common unzip xfsprogs',
@@ -36,12 +36,12 @@ const recipeOf = (repository: string, tag?: string): Recipe => {
 };
 const BIN = '/usr/local/bin';
 
-/** kubespray's DNS tells its metrics. */
+/** kubespray's CoreDNS configuration exports metrics. */
 const withMetrics = (recipeOf('coredns').go?.main ?? '')
   .replace('\t_ "github.com/coredns/coredns/plugin/ready"', '\t_ "github.com/coredns/coredns/plugin/metrics"\n$&')
   .replace('"health", "errors"', '"health", "prometheus", "errors"');
 
-/** Images that kubespray runs otherwise than the lab's own clusters do. */
+/** Images that kubespray runs differently from the lab's own clusters. */
 const IMAGES: readonly Recipe[] = [
   { ...recipeOf('pause'), tag: '3.10.1' },
   {
@@ -75,22 +75,22 @@ const IMAGES: readonly Recipe[] = [
   },
 ];
 
-/** Puts the files of one release into a folder. */
-type Fill = (folder: string, scratch: string) => Promise<void>;
+/** Puts the files of one release into a directory. */
+type Fill = (directory: string, scratch: string) => Promise<void>;
 const copy = async (from: string, names: readonly string[], into: string): Promise<void> => {
   await mkdir(into, { recursive: true });
   for (const name of names) await copyFile(join(from, name), join(into, name));
 };
 const compiled =
   (go: GoPrograms, below = ''): Fill =>
-  async folder =>
-    copy(await goPrograms(lab, go, progress), Object.keys(go.packages), join(folder, below));
+  async directory =>
+    copy(await goPrograms(lab, go, progress), Object.keys(go.packages), join(directory, below));
 const debian =
   (name: string, from: string, below = '', suite: string = SUITE): Fill =>
-  async (folder, scratch) => {
+  async (directory, scratch) => {
     await unpackPackages(lab, suite, [name], join(scratch, name));
-    await mkdir(join(folder, below), { recursive: true });
-    await run('cp', ['-a', `${join(scratch, name, from)}/.`, join(folder, below)]);
+    await mkdir(join(directory, below), { recursive: true });
+    await run('cp', ['-a', `${join(scratch, name, from)}/.`, join(directory, below)]);
   };
 
 const programsIn = (module: string, version: string, name: string): GoPrograms => ({
@@ -116,7 +116,7 @@ const ARCHIVES: Readonly<Record<string, Fill>> = {
   [`etcd-io/etcd/${releases}/v${ETCD}/etcd-v${ETCD}-linux-amd64.tar.gz`]: compiled(recipeOf('etcd', ETCD).go!, `etcd-v${ETCD}-linux-amd64`),
 };
 
-/** Programs of Kubernetes by their paths below dl.k8s.io. */
+/** Kubernetes binaries by their paths below dl.k8s.io. */
 const KUBERNETES: readonly (readonly [string, string, CondaPackage])[] = recipes
   .filter(({ repository }) => ['root/hyperkube', 'root/kubeadm'].includes(repository))
   .flatMap(({ tag, conda = {} }) =>
@@ -126,7 +126,7 @@ const KUBERNETES: readonly (readonly [string, string, CondaPackage])[] = recipes
     }),
   );
 
-/** Beside each file is its checksum, as releases have it. */
+/** Each file gets a checksum file next to it, as in upstream releases. */
 const publish = async (path: string, from: string): Promise<void> => {
   await mkdir(dirname(path), { recursive: true });
   await copyFile(from, path);
@@ -149,19 +149,19 @@ const recipe = [repository, Object.keys(ARCHIVES), NERDCTL, CRICTL, KUBERNETES];
 const files = await cached(join(lab.cacheDir, 'kubespray', keyOf(recipe)), async (root, scratch) => {
   await symlink(repository, join(root, 'debian'));
   for (const [path, fill] of Object.entries(ARCHIVES)) {
-    const folder = join(scratch, keyOf(path));
-    await mkdir(folder);
-    await fill(folder, scratch);
+    const directory = join(scratch, keyOf(path));
+    await mkdir(directory);
+    await fill(directory, scratch);
     await run('tar', [
       '--create',
       '--gzip',
       '--owner=0',
       '--group=0',
-      `--file=${folder}.tar.gz`,
-      `--directory=${folder}`,
-      ...(await readdir(folder)),
+      `--file=${directory}.tar.gz`,
+      `--directory=${directory}`,
+      ...(await readdir(directory)),
     ]);
-    await publish(join(root, 'github.com', path), `${folder}.tar.gz`);
+    await publish(join(root, 'github.com', path), `${directory}.tar.gz`);
   }
   for (const [path, name, from] of KUBERNETES)
     await publish(join(root, 'dl.k8s.io', path), join(await condaPrograms(lab, from, progress), name));

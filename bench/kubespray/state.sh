@@ -1,4 +1,4 @@
-# What kubespray has left on this host: files with permissions and owner, their checksums where no key, certificate or date is in them, units, containers.
+# Prints the state of a host: files with mode and owner, checksums (except of keys, certificates and dated files), units and containers.
 set -eu
 cd /
 changing='-path etc/kubernetes/tmp -o -path var/lib/apt -o -path var/lib/dpkg -o -path var/lib/etcd/member -o -path var/lib/systemd -o -path var/lib/cni/*/* -o -path var/lib/kubelet/?*/* -o -path var/cache'

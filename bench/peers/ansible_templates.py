@@ -1,4 +1,4 @@
-"""The playbooks' own templates, rendered by pyinfra: what they ask of Ansible's Jinja2."""
+"""The Ansible filters and variables that pyinfra needs to render the playbooks' templates."""
 import json
 import random
 import re

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Installs the tools that kplay is compared with, once, and prints the folder they are in.
+# Installs the tools that kplay is compared with, once, and prints their directory.
 set -eu
 cd "$(dirname "$0")"
 pins=$(cat requirements.txt ../../test/setup/oracle.txt | sha256sum | cut -c 1-12)

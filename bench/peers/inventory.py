@@ -1,4 +1,4 @@
-"""The hosts of the bench, as bench/run wrote them down."""
+"""The hosts that bench/run selected."""
 import json
 import os
 
@@ -10,7 +10,7 @@ with open(os.environ["BENCH_HOSTS"]) as listed:
                 "ssh_hostname": host["address"],
                 "ssh_user": host["user"],
                 "ssh_key": host["keyFile"],
-                # The first run learns the keys, the others compare them.
+                # The first run records the host keys, and later runs verify them.
                 "ssh_known_hosts_file": os.environ["BENCH_KNOWN_HOSTS"],
                 "ssh_strict_host_key_checking": "accept-new",
                 "group_names": host["groups"],

@@ -1,4 +1,4 @@
-"""../playbooks/mixed.yml: handlers are operations on a condition, and what needs an earlier answer is nested into a call."""
+"""../playbooks/mixed.yml: handlers are conditional operations, and tasks that need an earlier result are nested in python.call."""
 import base64
 from io import StringIO
 

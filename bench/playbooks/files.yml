@@ -1,4 +1,4 @@
-# Fifty tasks that only touch files: what most of a configuration playbook is.
+# Fifty tasks that only touch files: the bulk of a typical configuration playbook.
 - name: A service's files
   hosts: all
   gather_facts: false

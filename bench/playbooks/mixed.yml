@@ -1,4 +1,4 @@
-# Packages, a service, facts, registers, commands, includes, loops and handlers: what looking ahead can do less for.
+# Packages, a service, facts, registers, commands, includes, loops and handlers: a workload that gains less from look-ahead.
 - name: A service from end to end
   hosts: all
   vars:

@@ -1,10 +1,10 @@
-# 100 modules that kplay has not got natively, one task each; none that mostly waits for a program. modules.sh makes what they work on.
+# One task for each of 100 Python modules; none of them mostly waits for a program. modules.sh creates their fixtures.
 - name: Modules in Python
   hosts: all
   gather_facts: false
   vars:
     root: /srv/kplay-bench
-    drawn: '{{ root }}/drawn'
+    generated: '{{ root }}/generated'
   tasks:
     # Files
     - community.general.deploy_helper: { path: '{{ root }}', release: one }
@@ -15,21 +15,21 @@
     - ansible.posix.acl: { path: '{{ root }}/message', entity: nobody, etype: user, permissions: r, state: present }
     - community.general.read_csv: { path: /etc/passwd, delimiter: ':', fieldnames: [name, password, uid, gid, gecos, home, shell] }
     - community.general.xml: { path: '{{ root }}/service.xml', xpath: /service/port, value: '8080' }
-    - community.general.iso_create: { src_files: ['{{ root }}/message'], dest_iso: '{{ drawn }}/one.iso', interchange_level: 3 }
+    - community.general.iso_create: { src_files: ['{{ root }}/message'], dest_iso: '{{ generated }}/one.iso', interchange_level: 3 }
       changed_when: false
-    - community.general.iso_customize: { src_iso: '{{ drawn }}/one.iso', dest_iso: '{{ drawn }}/two.iso', delete_files: [MESSAGE.] }
+    - community.general.iso_customize: { src_iso: '{{ generated }}/one.iso', dest_iso: '{{ generated }}/two.iso', delete_files: [MESSAGE.] }
       changed_when: false
     # Settings
     - community.general.interfaces_file: { dest: '{{ root }}/interfaces', iface: lo, option: mtu, value: '1500' }
-    - community.general.pamd: { path: '{{ drawn }}', name: pam, type: session, control: required, module_path: pam_limits.so, new_control: optional }
+    - community.general.pamd: { path: '{{ generated }}', name: pam, type: session, control: required, module_path: pam_limits.so, new_control: optional }
     - community.general.crypttab: { path: '{{ root }}/crypttab', name: secret, state: present, backing_device: /dev/sdz1, password: none }
     - community.general.kernel_blacklist: { blacklist_file: '{{ root }}/blacklist.conf', name: pcspkr }
     - community.general.sudoers: { sudoers_path: '{{ root }}', name: backup, user: nobody, commands: /bin/true }
     - community.general.ssh_config: { ssh_config_file: '{{ root }}/ssh_config', host: backup, hostname: backup.example.org }
     - community.general.cronvar: { cron_file: kplay-bench, name: MAILTO, value: root }
-    - community.general.htpasswd: { path: '{{ drawn }}/htpasswd', name: ops, password: secret }
-    - community.general.git_config: { repo: '{{ drawn }}/git', scope: local, name: user.name, value: Ops }
-    - community.general.git_config_info: { path: '{{ drawn }}/git', scope: local }
+    - community.general.htpasswd: { path: '{{ generated }}/htpasswd', name: ops, password: secret }
+    - community.general.git_config: { repo: '{{ generated }}/git', scope: local, name: user.name, value: Ops }
+    - community.general.git_config_info: { path: '{{ generated }}/git', scope: local }
     - community.general.dpkg_divert: { path: /usr/share/kplay-bench, divert: /usr/share/kplay-bench.real }
     - community.general.gio_mime: { mime_type: x-scheme-handler/kplay, handler: kplay.desktop }
     - community.general.xdg_mime: { mime_types: [x-scheme-handler/kplay], handler: kplay.desktop }
@@ -48,8 +48,8 @@
     - community.general.syslogger: { msg: measured }
       changed_when: false
     - community.general.ip_netns: { name: bench }
-    - community.general.filesystem: { dev: '{{ drawn }}/disk', fstype: ext4 }
-    - community.general.parted: { device: '{{ drawn }}/parts' }
+    - community.general.filesystem: { dev: '{{ generated }}/disk', fstype: ext4 }
+    - community.general.parted: { device: '{{ generated }}/parts' }
     - community.general.systemd_creds_encrypt: { name: key, secret: secret }
       register: credential
     - community.general.systemd_creds_decrypt: { name: key, secret: '{{ credential.value }}' }
@@ -62,7 +62,7 @@
     - ansible.builtin.expect: { command: /bin/sh -c "read -p 'name ' name", responses: { name: ops } }
       changed_when: false
     - community.general.maven_artifact:
-        repository_url: 'file://{{ drawn }}/repository'
+        repository_url: 'file://{{ generated }}/repository'
         group_id: org.example
         artifact_id: tool
         version: '1'
@@ -109,49 +109,49 @@
     - community.general.ldap_entry: { dn: 'cn=bench,cn=schema,cn=config', state: absent }
     # Keys and certificates
     - community.crypto.crypto_info:
-    - community.crypto.openssh_keypair: { path: '{{ drawn }}/id', type: ed25519 }
+    - community.crypto.openssh_keypair: { path: '{{ generated }}/id', type: ed25519 }
     - community.crypto.openssh_cert:
         type: user
-        path: '{{ drawn }}/id-cert.pub'
-        signing_key: '{{ drawn }}/id'
-        public_key: '{{ drawn }}/id.pub'
+        path: '{{ generated }}/id-cert.pub'
+        signing_key: '{{ generated }}/id'
+        public_key: '{{ generated }}/id.pub'
         valid_from: always
         valid_to: forever
         principals: [ops]
-    - community.crypto.openssl_privatekey: { path: '{{ drawn }}/key.pem', type: ECC, curve: secp256r1 }
-    - community.crypto.openssl_privatekey_info: { path: '{{ drawn }}/key.pem' }
-    - community.crypto.openssl_privatekey_convert: { src_path: '{{ drawn }}/key.pem', dest_path: '{{ drawn }}/key.p8', format: pkcs8 }
-    - community.crypto.openssl_publickey: { path: '{{ drawn }}/public.pem', privatekey_path: '{{ drawn }}/key.pem' }
-    - community.crypto.openssl_publickey_info: { path: '{{ drawn }}/public.pem' }
-    - community.crypto.openssl_csr: { path: '{{ drawn }}/request.pem', privatekey_path: '{{ drawn }}/key.pem', common_name: bench }
-    - community.crypto.openssl_csr_info: { path: '{{ drawn }}/request.pem' }
-    - community.crypto.openssl_csr_pipe: { privatekey_path: '{{ drawn }}/key.pem', common_name: bench }
+    - community.crypto.openssl_privatekey: { path: '{{ generated }}/key.pem', type: ECC, curve: secp256r1 }
+    - community.crypto.openssl_privatekey_info: { path: '{{ generated }}/key.pem' }
+    - community.crypto.openssl_privatekey_convert: { src_path: '{{ generated }}/key.pem', dest_path: '{{ generated }}/key.p8', format: pkcs8 }
+    - community.crypto.openssl_publickey: { path: '{{ generated }}/public.pem', privatekey_path: '{{ generated }}/key.pem' }
+    - community.crypto.openssl_publickey_info: { path: '{{ generated }}/public.pem' }
+    - community.crypto.openssl_csr: { path: '{{ generated }}/request.pem', privatekey_path: '{{ generated }}/key.pem', common_name: bench }
+    - community.crypto.openssl_csr_info: { path: '{{ generated }}/request.pem' }
+    - community.crypto.openssl_csr_pipe: { privatekey_path: '{{ generated }}/key.pem', common_name: bench }
       changed_when: false
       register: request
     - community.crypto.x509_certificate:
         provider: selfsigned
-        path: '{{ drawn }}/cert.pem'
-        privatekey_path: '{{ drawn }}/key.pem'
-        csr_path: '{{ drawn }}/request.pem'
+        path: '{{ generated }}/cert.pem'
+        privatekey_path: '{{ generated }}/key.pem'
+        csr_path: '{{ generated }}/request.pem'
         return_content: true
       register: signer
-    - community.crypto.x509_certificate_info: { path: '{{ drawn }}/cert.pem' }
-    - community.crypto.x509_certificate_convert: { src_path: '{{ drawn }}/cert.pem', dest_path: '{{ drawn }}/cert.der', format: der }
-    - community.crypto.x509_certificate_pipe: { provider: selfsigned, privatekey_path: '{{ drawn }}/key.pem', csr_content: '{{ request.csr }}' }
+    - community.crypto.x509_certificate_info: { path: '{{ generated }}/cert.pem' }
+    - community.crypto.x509_certificate_convert: { src_path: '{{ generated }}/cert.pem', dest_path: '{{ generated }}/cert.der', format: der }
+    - community.crypto.x509_certificate_pipe: { provider: selfsigned, privatekey_path: '{{ generated }}/key.pem', csr_content: '{{ request.csr }}' }
       changed_when: false
     - community.crypto.x509_crl:
-        path: '{{ drawn }}/crl.pem'
-        privatekey_path: '{{ drawn }}/key.pem'
+        path: '{{ generated }}/crl.pem'
+        privatekey_path: '{{ generated }}/key.pem'
         issuer: { CN: bench }
         last_update: 20260101000000Z
         next_update: 20360101000000Z
         revoked_certificates: [{ serial_number: 7, revocation_date: 20260101000000Z }]
-    - community.crypto.x509_crl_info: { path: '{{ drawn }}/crl.pem' }
-    - community.crypto.openssl_pkcs12: { path: '{{ drawn }}/bundle.p12', privatekey_path: '{{ drawn }}/key.pem', certificate_path: '{{ drawn }}/cert.pem', friendly_name: bench }
-    - community.crypto.openssl_signature: { path: '{{ root }}/message', privatekey_path: '{{ drawn }}/key.pem' }
+    - community.crypto.x509_crl_info: { path: '{{ generated }}/crl.pem' }
+    - community.crypto.openssl_pkcs12: { path: '{{ generated }}/bundle.p12', privatekey_path: '{{ generated }}/key.pem', certificate_path: '{{ generated }}/cert.pem', friendly_name: bench }
+    - community.crypto.openssl_signature: { path: '{{ root }}/message', privatekey_path: '{{ generated }}/key.pem' }
       register: signed
-    - community.crypto.openssl_signature_info: { path: '{{ root }}/message', certificate_path: '{{ drawn }}/cert.pem', signature: '{{ signed.signature }}' }
-    - community.crypto.openssl_dhparam: { path: '{{ drawn }}/dh.pem', size: 512 }
-    - community.crypto.certificate_complete_chain: { input_chain: '{{ signer.certificate }}', root_certificates: ['{{ drawn }}/cert.pem'] }
-    - community.crypto.acme_challenge_cert_helper: { challenge: tls-alpn-01, private_key_src: '{{ drawn }}/key.pem', challenge_data: { resource: example.org, resource_original: 'dns:example.org', resource_value: YmVuY2g= } }
+    - community.crypto.openssl_signature_info: { path: '{{ root }}/message', certificate_path: '{{ generated }}/cert.pem', signature: '{{ signed.signature }}' }
+    - community.crypto.openssl_dhparam: { path: '{{ generated }}/dh.pem', size: 512 }
+    - community.crypto.certificate_complete_chain: { input_chain: '{{ signer.certificate }}', root_certificates: ['{{ generated }}/cert.pem'] }
+    - community.crypto.acme_challenge_cert_helper: { challenge: tls-alpn-01, private_key_src: '{{ generated }}/key.pem', challenge_data: { resource: example.org, resource_original: 'dns:example.org', resource_value: YmVuY2g= } }
       changed_when: false

@@ -1,12 +1,12 @@
-# The programs that modules of modules.yml start when they find everything as it should be, in their order. No tool can spare them.
+# The programs that the modules start in a converged run of modules.yml, in order. No tool can save their time.
 cd /srv/kplay-bench
 getcap -v pinger
 getfattr --absolute-names -n user.origin message
 setfacl --test -m user:nobody:r message
 getfacl --absolute-names --omit-header message
 echo 'backup ALL=(nobody) NOPASSWD: /bin/true' | visudo -c -f -
-git -C drawn/git config --includes --local --get-all user.name
-git -C drawn/git config --includes --null --local --list
+git -C generated/git config --includes --local --get-all user.name
+git -C generated/git config --includes --null --local --list
 dpkg-divert --version
 dpkg-divert --listpackage /usr/share/kplay-bench
 dpkg-divert --truename /usr/share/kplay-bench
@@ -24,11 +24,11 @@ systemctl show -p SubState,UnitFileState,LoadState,ExecMainPID,FragmentPath,Acti
 btrfs filesystem show -d
 findmnt -t btrfs -nvP
 ip netns list
-blkid -c /dev/null -o value -s TYPE drawn/disk
+blkid -c /dev/null -o value -s TYPE generated/disk
 parted --version
-parted -s -m drawn/parts -- unit KiB print
+parted -s -m generated/parts -- unit KiB print
 parted --version
-parted -s -m drawn/parts -- unit KiB print
+parted -s -m generated/parts -- unit KiB print
 echo secret | systemd-creds encrypt --name=key - - | systemd-creds decrypt --name=key --newline=no - -
 lsblk --list --noheadings --paths --output NAME,UUID --exclude 2
 service cron status
@@ -36,9 +36,9 @@ atq
 at -c 1
 make -q
 openssl version
-ssh-keygen -l -f drawn/id
-ssh-keygen -P '' -y -f drawn/id
-ssh-keygen -P '' -y -f drawn/id
-ssh-keygen -l -f drawn/id
-ssh-keygen -L -f drawn/id-cert.pub
+ssh-keygen -l -f generated/id
+ssh-keygen -P '' -y -f generated/id
+ssh-keygen -P '' -y -f generated/id
+ssh-keygen -l -f generated/id
+ssh-keygen -L -f generated/id-cert.pub
 :

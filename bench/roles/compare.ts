@@ -1,11 +1,11 @@
-/** What one tool said in its two runs, and what it left: a line for each file, package and unit of the host (state.sh). */
+/** One tool's output in its two runs, and the host's state afterwards: one line per file, package and unit (state.sh). */
 export interface Trial {
   readonly first: string;
   readonly second: string;
-  readonly left: string;
+  readonly state: string;
 }
 
-/** Each task with its statuses, and the recap. What the tasks returned is compared by `test/oracle`. */
+/** Each task with its statuses, and the recap. Task results are compared by `test/oracle`. */
 const tasksIn = (output: string): readonly string[] =>
   output.split(/\n(?=(?:PLAY|TASK|RUNNING HANDLER) )/).map(task =>
     task
@@ -14,7 +14,7 @@ const tasksIn = (output: string): readonly string[] =>
       .map(line => line.replace(/ => \{.*/, '').trimEnd())
       .join('\n'),
   );
-/** kplay does not announce `meta` tasks. They are in no recap, so a real task that is missing shows there. */
+/** kplay prints no banner for `meta` tasks. They do not count in the recap, so the recap still reveals a missing real task. */
 const withoutMeta = (theirs: readonly string[], ours: readonly string[]): readonly string[] => {
   let at = 0;
   return theirs.filter(task => {
@@ -24,18 +24,18 @@ const withoutMeta = (theirs: readonly string[], ours: readonly string[]): readon
   });
 };
 
-/** Lines that only one of them has: with `-` Ansible's, with `+` kplay's. */
-const unlike = (theirs: readonly string[], ours: readonly string[]): readonly string[] => [
+/** Lines that only Ansible (`-`) or only kplay (`+`) has. */
+const diff = (theirs: readonly string[], ours: readonly string[]): readonly string[] => [
   ...theirs.filter(line => !ours.includes(line)).map(line => `-${line}`),
   ...ours.filter(line => !theirs.includes(line)).map(line => `+${line}`),
 ];
 const numbered = (lines: readonly string[], run: string): readonly string[] => lines.map((line, at) => `${run} ${at} ${line}`);
 
-const linesOf = (kind: string, left: string): readonly string[] =>
-  left
+const linesOf = (kind: string, state: string): readonly string[] =>
+  state
     .split('\n')
     .filter(line => line.startsWith(`${kind} `))
-    // A backup has the moment in its name.
+    // A backup file's name contains a timestamp.
     .map(line => line.replace(/(?:\.\d+)?\.\d{4}-\d\d-\d\d[@T][\d:]{8}[~Z]/, '.TIME'));
 const inRecap = (output: string, name: string): number => Number(new RegExp(`^\\S+ +: .*\\b${name}=(\\d+)`, 'm').exec(output)?.[1] ?? NaN);
 
@@ -44,29 +44,29 @@ export interface Compared {
   readonly ran: number;
   readonly changed: number;
   readonly failed: number;
-  /** What the second run changed. */
-  readonly again: readonly [ansible: number, kplay: number];
+  /** Changed tasks in the second run. */
+  readonly changedAgain: readonly [ansible: number, kplay: number];
   readonly differences: Readonly<Record<'statuses' | 'files' | 'packages' | 'units', readonly string[]>>;
 }
 
-/** `isAlike` says of a file that both have, with other contents, whether that is no difference. */
-export const compare = (ansible: Trial, kplay: Trial, isAlike: (path: string) => boolean): Compared => {
+/** `isEquivalent` decides whether to ignore a content difference in a file that both hosts have. */
+export const compare = (ansible: Trial, kplay: Trial, isEquivalent: (path: string) => boolean): Compared => {
   const statuses = (['first', 'second'] as const).flatMap(run => {
     const ours = tasksIn(kplay[run]);
-    return unlike(numbered(withoutMeta(tasksIn(ansible[run]), ours), run), numbered(ours, run));
+    return diff(numbered(withoutMeta(tasksIn(ansible[run]), ours), run), numbered(ours, run));
   });
-  const left = (kind: string): readonly string[] => unlike(linesOf(kind, ansible.left), linesOf(kind, kplay.left));
-  const isNothing = (line: string): boolean => / [0-9a-f]{64}$/.test(line) && isAlike(line.split(' ')[1]!);
+  const differing = (kind: string): readonly string[] => diff(linesOf(kind, ansible.state), linesOf(kind, kplay.state));
+  const isIgnored = (line: string): boolean => / [0-9a-f]{64}$/.test(line) && isEquivalent(line.split(' ')[1]!);
   return {
     ran: inRecap(ansible.first, 'ok') + inRecap(ansible.first, 'failed'),
     changed: inRecap(ansible.first, 'changed'),
     failed: inRecap(ansible.first, 'failed'),
-    again: [inRecap(ansible.second, 'changed'), inRecap(kplay.second, 'changed')],
+    changedAgain: [inRecap(ansible.second, 'changed'), inRecap(kplay.second, 'changed')],
     differences: {
       statuses,
-      files: left('file').filter(line => !isNothing(line)),
-      packages: left('package'),
-      units: left('unit'),
+      files: differing('file').filter(line => !isIgnored(line)),
+      packages: differing('package'),
+      units: differing('unit'),
     },
   };
 };

@@ -1,4 +1,4 @@
-/** Where roles and collections come from, by the folder that Ansible looks for them in: repository and commit. */
+/** The repository and commit of each role and collection, keyed by its installation directory. */
 export const SOURCES: Readonly<Record<string, string>> = {
   'roles/geerlingguy.firewall': 'geerlingguy/ansible-role-firewall@00cae1460faba30acdd482a3736c4c668c6bb260',
   'roles/geerlingguy.memcached': 'geerlingguy/ansible-role-memcached@d3d388752767f37bc2c0f70b6e41f7b728cee471',
@@ -24,7 +24,7 @@ export const SOURCES: Readonly<Record<string, string>> = {
 
 const KEY = 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJb2v0m8Tt0Yd0Y4W0k8Yw2vB0z5j8m1xkq3n7d4s9Qe';
 
-/** What is run, each on a fresh host, by the name of the role; with these variables. */
+/** The roles to run, each on a fresh host, with their variables. */
 export const ROLES: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
   'geerlingguy.nginx': {
     nginx_vhosts: [{ listen: '8080', server_name: 'example.com', root: '/var/www/example.com', index: 'index.html' }],

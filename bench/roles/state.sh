@@ -1,4 +1,4 @@
-# What a role has left on a host: a line for each file, package and unit.
+# Prints the state of a host: one line for each file, package and unit.
 files() {
   find /etc /home /opt /root /srv /usr/local /var/spool/cron /var/www -xdev \
     \( -path /root/.ansible -o -path /root/.cache -o -path /etc/machine-id -o -name 'ssh_host_*' \) -prune -o "$@" 2>/dev/null

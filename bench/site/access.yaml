@@ -1,4 +1,4 @@
-# What API servers may do with kubelets, and flannel with nodes.
+# RBAC for API server access to kubelets, and for flannel.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
 metadata: {name: apiserver-to-kubelets}

@@ -1,4 +1,4 @@
-# certificates.sh FOLDER NETWORK: one authority, what it issues, and kubeconfigs, into FOLDER.
+# certificates.sh DIRECTORY NETWORK: writes one CA, its certificates and the kubeconfigs to DIRECTORY.
 set -e
 cd "$1"
 network=$2

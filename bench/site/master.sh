@@ -1,4 +1,4 @@
-# etcd, the load balancer with its address, and the control plane. $I is the master's number.
+# etcd, the load balancer with the VIP, and the control plane. $I is the node's number.
 set -e
 run() { # NAME IMAGE OPTIONS COMMAND
   local name=$1

@@ -1,6 +1,6 @@
 #!/bin/bash
-# naive.sh NETWORK LAB: the cluster of inventories/lab-cluster as one scripts it in an afternoon. All hosts at once, nothing looked at beforehand, nothing
-# that could be run twice; etcd speaks plain HTTP. NETWORK is the lab's without its last number, LAB the lab's folder. Prints a line `phase seconds` for each.
+# naive.sh NETWORK LAB: installs the cluster of inventories/lab-cluster with a minimal script: all hosts at once, no checks, not idempotent,
+# etcd without TLS. NETWORK is the lab's first three octets, LAB its directory. Prints `PHASE SECONDS` for each phase.
 set -euo pipefail
 here=$(cd "$(dirname "$0")" && pwd)
 network=$1 lab=$2
@@ -32,7 +32,7 @@ leave() {
 trap leave EXIT
 
 at=${EPOCHREALTIME//[!0-9]/} # microseconds
-phase() { # NAME: it has ended
+phase() { # NAME: prints how long that phase took
   local now=${EPOCHREALTIME//[!0-9]/}
   local took=$(((now - at) / 1000))
   printf '%s %d.%03d\n' "$1" $((took / 1000)) $((took % 1000))

@@ -1,4 +1,4 @@
-# The kubelet, kube-proxy and flannel; ends when flannel has the node's part of the network. $I is the host's number.
+# The kubelet, kube-proxy and flannel; exits once flannel has the node's subnet. $I is the host's number.
 set -e
 mkdir -p /var/lib/kubelet /var/log/pods /var/log/containers /run/flannel /etc/kube-flannel
 cat >kubelet.yaml <<END

@@ -1,4 +1,4 @@
-# Docker and containerd that pull from the registry, and the network plugins.
+# Docker and containerd configured for the lab's registry, and the CNI plugins.
 set -e
 mkdir -p /etc/docker "/etc/containerd/certs.d/$registry" /etc/cni/net.d /opt/cni/bin
 echo "{\"insecure-registries\": [\"$registry\"]}" >/etc/docker/daemon.json

@@ -1,4 +1,4 @@
-# CoreDNS, and a page behind a Service; as many of each as site.yaml runs, spread as it spreads them.
+# CoreDNS and a web server behind a Service, with the same replicas and spread as in site.yaml.
 apiVersion: v1
 kind: ServiceAccount
 metadata: {name: coredns, namespace: kube-system}

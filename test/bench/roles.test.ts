@@ -7,17 +7,17 @@ const hash = (digit: string): string => digit.repeat(64);
 const ansible: Trial = {
   first: `PLAY [h1] ***\n\nTASK [r : end] ***\nskipping: [h1]\n\nTASK [r : x] ***\nchanged: [h1] => (item=a)\nok: [h1] => {\n    "msg": "b"\n}\n\n${recap(1)}`,
   second: recap(0),
-  left: `file /etc/a -rw-r--r-- root:root \nfile /etc/a ${hash('a')}\nfile /etc/b.7.2026-01-02@03:04:05~ ${hash('b')}\npackage p 1\nunit u.service enabled\n`,
+  state: `file /etc/a -rw-r--r-- root:root \nfile /etc/a ${hash('a')}\nfile /etc/b.7.2026-01-02@03:04:05~ ${hash('b')}\npackage p 1\nunit u.service enabled\n`,
 };
 const kplay: Trial = {
   ...ansible,
   first: `PLAY [h1] ***\n\nTASK [r : x] ***\nchanged: [h1] => (item=a)\nok: [h1] => {\n    "msg": "b"\n}\n\n${recap(1)}`,
-  left: ansible.left.replace(hash('a'), hash('c')).replace('.7.2026-01-02@03:04:05~', '.8.2026-01-02@03:04:06~'),
+  state: ansible.state.replace(hash('a'), hash('c')).replace('.7.2026-01-02@03:04:05~', '.8.2026-01-02@03:04:06~'),
 };
 
-test('meta tasks, the names of backups and files that are alike make no difference', () => {
-  const { ran, changed, again, differences } = compare(ansible, kplay, path => path === '/etc/a');
-  expect([ran, changed, again]).toEqual([2, 1, [0, 0]]);
+test('meta tasks, the names of backups and files that are equivalent make no difference', () => {
+  const { ran, changed, changedAgain, differences } = compare(ansible, kplay, path => path === '/etc/a');
+  expect([ran, changed, changedAgain]).toEqual([2, 1, [0, 0]]);
   expect(Object.values(differences).flat()).toEqual([]);
 });
 
@@ -25,10 +25,10 @@ test('all else is counted by task, file, package and unit', () => {
   const other: Trial = {
     first: kplay.first.replace('changed: [h1]', 'ok: [h1]'),
     second: recap(1),
-    left: kplay.left.replace('-rw-r--r--', '-rw-------').replace('p 1', 'p 2').replace('enabled', 'disabled'),
+    state: kplay.state.replace('-rw-r--r--', '-rw-------').replace('p 1', 'p 2').replace('enabled', 'disabled'),
   };
-  const { again, differences } = compare(ansible, other, () => false);
-  expect(again).toEqual([0, 1]);
+  const { changedAgain, differences } = compare(ansible, other, () => false);
+  expect(changedAgain).toEqual([0, 1]);
   expect(Object.values(differences).map(cell)).toEqual(['**2 differ**', '**1 differ**', '**1 differ**', '**1 differ**']);
   expect(cell([])).toBe('same');
 });

@@ -1,26 +1,26 @@
 import { expect, test } from 'vitest';
 import { changedInRecap } from '../../bench/ansible.ts';
-import { type Case, FLOOR, table } from '../../bench/table.ts';
+import { type Case, report, table, TOOLS } from '../../bench/table.ts';
 import { changedInTotal } from '../../bench/tools.ts';
 
 const rows: Case['rows'] = [
   { tool: 'kplay', seconds: [2, 1.5, 4], load: [1, 3, 2], changed: 0 },
   { tool: 'pyinfra', seconds: [1], load: [5], changed: 8, files: 'same' },
-  { tool: FLOOR, seconds: [0.5, 0.3], load: [2, 2] },
+  { tool: TOOLS.baseline, seconds: [0.5, 0.3], load: [2, 2] },
 ];
 
-test('medians are told over those of kplay and of the floor, and a faster tool is shown like any other', () => {
-  expect(table({ name: 'files-first', title: 'files.yml, first', rows, commandsSeconds: 0 }).split('\n')).toEqual([
-    '| tool | runs | min s | median s | max s | load | changed | files | over kplay | over floor |',
+test('medians are compared with kplay and the baseline, also for a faster tool', () => {
+  expect(table({ title: 'files.yml, first', rows, commandsSeconds: 0 }).split('\n')).toEqual([
+    '| tool | runs | min s | median s | max s | load | changed | files | vs. kplay | vs. baseline |',
     '| --- | ---: | ---: | ---: | ---: | ---: | ---: | --- | ---: | ---: |',
     '| kplay | 3 | 1.50 | 2.00 | 4.00 | 2.0 | 0 |  |  | 5.0 × |',
     '| pyinfra | 1 | 1.00 | 1.00 | 1.00 | 5.0 | 8 | same | 0.5 × | 2.5 × |',
-    '| ssh2 floor | 2 | 0.30 | 0.40 | 0.50 | 2.0 |  |  | 0.2 × |  |',
+    '| ssh2 baseline | 2 | 0.30 | 0.40 | 0.50 | 2.0 |  |  | 0.2 × |  |',
   ]);
 });
 
-test('what the commands take is in no ratio, and the floor runs none', () => {
-  const lines = table({ name: 'mixed-first', title: 'mixed.yml, first', rows, commandsSeconds: 0.5 }).split('\n');
+test("ratios exclude the playbook's commands, which the baseline does not run", () => {
+  const lines = table({ title: 'mixed.yml, first', rows, commandsSeconds: 0.5 }).split('\n');
   expect(lines.slice(2).map(line => line.split(' | ').slice(5, 6).concat(line.split(' | ').slice(-2)))).toEqual([
     ['1.50', '', '3.8 × |'],
     ['0.50', '0.3 ×', '1.3 × |'],
@@ -28,11 +28,16 @@ test('what the commands take is in no ratio, and the floor runs none', () => {
   ]);
 });
 
-test('a column that nothing is in is left out', () => {
-  const [head] = table({ name: 'facts', title: 'facts', rows: [{ tool: 'kplay', seconds: [1], load: [1] }], commandsSeconds: 0 }).split(
+test('empty columns are omitted', () => {
+  const [head] = table({ title: 'facts', rows: [{ tool: 'kplay', seconds: [1], load: [1] }], commandsSeconds: 0 }).split(
     '\n',
   );
   expect(head).toBe('| tool | runs | min s | median s | max s | load |');
+});
+
+test("a report has the title, the commands' time and the table", () => {
+  const text = report({ title: 'mixed.yml, first run', rows, commandsSeconds: 0.0123 });
+  expect(text).toMatch(/^### mixed\.yml, first run\n\n.* 0\.012 s .*\n\n\| tool /);
 });
 
 test('changes are counted over all hosts', () => {
