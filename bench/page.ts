@@ -15,24 +15,27 @@ export const withSection = (page: string, name: string, text: string): string =>
 
 const COLUMNS = [TOOLS.kplay, TOOLS.persistent, TOOLS.ansible, TOOLS.mitogen, TOOLS.pyinfra];
 
-/** A case's row in docs/reference/performance.md. There is none unless both kplay and Ansible ran, as times from different runs do not compare. */
-export const summaryRow = (of: Case, date: string): string | undefined => {
+/**
+ * A case's row in docs/reference/performance.md; `measuredWith` is kplay's version and the date. There is no row unless both kplay and Ansible
+ * ran, because times from different runs do not compare.
+ */
+export const summaryRow = (of: Case, measuredWith: string): string | undefined => {
   const measured = COLUMNS.map(name => of.rows.find(({ tool }) => tool === name));
   const [kplay, , ansible] = measured;
   if (!kplay || !ansible) return undefined;
   const seconds = measured.map(each => (each ? median(each.seconds).toFixed(2) : ''));
-  return row([of.title, ...seconds, times(netSeconds(of, ansible) / netSeconds(of, kplay)), kplay.seconds.length, date]);
+  return row([of.title, ...seconds, times(netSeconds(of, ansible) / netSeconds(of, kplay)), kplay.seconds.length, measuredWith]);
 };
 
 const titleOf = (line: string): string | undefined => line.split(' | ')[0];
 
 /** Updates the rows of these cases in the page's table, and appends those that are new. */
-export const withCases = (page: string, cases: readonly Case[], date: string): string => {
+export const withCases = (page: string, cases: readonly Case[], measuredWith: string): string => {
   const current = page
     .slice(...markers(page, 'playbooks'))
     .trim()
     .split('\n');
-  const updated = cases.flatMap(each => summaryRow(each, date) ?? []);
+  const updated = cases.flatMap(each => summaryRow(each, measuredWith) ?? []);
   const lines = new Map([...current, ...updated].map(line => [titleOf(line), line]));
   return withSection(page, 'playbooks', [...lines.values()].join('\n'));
 };

@@ -34,6 +34,7 @@ const kplay = join(home, 'bin/kplay');
 const page = join(home, 'docs/reference/performance.md');
 const scratch = mkdtempSync(join(tmpdir(), 'kplay-bench-'));
 const output = (file: string, ...args: readonly string[]): string => execFileSync(file, args, { encoding: 'utf8' }).trim();
+const version = (): string => output(kplay, '--version');
 const today = (): string => new Date().toISOString().slice(0, 10);
 
 /** The bin directory of the other tools, which are installed on first use. */
@@ -56,7 +57,7 @@ let lab: ReturnType<typeof openLab> | undefined;
 /** Writes after each suite, so that a later failure loses nothing. A case in which the tools left different files is not published. */
 const publish = (cases: readonly Case[]): string => {
   if (cases.some(({ rows }) => rows.some(({ files = 'same' }) => files !== 'same'))) process.exitCode = 1;
-  else if (flags.write) writeFileSync(page, withCases(readFileSync(page, 'utf8'), cases, today()));
+  else if (flags.write) writeFileSync(page, withCases(readFileSync(page, 'utf8'), cases, `${version().replace('kplay ', '')}, ${today()}`));
   return cases.map(report).join('\n\n');
 };
 const playbook = (one: Playbook) => async (): Promise<string> => {
@@ -99,7 +100,7 @@ const versions = (bin: string): readonly string[] => {
 const conditions = (suite: string): string => {
   const peers = peersBin();
   const memory = `${(totalmem() / 2 ** 30).toFixed(0)} GiB`;
-  const tools = [output(kplay, '--version'), `Node.js ${process.version}`, ...(peers === undefined ? [] : versions(peers))];
+  const tools = [version(), `Node.js ${process.version}`, ...(peers === undefined ? [] : versions(peers))];
   return [
     `- Command: \`bench/run --only ${suite} -n ${peerRuns} -k ${kplayRuns}\`, on ${today()}`,
     `- Machine: ${cpus()[0]?.model ?? 'unknown CPU'}, ${cpus().length} cores, ${memory}, Linux ${release()}`,
