@@ -18,7 +18,7 @@ import { shippedDirectory } from '../src/app/variables/shipped.ts';
 const CLUSTER_ROLES: readonly string[] =
   'cluster runtime host artifacts preflight pki etcd masters node flannel loadbalancer coredns smoke backup cordon status'.split(' ');
 
-/** The defaults or the vars of those roles. The role `cluster` comes last, as the others fall back to their own only without it. */
+/** The defaults or vars of those roles. The `cluster` role takes precedence: the others' values are fallbacks for runs without it. */
 export const roleVariables = (kind: 'defaults' | 'vars'): Vars =>
   new Map(
     CLUSTER_ROLES.toReversed()
@@ -29,13 +29,14 @@ export const roleVariables = (kind: 'defaults' | 'vars'): Vars =>
 
 const INTRODUCTION = `# Cluster variables
 
-Set these in the inventory, in \`group_vars\` or \`host_vars\`, or with \`-e\`. Where two defaults are listed, the first is that of \`kube_defaults=1\` and the
-second that of \`kube_defaults=2\`, which \`kplay init\` writes. The parts of the [platform](../guides/platform/README.md) list their variables on their own pages.
+Set these in the inventory, in \`group_vars\` or \`host_vars\`, or with \`-e\`. If two defaults are listed, the first applies
+with \`kube_defaults=1\` and the second with \`kube_defaults=2\`, which \`kplay init\` sets. Each [platform](../guides/platform/README.md) component
+lists its variables on its own page.
 
 ## Validation
 
-A run that uses kplay's runbooks or roles, directly or from your own playbook, checks the variables before it contacts a host. \`--syntax-check\` does too.
-Other playbooks are not affected.
+A run that uses kplay's runbooks or roles, directly or from your own playbook, validates the variables before it contacts a host.
+So does \`--syntax-check\`. Other playbooks are not affected.
 
 \`\`\`console
 $ kplay run -i inventories/prod site.yaml -e drain_timeout=5m
@@ -44,23 +45,24 @@ ERROR! Invalid cluster variables: kube_pod_cdir, drain_timeout
   inventories/prod:14: unknown variable kube_pod_cdir (did you mean "kube_pod_cidr"?)
 \`\`\`
 
-- With \`kube_defaults=2\` a mistake ends the run with exit code 4. With 1 it is a warning, except in \`kube_defaults\` and \`kube_pattern\`.
-- Checked are \`-e\` and the variables of the hosts in \`etcds\`, \`masters\` and \`nodes\`. Templates and \`!vault\` strings are not. No value is printed.
-- An unknown name is reported only if it is a typo away from one below. If it is yours, list it in \`kube_custom_variables\`.
+- With \`kube_defaults=2\` an invalid variable stops the run with exit code 4. With 1 it is a warning, except for \`kube_defaults\` and \`kube_pattern\`.
+- kplay validates \`-e\` and the variables of the hosts in \`etcds\`, \`masters\` and \`nodes\`. It skips templates and \`!vault\` strings, and
+  never prints a value.
+- An unknown name is reported only if it looks like a typo of a known one. If the variable is your own, list it in \`kube_custom_variables\`.
 
 Strings are converted to the variable's type for the whole run:
 
-| type | accepted strings |
+| Type | Accepted strings |
 | --- | --- |
 | boolean | \`true\`, \`yes\`, \`on\`, \`1\`, \`false\`, \`no\`, \`off\`, \`0\`, in any case |
 | number | \`-e drain_timeout=600\` |
 | list | \`-e kube_layers=proxy,dns\`, or JSON or YAML in brackets |
 | dict | JSON or YAML in braces |
 
-[Editors](../guides/editors-and-shells.md) complete and check the same variables. \`npm run docs\` generates this page.
+[Editors](../guides/editors-and-shells.md) complete and validate the same variables. \`npm run docs\` generates this page.
 `;
 
-/** What the inventory has to set, as the reference spells it. */
+/** Required variables. The reference shows their names in capitals where a default depends on them. */
 const PLACEHOLDERS = ['registry', 'kube_version', 'etcd_version'];
 
 /** docs/reference/variables.md. Defaults are evaluated from the roles, so that they cannot differ from what a run gets. */
@@ -77,7 +79,7 @@ export const variablesDocs = (): string => {
   };
   const sections = Object.entries(variableSections()).map(
     ([title, variables]) =>
-      `## ${title}\n\n| variable | type | default | description |\n| --- | --- | --- | --- |\n${Object.entries(variables).map(row).join('')}`,
+      `## ${title}\n\n| Variable | Type | Default | Description |\n| --- | --- | --- | --- |\n${Object.entries(variables).map(row).join('')}`,
   );
   project.close();
   return [INTRODUCTION, ...sections].join('\n');
