@@ -29,9 +29,7 @@ test("ratios exclude the playbook's commands, which the baseline does not run", 
 });
 
 test('empty columns are omitted', () => {
-  const [head] = table({ title: 'facts', rows: [{ tool: 'kplay', seconds: [1], load: [1] }], commandsSeconds: 0 }).split(
-    '\n',
-  );
+  const [head] = table({ title: 'facts', rows: [{ tool: 'kplay', seconds: [1], load: [1] }], commandsSeconds: 0 }).split('\n');
   expect(head).toBe('| tool | runs | min s | median s | max s | load |');
 });
 
