@@ -31,7 +31,7 @@ export const populateFromConstructed = (inventory: Inventory, root: YamlNode, co
   if (stray)
     throw new KplayError('E_INVENTORY', `constructed: the option "${str(stray.key.value)}" is not supported`, {
       at: stray.key.at,
-      hint: `there are: ${OPTIONS.join(', ')}`,
+      hint: `supported options: ${OPTIONS.join(', ')}`,
     });
   const construction = new Construction(inventory, root, context);
   for (const host of inventory.hosts.values()) construction.apply(host);
@@ -112,7 +112,7 @@ class Construction {
     const fallback = keyed.get('default_value') ?? null;
     const trailing = keyed.get('trailing_separator') ?? null;
     if (fallback !== null && trailing !== null)
-      throw this.#error('keyed_groups', 'default_value and trailing_separator exclude each other');
+      throw this.#error('keyed_groups', 'default_value and trailing_separator are mutually exclusive');
     if (!isTruthy(key) && !(key === '' && fallback !== null)) {
       const empty = Array.isArray(key) || key instanceof Map;
       if (this.#strict && !empty) throw this.#error('keyed_groups', `${expression} is empty for the host ${host.name}`);
@@ -140,7 +140,7 @@ class Construction {
         value === '' && how.fallback === null && !how.trailing ? str(name) : `${str(name)}${how.separator}${named(value)}`,
       );
     if (typeof key === 'string') return [named(key)];
-    throw this.#error('keyed_groups', `a key must be a text, a list or a mapping, not ${str(key)}`);
+    throw this.#error('keyed_groups', `a key must be a string, a list or a mapping, not ${str(key)}`);
   }
 
   /** Undefined: it fails, and may. */
@@ -149,7 +149,7 @@ class Construction {
       return this.#context.evaluate(template, vars);
     } catch (error) {
       if (!(error instanceof KplayError)) throw error;
-      if (this.#strict) throw this.#error('strict', `${what} cannot be told: ${error.message}`);
+      if (this.#strict) throw this.#error('strict', `cannot evaluate ${what}: ${error.message}`);
       return undefined;
     }
   }
@@ -157,12 +157,12 @@ class Construction {
   #flag(name: string, otherwise: boolean): boolean {
     const value = this.#root.get(name)?.value ?? otherwise;
     if (typeof value === 'boolean') return value;
-    throw this.#error(name, `it must be yes or no, not ${str(value)}`);
+    throw this.#error(name, `expected a boolean, got ${str(value)}`);
   }
   #mapping(name: string): Dict {
     const value = this.#root.get(name)?.value ?? new Map();
     if (value instanceof Map) return value;
-    throw this.#error(name, `it must be a mapping, not ${str(value)}`);
+    throw this.#error(name, `expected a mapping, got ${str(value)}`);
   }
   #error(option: string, message: string): KplayError {
     return new KplayError('E_INVENTORY', `constructed: ${option}: ${message}`, { at: (this.#root.get(option) ?? this.#root).at });

@@ -55,7 +55,7 @@ export const parseAddress = (address: string): HostAndPort | undefined => {
 const LETTERS = 'abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ';
 const integer = (text: string, range: string): number => {
   if (/^\s*[-+]?[0-9]+\s*$/.test(text)) return Number(text);
-  throw new KplayError('E_SYNTAX', `"${text}" in the range [${range}] is no number`);
+  throw new KplayError('E_SYNTAX', `"${text}" in the range [${range}] is not a number`);
 };
 /** What a range's bounds stand for: inclusive, padded as its start is, letters in the order a–z, A–Z. */
 const rangeItems = (range: string): string[] => {
@@ -67,7 +67,7 @@ const rangeItems = (range: string): string[] => {
   if (padded && begin.length !== end.length)
     throw new KplayError('E_INVENTORY', 'host range must specify equal-length begin and end formats');
   const step = by === undefined ? 1 : integer(by, range);
-  if (step < 1) throw new KplayError('E_INVENTORY', `the range [${range}] gets nowhere`);
+  if (step < 1) throw new KplayError('E_INVENTORY', `the step of the range [${range}] must be at least 1`);
   const letters = /^[a-zA-Z]$/.test(begin) && /^[a-zA-Z]$/.test(end);
   const [from, to] = letters ? [LETTERS.indexOf(begin), LETTERS.indexOf(end)] : [integer(begin, range), integer(end, range)];
   if (letters && from > to) throw new KplayError('E_INVENTORY', 'host range must have begin <= end');
@@ -80,7 +80,7 @@ const rangeItems = (range: string): string[] => {
 const expandRanges = (pattern: string): string[] => {
   if (!pattern.includes('[')) return [pattern];
   const match = /^([^[\]|]*)\[([^|\]]*)\]([^|]*)$/.exec(pattern);
-  if (!match) throw new KplayError('E_INVENTORY', `"${pattern}" is no host and no range of hosts`);
+  if (!match) throw new KplayError('E_INVENTORY', `"${pattern}" is not a valid host or host range`);
   const [, head = '', range = '', tail = ''] = match;
   const items = rangeItems(range);
   const tails = items.length === 0 ? [] : expandRanges(tail);

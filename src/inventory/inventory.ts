@@ -259,7 +259,7 @@ export class Inventory {
   #addChildGroup(parent: Group, child: Group): void {
     if (parent === child) throw inventoryError(`the group "${child.name}" cannot be its own child`);
     if (parent.ancestors().has(child))
-      throw inventoryError(`"${child.name}" as a child of "${parent.name}" would close a circle of groups`);
+      throw inventoryError(`making "${child.name}" a child of "${parent.name}" would create a cycle of groups`);
     parent.children.add(child);
     child.parents.add(parent);
     this.#clearCaches();

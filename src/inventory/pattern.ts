@@ -129,8 +129,8 @@ const at = (hosts: readonly Host[], index: number, part: string): readonly Host[
   const host = hosts.at(index);
   if (host) return [host];
   if (hosts.length === 0) return [];
-  throw new KplayError('E_INVENTORY', `no host is at the position that the pattern "${part}" asks for`, {
-    hint: `it has ${hosts.length} hosts to choose from, counted from 0`,
+  throw new KplayError('E_INVENTORY', `the index in the pattern "${part}" is out of range`, {
+    hint: `the pattern matches ${hosts.length} hosts, and indexes start at 0`,
   });
 };
 
@@ -156,6 +156,6 @@ const pythonRegex = (source: string): RegExp => {
   try {
     return new RegExp(`^(?:${translated})`, flags);
   } catch (cause) {
-    throw new KplayError('E_INVENTORY', `"~${source}" is no regular expression`, { cause });
+    throw new KplayError('E_INVENTORY', `"~${source}" is not a valid regular expression`, { cause });
   }
 };

@@ -22,7 +22,7 @@ export const populateFromScript = (inventory: Inventory, origin: Origin, vault: 
   for (const [name, data] of groups) if (name !== '_meta') populateGroup({ inventory, origin, script, hosts }, name, data);
   const meta = groups.get('_meta');
   const known = meta instanceof Map ? (meta.get('hostvars') ?? null) : null;
-  if (known !== null && !(known instanceof Map)) throw script.error('its _meta.hostvars is no mapping of hosts');
+  if (known !== null && !(known instanceof Map)) throw script.error('_meta.hostvars is not a mapping of hosts');
   for (const host of hosts) {
     const vars = known === null ? script.ask('--host', host) : given(known, host, new Map());
     setAll(inventory, host, script.mapping(vars, `the variables of the host "${host}"`));
@@ -87,21 +87,21 @@ class Script {
     this.#stderr = stderr ?? '';
     const call = args.join(' ');
     if (error) throw this.error(`${call} cannot be run: ${startFailure(this.#path, error)}`);
-    if (status !== 0) throw this.error(`${call} ended with ${status === null ? String(signal) : `status ${status}`}`);
-    return this.mapping(this.#parse(stdout, call), `what ${call} prints`);
+    if (status !== 0) throw this.error(`${call} exited with ${status === null ? String(signal) : `status ${status}`}`);
+    return this.mapping(this.#parse(stdout, call), `the output of ${call}`);
   }
   #parse(text: string, call: string): Value {
     try {
       return withVaulted(withUnsafe(fromJson(text)), ciphertext => this.#vault.decrypt(ciphertext, this.#path).toString());
     } catch (error) {
       if (!(error instanceof KplayError)) throw error;
-      throw this.error(`${call} does not print JSON: ${error.message}`);
+      throw this.error(`${call} did not print valid JSON: ${error.message}`);
     }
   }
 
   name(value: Value, what: string): string {
     if (typeof value === 'string') return value;
-    throw this.error(`the name of ${what} must be a text`);
+    throw this.error(`the name of ${what} must be a string`);
   }
   list(value: Value, what: string): readonly Value[] {
     if (Array.isArray(value)) return value;

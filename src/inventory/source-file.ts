@@ -55,6 +55,6 @@ const readBytes = (path: string): Buffer => {
     accessSync(path, constants.R_OK);
     return readFileSync(path);
   } catch (cause) {
-    throw new KplayError('E_FILE', `the inventory ${path} cannot be read`, { cause });
+    throw new KplayError('E_FILE', `cannot read the inventory ${path}`, { cause });
   }
 };

@@ -42,7 +42,7 @@ class YamlInventory {
       throw new KplayError(
         'E_INVENTORY',
         `Invalid "${key.value}" entry for "${group}" group, requires a dictionary, found "${pythonClass(body.value)}" instead.`,
-        { at: body.at, hint: 'every line under it ends in ":"' },
+        { at: body.at, hint: 'end each entry below it with ":"' },
       );
     else if (body.kind !== 'mapping')
       this.#warn(`Skipping key (${str(key.value)}) in group (${group}) as it is not a mapping, it is a ${pythonClass(body.value)}`);
@@ -86,7 +86,7 @@ const NOTHING: YamlNode = {
 const groupKey = ({ value, at }: YamlNode): string => {
   if (typeof value === 'string') return value;
   const got = `expected a string but got ${pythonClass(value)} for ${str(value)}`;
-  throw new KplayError('E_INVENTORY', `Invalid group name supplied, ${got}`, { at, hint: 'put it in quotes' });
+  throw new KplayError('E_INVENTORY', `Invalid group name supplied, ${got}`, { at, hint: 'quote the name' });
 };
 const hostKey = ({ value, at }: YamlNode): string => {
   if (typeof value === 'string') return value;

@@ -102,7 +102,7 @@ export const baseSystem = async (lab: Lab, kind: BaseKind, progress: (line: stri
   };
   const base = join(lab.cacheDir, `base-${keyOf([SUITE, recipe])}`);
   if (await exists(base)) return base;
-  using _lock = await waitForLock(lab.cacheDir, () => progress('waiting for another kplay, which builds a base system'), signal);
+  using _lock = await waitForLock(lab.cacheDir, () => progress('waiting for another kplay process that is building a base system'), signal);
   if (await exists(base)) return base;
   progress(`building the ${kind} base system, ${SUITE} with ${recipe.packages.length} packages (once, a minute or two)`);
   await build(lab, base, recipe);

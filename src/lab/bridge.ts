@@ -30,7 +30,7 @@ export const createBridge = async (lab: Lab): Promise<void> => {
 /** Hosts of two labs on one bridge would have the same addresses, names and control groups. */
 const refuseForeign = async (lab: Lab): Promise<void> => {
   const owner = await ownerOf(lab);
-  if (owner !== lab.dir) throw new KplayError('E_LAB', `the network of this lab is another's, ${owner}`, { hint: FREE });
+  if (owner !== lab.dir) throw new KplayError('E_LAB', `this lab's network is already used by another lab, ${owner}`, { hint: FREE });
 };
 
 /** Two devices with addresses in one network: no telling where a packet goes. */
@@ -38,13 +38,13 @@ const refuseTaken = (lab: Lab): void => {
   for (const [device, addresses = []] of Object.entries(networkInterfaces())) {
     const taken = addresses.find(({ family, address }) => family === 'IPv4' && isInside(lab, address));
     if (!taken) continue;
-    throw new KplayError('E_LAB', `${device} of this machine has an address in the lab's network: ${taken.address}`, {
+    throw new KplayError('E_LAB', `the local interface ${device} has an address in the lab's network: ${taken.address}`, {
       hint: FREE,
     });
   }
 };
 
-const FREE = 'set KPLAY_LAB_NETWORK to a network that is free, like 10.90.0.0/24; a lab that is there keeps its own until `kplay lab down`';
+const FREE = 'set KPLAY_LAB_NETWORK to a free network, such as 10.90.0.0/24; an existing lab keeps its network until `kplay lab down`';
 
 /**
  * Fails with E_LAB unless the kernel sends what is for an address over this lab's own bridge. Without it, somebody else may have the address. The gateway is
@@ -55,7 +55,7 @@ export const requireMirrorReachable = async (lab: Lab, address: string = lab.gat
   const way = isOwn ? await run('ip', ['-4', 'route', 'get', address]) : '';
   if (way.startsWith(address === lab.gateway ? `local ${address} ` : `${address} dev ${lab.bridge} `)) return;
   throw new KplayError('E_LAB', `${address} is not behind a bridge of the lab in ${lab.dir}`, {
-    hint: 'kplay lab up raises it; KPLAY_LAB_DIR names another lab',
+    hint: 'run kplay lab up to create the bridge, or set KPLAY_LAB_DIR to select another lab',
   });
 };
 

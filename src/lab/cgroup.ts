@@ -44,7 +44,7 @@ export const makeCgroups = async (directories: readonly string[]): Promise<void>
 
 /** The kernel lets go of a group some moments after its last process. */
 export const removeCgroups = (directories: readonly string[]): Promise<void> =>
-  until(`leaving the control groups of ${basename(directories[0] ?? '')}`, 10_000, async () => {
+  until(`the control groups of ${basename(directories[0] ?? '')} to become empty`, 10_000, async () => {
     const gone = await Promise.all(directories.map(removeTree));
     return gone.every(Boolean);
   });

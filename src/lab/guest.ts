@@ -73,7 +73,7 @@ const makeDisks = async ({ dir, root }: Host): Promise<void> => {
 
 /** A power cut. QEMU's command line vanishes before its open files do; with those goes its tap device. */
 export const stopGuest = (host: Host): Promise<void> =>
-  until(`stopping ${host.name}`, 60_000, async () => {
+  until(`${host.name} to stop`, 60_000, async () => {
     const processes = await processesWith(qemuWord(host));
     for (const pid of processes) kill(pid, 'SIGKILL');
     return processes.length === 0 && !(await readdir('/sys/class/net')).includes(tapOf(host));

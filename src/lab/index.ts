@@ -56,7 +56,7 @@ export interface UpOptions {
  */
 export const up = async (options: UpOptions, progress: Progress, lab: Lab = labFromEnv()): Promise<readonly Host[]> => {
   const { count, from = 1, docker = false, registry = docker, bare = false, kind, secondNetwork } = options;
-  if (!Number.isInteger(count) || count < 1) throw new KplayError('E_USAGE', `a lab has at least one host, not ${count}`);
+  if (!Number.isInteger(count) || count < 1) throw new KplayError('E_USAGE', `a lab needs at least one host, not ${count}`);
   if (kind === 'vm' && secondNetwork !== undefined)
     throw new KplayError('E_USAGE', '--second-network does not work with --kind vm', { hint: 'choose another kind' });
   refuseAnother(lab);
@@ -126,13 +126,13 @@ const allEnded = async (works: readonly Promise<void>[]): Promise<void> => {
 /** The hosts that are there have their addresses for good. */
 const refuseAnother = ({ dir, gateway, refused }: Lab): void => {
   if (refused === undefined) return;
-  const hint = 'kplay lab down removes it, KPLAY_LAB_DIR names another folder for a second lab';
-  throw new KplayError('E_LAB', `the lab in ${dir} is there already and not in ${refused}: its gateway is ${gateway}`, { hint });
+  const hint = 'remove the lab with kplay lab down, or set KPLAY_LAB_DIR to another directory for a second lab';
+  throw new KplayError('E_LAB', `the lab in ${dir} already exists and is not in ${refused}: its gateway is ${gateway}`, { hint });
 };
 
 const refuseOtherKind = async (host: HostSpec): Promise<void> => {
   if (host.kind === undefined || !(await isCreated(host)) || (await kindOf(host)) === host.kind) return;
-  const hint = `kplay lab down ${host.name} removes it; --from gives new hosts other numbers`;
+  const hint = `remove the host with kplay lab down ${host.name}, or number the new hosts differently with --from`;
   throw new KplayError('E_LAB', `${host.name} exists and is not of the kind ${host.kind}`, { hint });
 };
 
@@ -155,7 +155,7 @@ export const down = async (progress: Progress, lab: Lab = labFromEnv()): Promise
     await removeBridge(lab);
     await unmountUnder(lab.dir);
     await rm(lab.dir, { recursive: true, force: true });
-    progress(hosts.length === 0 ? 'no lab was up' : `${namesOf(hosts)} are gone`);
+    progress(hosts.length === 0 ? 'no lab was running' : `removed ${namesOf(hosts)}`);
   });
 };
 
@@ -173,7 +173,7 @@ export const remove = async (names: readonly string[], progress: Progress, lab: 
       lab,
       hosts.filter(host => !leaving.includes(host)),
     );
-    progress(`${namesOf(leaving)} ${leaving.length === 1 ? 'is' : 'are'} gone`);
+    progress(`removed ${namesOf(leaving)}`);
   });
 const namesOf = (hosts: readonly Host[]): string => hosts.map(({ name }) => name).join(', ');
 

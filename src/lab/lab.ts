@@ -66,7 +66,7 @@ export const parseNetwork = (text: string, variable = 'KPLAY_LAB_NETWORK'): read
   const network = addressNumber(address);
   const prefix = Number(length);
   if (isIPv4(address) && prefix >= 8 && prefix <= 28 && network % 2 ** (32 - prefix) === 0) return [network, prefix];
-  throw new KplayError('E_USAGE', `${variable} is no network: ${text}`, { hint: 'give one like 10.89.0.0/24' });
+  throw new KplayError('E_USAGE', `${variable} is not a valid CIDR: ${text}`, { hint: 'use a network such as 10.89.0.0/24' });
 };
 
 /** Whether an IPv4 address is one of the lab's. */

@@ -18,7 +18,7 @@ export const tryLock = async (name: string): Promise<Disposable | undefined> => 
 /** Does the work while no other process does work under the same name, else refuses with E_LAB. */
 export const withLock = async <T>(name: string, work: () => Promise<T>): Promise<T> => {
   using lock = await tryLock(name);
-  if (!lock) throw new KplayError('E_LAB', `another kplay lab command is at work on ${name}`, { hint: 'wait until it is done' });
+  if (!lock) throw new KplayError('E_LAB', `another kplay lab command is using ${name}`, { hint: 'wait until that command has finished' });
   return await work();
 };
 

@@ -71,7 +71,8 @@ const RECIPES: Readonly<Record<ImageSet, () => Promise<readonly Recipe[]>>> = {
 /** Builds what the cache lacks, without a container engine, and pushes what the lab's registry lacks. Gives the images' full names. */
 export const images = async (lab: Lab, set: ImageSet, progress: (line: string) => void): Promise<readonly string[]> => {
   await requirePrerequisites(['dpkg-deb']);
-  if (!(await isServing(registryService(lab)))) throw new KplayError('E_LAB', 'no registry is up', { hint: 'kplay lab up 3 --docker' });
+  if (!(await isServing(registryService(lab))))
+    throw new KplayError('E_LAB', 'no registry is running', { hint: 'kplay lab up 3 --docker' });
   await requireMirrorReachable(lab);
   // A lock for each set: who wants the quick one does not wait for a compiler.
   return withLock(join(lab.cacheDir, 'images', set), async () => {
@@ -80,7 +81,7 @@ export const images = async (lab: Lab, set: ImageSet, progress: (line: string) =
       const image = await imageOf(lab, recipe, progress);
       for (const repository of [recipe.repository, ...alsoIn]) {
         const name = `${registryOf(lab)}/${repository}:${recipe.tag}`;
-        if (await pushImage({ registry: registryOf(lab), repository, tag: recipe.tag }, image)) progress(`${name} is pushed`);
+        if (await pushImage({ registry: registryOf(lab), repository, tag: recipe.tag }, image)) progress(`pushed ${name}`);
         names.push(name);
       }
     }

@@ -19,11 +19,11 @@ export const serve = async (lab: Lab, service: Service): Promise<void> => {
   const { name, port, command } = service;
   if (await isServing(service)) return;
   await detach(command, join(lab.dir, `${name}.log`));
-  await until(`the ${name} answers`, 10_000, () => answers(lab.gateway, port));
+  await until(`the ${name} to respond`, 10_000, () => answers(lab.gateway, port));
 };
 
 export const stopServing = ({ name, word }: Service): Promise<void> =>
-  until(`stopping the ${name}`, 10_000, async () => {
+  until(`the ${name} to stop`, 10_000, async () => {
     const processes = await processesWith(word);
     for (const pid of processes) kill(pid, 'SIGTERM');
     return processes.length === 0;

@@ -32,7 +32,7 @@ export const sshTo = async (lab: Lab, host: Host, command: readonly string[]): P
 /** Returns when the host has booted to the end and, if wanted, its container engine answers. */
 export const waitUntilReady = async (lab: Lab, host: Host, docker: boolean, signal?: AbortSignal): Promise<void> => {
   await requireMirrorReachable(lab, host.address);
-  const log = `what it said is in ${join(host.dir, 'log')}`;
+  const log = `see the log in ${join(host.dir, 'log')}`;
   const guest = await isGuest(host);
   const slowness = guest ? GUEST_SLOWNESS : 1;
   const isUp = async (): Promise<boolean> => {
@@ -41,7 +41,7 @@ export const waitUntilReady = async (lab: Lab, host: Host, docker: boolean, sign
     if (guest && !(await isGuestRunning(host))) throw new KplayError('E_LAB', `QEMU of ${host.name} has exited`, { hint: log });
     return false;
   };
-  await until(`${host.name} answers on port 22`, 90_000 * slowness, isUp, log);
+  await until(`${host.name} to respond on port 22`, 90_000 * slowness, isUp, log);
   const script = `${booted(60 * slowness)}${docker ? sh`systemctl enable --quiet --now docker` : ''}`;
   const [file = '', ...args] = await sshTo(lab, host, [script]);
   await run(file, args);

@@ -65,7 +65,7 @@ const nspawn = async (lab: Lab, host: Host): Promise<readonly string[]> => [
 /** Pulls the plug; a stopped host is left as it is. */
 export const stopHost = async (host: Host): Promise<void> => {
   if (await isGuest(host)) return await stopGuest(host);
-  await until(`stopping ${host.name}`, 20_000, async () => {
+  await until(`${host.name} to stop`, 20_000, async () => {
     const supervisors = await processesWith(supervisorWord(host));
     for (const pid of supervisors) kill(pid, 'SIGKILL');
     const nspawns = (await processesWith(nspawnWord(host))).filter(pid => !supervisors.includes(pid));

@@ -41,13 +41,14 @@ export const reserveLab = async (env: Env): Promise<TestLab> => {
     lock[Symbol.dispose]();
   }
   throw new KplayError('E_LAB', `no network is free in ${range}`, {
-    hint: 'kplay test --down removes hosts that were kept; KPLAY_TEST_NETWORK names other addresses, like 10.90.0.0/22',
+    hint: 'remove kept test hosts with kplay test --down, or set KPLAY_TEST_NETWORK to another range, such as 10.90.0.0/22',
   });
 };
 
 const partsOf = (range: string): readonly string[] => {
   const [network, prefix] = parseNetwork(range, 'KPLAY_TEST_NETWORK');
-  if (prefix > PREFIX) throw new KplayError('E_USAGE', `KPLAY_TEST_NETWORK is too small: ${range}`, { hint: `a test takes a /${PREFIX}` });
+  if (prefix > PREFIX)
+    throw new KplayError('E_USAGE', `KPLAY_TEST_NETWORK is too small: ${range}`, { hint: `each test needs a /${PREFIX}` });
   return Array.from({ length: 2 ** (PREFIX - prefix) }, (_, i) => addressText(network + i * 2 ** (32 - PREFIX)));
 };
 
@@ -63,7 +64,7 @@ const owned = async (lab: Lab, lock: Disposable): Promise<TestLab> => {
     makeDirectory(lab.dir);
   } catch (cause) {
     lock[Symbol.dispose]();
-    throw new KplayError('E_LAB', `${lab.dir} cannot be made`, { cause, hint: 'labs of tests lie beside KPLAY_LAB_DIR' });
+    throw new KplayError('E_LAB', `cannot create ${lab.dir}`, { cause, hint: 'test labs are created next to KPLAY_LAB_DIR' });
   }
   return {
     lab,

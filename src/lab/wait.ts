@@ -8,7 +8,7 @@ export const until = async (what: string, timeoutMs: number, done: () => Promise
   const deadline = performance.now() + timeoutMs;
   while (!(await done())) {
     if (performance.now() > deadline)
-      throw new KplayError('E_LAB', `${what}: not within ${timeoutMs / 1000} s`, hint === undefined ? {} : { hint });
+      throw new KplayError('E_LAB', `timed out after ${timeoutMs / 1000} s waiting for ${what}`, hint === undefined ? {} : { hint });
     await wait(50);
   }
 };

@@ -147,7 +147,7 @@ export const parseProgramOutput = (output: Output): ProgramResult => {
   if (word === 'refused') return { startError: rest, rc: Number(errno), stdout: '', stderr: '', output };
   if (word === 'endless') throw limitError('E_LIMIT', 'output', 'The command was killed: its output', { fields: { changed: true } });
   if (word === 'cut')
-    throw new KplayError('E_ACT', `${errno} on the host is full: what the program printed is not all there`, {
+    throw new KplayError('E_ACT', `${errno} on the host is full: the command's output is incomplete`, {
       fields: { changed: true, rc: output.rc, ...outputFields(rest, output.stderr.toString()) },
     });
   return { rc: output.rc, stdout: end < 0 ? '' : rest, stderr: output.stderr.toString(), output };

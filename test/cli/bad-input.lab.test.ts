@@ -65,10 +65,8 @@ describe.runIf(file !== undefined)('on real hosts', () => {
     for (const more of [[], ['--accept-new']]) {
       const { code, stdout } = await kplay(dir, ['run', 'site.yml', '-i', 'hosts', ...more]);
       expect(code).toBe(4);
-      expect(stdout).toContain(
-        `h4: h4 (${addresses[0]} port 22) shows another host key than the one on record. Someone may be in between.`,
-      );
-      expect(stdout).toMatch(/on record: ssh-ed25519 SHA256:\S+\n\s+shown: +ssh-ed25519 SHA256:\S+\n/);
+      expect(stdout).toContain(`h4: The host key of h4 (${addresses[0]} port 22) has changed. This could be a man-in-the-middle attack.`);
+      expect(stdout).toMatch(/recorded: +ssh-ed25519 SHA256:\S+\n\s+presented: +ssh-ed25519 SHA256:\S+\n/);
       expect(stdout).toContain(
         `hint: If the host was reinstalled: ssh-keygen -f ./known -R ${addresses[0]}, then run again with --accept-new.`,
       );
@@ -82,9 +80,9 @@ describe.runIf(file !== undefined)('on real hosts', () => {
     writeFileSync(join(dir, 'hosts'), inventory({ known: join(dir, 'known') }));
     const { code, stdout } = await kplay(dir, ['run', 'site.yml', '-i', 'hosts']);
     expect(code).toBe(4);
-    expect(stdout).toMatch(/ {2}h4: The host key of h4 \(\S+ port 22\) is not known yet; it shows \S+ SHA256:\S+\.\n/);
+    expect(stdout).toMatch(/ {2}h4: The host key of h4 \(\S+ port 22\) is unknown: \S+ SHA256:\S+\.\n/);
     expect(stdout).toMatch(
-      / {2}hint: Compare it with what `ssh-keygen -lf \/etc\/ssh\/ssh_host_\w+_key\.pub` prints on the host, then run again with --accept-new, which records the keys of new hosts \(and never replaces one\)\.\n/,
+      / {2}hint: Compare the fingerprint with the output of `ssh-keygen -lf \/etc\/ssh\/ssh_host_\w+_key\.pub` on the host, then run again with --accept-new, which records the keys of new hosts \(and never replaces one\)\.\n/,
     );
     expect(await marked()).toEqual([false, false]);
     expect((await kplay(dir, ['run', 'site.yml', '-i', 'hosts', '--accept-new'])).code).toBe(0);
@@ -96,9 +94,9 @@ describe.runIf(file !== undefined)('on real hosts', () => {
       'wrong',
       'wrong\n',
       'The become password for root was not accepted.',
-      'Check what -K, --become-password-file or ansible_become_password gives.',
+      'Check the password from -K, --become-password-file or ansible_become_password.',
     ],
-    ['missing', undefined, 'sudo to root needs a password.', 'Give it with -K or ansible_become_password.'],
+    ['missing', undefined, 'sudo to root requires a password.', 'Provide the password with -K or ansible_become_password.'],
   ])('a sudo password that is %s', async (_name, password, message, hint) => {
     await cleared();
     const dir = folder({ 'site.yml': SITE, hosts: inventory({ ansible_user: 'ops' }), password: password ?? '' });
@@ -116,9 +114,9 @@ describe.runIf(file !== undefined)('on real hosts', () => {
     writeFileSync(join(dir, 'hosts'), inventory({ ansible_ssh_private_key_file: join(dir, 'locked') }));
     const { code, stdout } = await kplay(dir, ['run', 'site.yml', '-i', 'hosts']);
     expect(code).toBe(4);
-    expect(stdout).toContain(`h4 (${addresses[0]} port 22) refused every way to log in as root.`);
-    expect(stdout).toContain('Tried: key ./locked (its passphrase is not known).');
-    expect(stdout).toContain('  hint: Open the key first: ssh-add ./locked\n');
+    expect(stdout).toContain(`SSH authentication to h4 (${addresses[0]} port 22) as root failed.`);
+    expect(stdout).toContain('Tried: key ./locked (passphrase required).');
+    expect(stdout).toContain('  hint: Unlock the key first: ssh-add ./locked\n');
   });
 
   test('a host that does not answer: the others go on, and the status is 4', async () => {
@@ -127,7 +125,7 @@ describe.runIf(file !== undefined)('on real hosts', () => {
     const dir = folder({ 'site.yml': SITE, hosts: inventory({}, `gone ansible_host=${nobody}\n`) });
     const { code, stdout } = await kplay(dir, ['run', 'site.yml', '-i', 'hosts', '-T', '2']);
     expect(code).toBe(4);
-    expect(stdout).toMatch(new RegExp(`gone \\(${nobody} port 22\\) (did not answer within 2 s|cannot be reached: no route to it)\\.`));
+    expect(stdout).toMatch(new RegExp(`gone \\(${nobody} port 22\\) (did not respond within 2 s|cannot be reached: no route to host)\\.`));
     expect(stdout).toMatch(/^gone +: ok=0 +changed=0 +unreachable=1 /m);
     expect(await marked()).toEqual([true, true]);
   });

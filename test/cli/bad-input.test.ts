@@ -53,13 +53,13 @@ describe('what is asked for', () => {
       'extra variables without names',
       ['run', 'site.yml', '-i', 'hosts', '-e', '[1]'],
       5,
-      'ERROR! -e takes variables by name, not a list\n',
+      'ERROR! -e expects a mapping of variables, not a list\n',
     ],
     [
       'a file of extra variables that is missing',
       ['run', 'site.yml', '-i', 'hosts', '-e', '@v.yml'],
       1,
-      "ERROR! the file of variables ./v.yml cannot be read\n  ENOENT: no such file or directory, open './v.yml'\n",
+      "ERROR! cannot read the variables file ./v.yml\n  ENOENT: no such file or directory, open './v.yml'\n",
     ],
     [
       'a password file that is missing',
@@ -269,8 +269,8 @@ describe('a host', () => {
     const { code, stdout } = await kplay(dir, ['run', 'site.yml', '-i', 'hosts']);
     expect(code).toBe(4);
     expect(existsSync(join(dir, 'mark'))).toBe(true);
-    expect(stdout).toContain(`closed (127.0.0.1 port ${port}) cannot be reached: nothing listens there (connection refused).`);
-    expect(stdout).toContain('  hint: Is sshd running, and is ansible_port right?');
+    expect(stdout).toContain(`closed (127.0.0.1 port ${port}) cannot be reached: connection refused.`);
+    expect(stdout).toContain('  hint: Check that sshd is running and that ansible_port is correct.');
     expect(stdout).toMatch(/^a +: ok=2 /m);
     expect(stdout).toMatch(/^closed +: ok=0 +changed=0 +unreachable=1 +failed=0/m);
   });

@@ -18,5 +18,5 @@ test.runIf(lab !== undefined)('a login that cannot read admin.conf becomes root'
   const withPassword = await onLab('kubeconfig', '-e', 'ansible_user=ops ansible_become_password=secret');
   expect(withPassword).toEqual({ code: 0, stdout: expect.stringContaining('client-key-data: a2V5'), stderr: '' });
   const without = await onLab('kubeconfig', '-e', 'ansible_user=ops');
-  expect(without).toEqual({ code: 1, stdout: '', stderr: expect.stringContaining('needs a password') });
+  expect(without).toEqual({ code: 1, stdout: '', stderr: expect.stringContaining('requires a password') });
 });

@@ -19,18 +19,18 @@ describe('inventory scripts', () => {
     expect(Object.fromEntries(inventory.hosts.get('a')?.vars ?? [])).toMatchObject({ asked: '--host a', pwd: process.cwd() });
   });
   test.each([
-    ['it fails', '#!/bin/sh\necho whatever; echo why >&2; exit 3\n', /s: --list ended with status 3/, 'why'],
-    ['it prints no JSON', '#!/bin/sh\necho "{"; echo why >&2\n', /s: --list does not print JSON: Expecting/, 'why'],
-    ['it prints a list', prints('[]'), /what --list prints must be a mapping/, undefined],
+    ['it fails', '#!/bin/sh\necho whatever; echo why >&2; exit 3\n', /s: --list exited with status 3/, 'why'],
+    ['it prints no JSON', '#!/bin/sh\necho "{"; echo why >&2\n', /s: --list did not print valid JSON: Expecting/, 'why'],
+    ['it prints a list', prints('[]'), /the output of --list must be a mapping/, undefined],
     ['hosts are no list', prints('{"g": {"hosts": "a"}}'), /the hosts of the group "g" must be a list/, undefined],
-    ['a host is a number', prints('{"g": [1]}'), /the name of a host must be a text/, undefined],
+    ['a host is a number', prints('{"g": [1]}'), /the name of a host must be a string/, undefined],
     ['variables are a list', prints('{"g": {"vars": []}}'), /the variables of the group "g" must be a mapping/, undefined],
     ['children are a text', prints('{"g": {"children": "h"}}'), /the children of the group "g" must be a list/, undefined],
     ["a host's variables are null", prints('{"g": ["a"], "_meta": {"hostvars": {"a": null}}}'), /variables of the host "a"/, undefined],
     [
       '--host says nothing',
       '#!/bin/sh\n[ "$1" = --list ] && echo "{\\"g\\": [\\"a\\"]}"\nexit 0\n',
-      /--host a does not print JSON/,
+      /--host a did not print valid JSON/,
       undefined,
     ],
     [
@@ -78,8 +78,8 @@ describe('inventory plugins', () => {
         at: expect.objectContaining({ line: 3 }),
       }),
     );
-    expect(() => made('compose: [a]\n')).toThrow(/compose: it must be a mapping/);
-    expect(() => made('strict: 1\n')).toThrow(/strict: it must be yes or no/);
+    expect(() => made('compose: [a]\n')).toThrow(/compose: expected a mapping/);
+    expect(() => made('strict: 1\n')).toThrow(/strict: expected a boolean/);
   });
   test('others are asked for what they make of their file', () => {
     const runPlugin = (plugin: string, path: string): Value =>

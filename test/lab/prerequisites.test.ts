@@ -8,7 +8,7 @@ test('a machine that lacks programs is told their packages, each once', async ()
   as(0);
   await expect(requirePrerequisites(['systemd-nspawn', 'ssh', 'ssh-keygen'], '/nowhere')).rejects.toMatchObject({
     code: 'E_LAB',
-    message: 'this machine lacks systemd-container, openssh-client',
+    message: 'required packages are not installed: systemd-container, openssh-client',
     hint: 'apt-get install systemd-container openssh-client',
   });
 });

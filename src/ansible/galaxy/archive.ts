@@ -8,28 +8,28 @@ import { type Entry, type Tree, directoriesOf, linksOutside } from './tree.ts';
  * it is unpacked to, or is neither file, directory nor link. `name` is for messages.
  */
 export const readArchive = async (archive: Uint8Array, name: string): Promise<Tree> => {
-  const refuse = (why: string): KplayError => new KplayError('E_GALAXY', `${name} is not unpacked: ${why}`);
+  const refuse = (why: string): KplayError => new KplayError('E_GALAXY', `cannot unpack ${name}: ${why}`);
   const members = await membersOf(await decompress(archive, name)).catch((error: Error) => {
-    throw refuse(`it is no tar archive (${error.message.replace(/^TAR_\w+: /, '')})`);
+    throw refuse(`not a tar archive (${error.message.replace(/^TAR_\w+: /, '')})`);
   });
   const entries = new Map<string, Entry>();
   for (const { header, chunks } of members) {
     const path = normalPath(header.path);
-    if (path.startsWith('/') || path.split('/').includes('..')) throw refuse(`${header.path} lies outside of it`);
+    if (path.startsWith('/') || path.split('/').includes('..')) throw refuse(`${header.path} is outside the archive's directory`);
     const entry = entryOf(header, chunks, entries);
-    if (!entry) throw refuse(`${path} is neither a file, a folder nor a link in it`);
+    if (!entry) throw refuse(`${path} is not a file, directory or link`);
     if (path !== '') entries.set(path, entry);
   }
   const tree = withDirectories(entries);
   const below = [...tree.keys()].find(path => directoriesOf(path).some(parent => tree.get(parent)?.kind !== 'folder'));
-  if (below !== undefined) throw refuse(`${below} lies in what is no folder`);
+  if (below !== undefined) throw refuse(`the parent of ${below} is not a directory`);
   return tree;
 };
 
 /** Fails where links lead out of a tree that was unpacked; `name` is for the message. */
 export const refuseLinksOutside = (tree: Tree, name: string): Tree => {
   const [outside] = linksOutside(tree);
-  if (outside !== undefined) throw new KplayError('E_GALAXY', `${name} is not unpacked: its link ${outside} leads out of it`);
+  if (outside !== undefined) throw new KplayError('E_GALAXY', `cannot unpack ${name}: the link ${outside} points outside the archive`);
   return tree;
 };
 

@@ -47,7 +47,7 @@ export class CollectionChoices {
     }
     const locked = Object.entries(lock.collections).filter(([, { wanted }]) => wanted === key);
     if (['git', 'url'].includes(type) && this.#areThere(locked, key)) return;
-    say(`getting collections from ${withoutUrlCredentials(source)}`);
+    say(`downloading collections from ${withoutUrlCredentials(source)}`);
     const commit = locked.find(([, entry]) => entry.commit !== undefined)?.[1].commit;
     for (const fetched of await fetchCollections(requirement, commit, this.#installation)) {
       this.#fetched.set(fetched.name, fetched);
@@ -67,7 +67,7 @@ export class CollectionChoices {
   }
   #want(name: string, range: string, key: string): void {
     this.#requests.set(name, key);
-    this.wanted.push({ name, range, by: 'what you asked for' });
+    this.wanted.push({ name, range, by: 'your request' });
   }
 
   /** What was locked, else what is installed, else what servers have, the newest first. With --upgrade what is installed comes last. */

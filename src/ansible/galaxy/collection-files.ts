@@ -46,18 +46,18 @@ const sha256 = (bytes: Uint8Array | string): string => createHash('sha256').upda
 
 /** A collection as it is published: what its own list names, and each file as that says. Fails with E_GALAXY. */
 export const publishedFiles = (archive: Tree, source: string): CollectionFiles => {
-  const refuse = (why: string): KplayError => new KplayError('E_GALAXY', `${source} is no whole collection: ${why}`);
+  const refuse = (why: string): KplayError => new KplayError('E_GALAXY', `${source} is not a complete collection: ${why}`);
   const manifest = MANIFEST.safeParse(parseJson(textAt(archive, 'MANIFEST.json') ?? ''));
-  if (!manifest.success) throw refuse('it has no MANIFEST.json that says what it is');
+  if (!manifest.success) throw refuse('MANIFEST.json is missing or invalid');
   const list = textAt(archive, 'FILES.json') ?? '';
   const expected = manifest.data.file_manifest_file?.chksum_sha256;
   const files = FILES.safeParse(parseJson(list));
-  if (!files.success || (expected && expected !== sha256(list))) throw refuse('its FILES.json is not the one that was published');
+  if (!files.success || (expected && expected !== sha256(list))) throw refuse('FILES.json does not match the checksum in MANIFEST.json');
   const named = files.data.files.flatMap(({ name, ftype, chksum_sha256: digest }): [string, Entry][] => {
     if (name === '.') return [];
     const entry = archive.get(name) ?? (ftype === 'dir' ? { kind: 'folder' } : undefined);
     if (!entry) throw refuse(`${name} is missing`);
-    if (entry.kind === 'file' && digest && digest !== sha256(entry.bytes)) throw refuse(`${name} is not as it was published`);
+    if (entry.kind === 'file' && digest && digest !== sha256(entry.bytes)) throw refuse(`${name} does not match its published checksum`);
     return [[name, entry]];
   });
   const own = ['MANIFEST.json', 'FILES.json'].map((name): [string, Entry] => [name, archive.get(name)!]);
@@ -122,7 +122,7 @@ const sourceInfo = (directory: string): SourceInfo => {
     : [source, toPlain(parseYaml(readFileSync(source, 'utf8'), source).value)];
   const read = SOURCE.safeParse(given);
   if (read.success) return read.data;
-  throw new KplayError('E_GALAXY', `${file} does not say what the collection is`, { detail: z.prettifyError(read.error) });
+  throw new KplayError('E_GALAXY', `${file} lacks a valid namespace, name or version`, { detail: z.prettifyError(read.error) });
 };
 
 /** The order is that of published collections. */

@@ -27,11 +27,11 @@ export const fetchCollections = async (
     }
     case 'url': {
       const archive = await download(source, around);
-      if (!archive) throw new KplayError('E_GALAXY', `there is no collection at ${shown}`, { at });
+      if (!archive) throw new KplayError('E_GALAXY', `no collection found at ${shown}`, { at });
       return [{ ...publishedFiles(await readArchive(archive, shown), shown), source: shown }];
     }
     case 'file':
-      if (!existsSync(path)) throw new KplayError('E_GALAXY', `there is no collection at ${path}`, { at });
+      if (!existsSync(path)) throw new KplayError('E_GALAXY', `no collection found at ${path}`, { at });
       return [{ ...publishedFiles(await readArchive(readFileSync(path), shown), shown), source: shown }];
     default:
       return collectionsIn(path, shown).map(files => ({ ...files, source: shown }));
@@ -48,13 +48,13 @@ const repositoryOf = (source: string, version: string | undefined): { url: strin
 
 /** The directory itself is one, or those in it are. */
 const collectionsIn = (folder: string, source: string): readonly CollectionFiles[] => {
-  if (!existsSync(folder)) throw new KplayError('E_GALAXY', `there is no folder ${folder} for the collection ${source}`);
+  if (!existsSync(folder)) throw new KplayError('E_GALAXY', `the directory ${folder} for the collection ${source} does not exist`);
   const directories = isCollection(folder)
     ? [folder]
     : readdirSync(folder)
         .map(name => join(folder, name))
         .filter(isCollection);
-  if (directories.length === 0) throw new KplayError('E_GALAXY', `${source} holds no collection: no galaxy.yml is there`);
+  if (directories.length === 0) throw new KplayError('E_GALAXY', `${source} is not a collection: galaxy.yml is missing`);
   return directories.map(builtFiles);
 };
 
@@ -65,10 +65,10 @@ export const fetchPublished = async (
   server: GalaxyServer,
 ): Promise<CollectionFiles> => {
   const archive = await server.download(url);
-  if (!archive) throw new KplayError('E_GALAXY', `${url}, where ${name} should be, has nothing`);
+  if (!archive) throw new KplayError('E_GALAXY', `cannot download ${name}: ${url} was not found`);
   if (createHash('sha256').update(archive).digest('hex') !== sha256)
-    throw new KplayError('E_GALAXY', `${url} is not what the server says that ${name} is`, {
-      hint: 'try again; if it stays so, tell whoever runs the server',
+    throw new KplayError('E_GALAXY', `${url} does not match the checksum that the server published for ${name}`, {
+      hint: "try again; if the mismatch persists, contact the server's administrator",
     });
   return publishedFiles(await readArchive(archive, url), url);
 };

@@ -23,7 +23,7 @@ export const decompress = async (archive: Uint8Array, name: string): Promise<Uin
   } catch (cause) {
     if (cause instanceof KplayError) throw cause;
     const { code, message } = cause as NodeJS.ErrnoException;
-    if (code !== 'ENOENT') throw new KplayError('E_GALAXY', `${name} is not unpacked: it is no tar archive (${format}: ${message})`);
+    if (code !== 'ENOENT') throw new KplayError('E_GALAXY', `cannot unpack ${name}: not a tar archive (${format}: ${message})`);
     throw new KplayError('E_GALAXY', `${name} is compressed with ${format}, which is not installed on this machine`, {
       hint: `install ${format}, or use a .tar.gz`,
     });

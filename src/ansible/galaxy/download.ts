@@ -64,7 +64,7 @@ export const ask = async (
     const { message, cause } = error as Error;
     const { code, message: why = message } = (cause ?? {}) as NodeJS.ErrnoException;
     throw new KplayError('E_CONNECT', `${address} cannot be read: ${why || code}`, {
-      hint: 'is the address right, and does this machine reach it? HTTPS_PROXY names a proxy, NODE_EXTRA_CA_CERTS an authority of your own',
+      hint: 'check the URL and the network; set HTTPS_PROXY for a proxy, or NODE_EXTRA_CA_CERTS for a private CA',
     });
   } finally {
     clearTimeout(timer);
@@ -88,9 +88,9 @@ export const readLimited = async (
 };
 
 const refused = (address: string, status: number, body: Buffer): KplayError =>
-  new KplayError('E_GALAXY', `${address} answers with ${status}`, {
+  new KplayError('E_GALAXY', `${address} returned HTTP status ${status}`, {
     detail: body.toString().slice(0, 1000),
-    hint: [401, 403].includes(status) ? 'it wants a login: docs/guides/roles-and-collections.md says where to write it' : undefined,
+    hint: [401, 403].includes(status) ? 'the server requires authentication: see docs/guides/roles-and-collections.md' : undefined,
   });
 
 const readLocal = (file: string): Buffer => {

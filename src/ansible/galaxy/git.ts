@@ -29,13 +29,13 @@ export const checkOut = async (
 ): Promise<Checkout> => {
   const address = withoutUrlCredentials(url);
   // Git takes what begins with a dash for an option.
-  if (version?.startsWith('-')) throw new KplayError('E_GALAXY', `"${version}" is no version of ${address}`);
+  if (version?.startsWith('-')) throw new KplayError('E_GALAXY', `"${version}" is not a valid version for ${address}`);
   const folder = mkdtempSync(join(tmpdir(), 'kplay-git-'));
   const remove = (): void => rmSync(folder, { recursive: true, force: true });
   const git = async (args: readonly string[]): Promise<Buffer> => {
     const { failure, stdout } = await runGit(args, loginLines(url), cwd, signal);
     if (failure === undefined) return stdout;
-    throw new KplayError('E_GALAXY', `git cannot get ${version ?? 'anything'} from ${address}: ${failureReason(failure)}`, {
+    throw new KplayError('E_GALAXY', `git cannot fetch ${version ?? 'the default branch'} from ${address}: ${failureReason(failure)}`, {
       detail: failure,
     });
   };
@@ -69,9 +69,9 @@ const runGit = async (
   (child.stdio[3] as Writable).on('error', () => undefined).end(login);
   try {
     const [stdout, stderr, [code]] = await Promise.all([buffer(child.stdout!), text(child.stderr!), once(child, 'close')]);
-    return code === 0 ? { stdout } : { stdout, failure: stderr || `it ended with ${code}` };
+    return code === 0 ? { stdout } : { stdout, failure: stderr || `exit status ${code}` };
   } catch (cause) {
     signal.throwIfAborted();
-    throw new KplayError('E_GALAXY', 'git cannot be started', { cause, hint: 'is it installed on this machine?' });
+    throw new KplayError('E_GALAXY', 'git cannot be started', { cause, hint: 'install git on the controller' });
   }
 };

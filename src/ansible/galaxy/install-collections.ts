@@ -37,11 +37,13 @@ export const installCollections = async (
     entries[name] = entry;
     const isThere = installed?.version === version && (installed.digest === entry.digest || installed.isEdited);
     if (!fetched || (isThere && !choices.isForced(name))) {
-      installation.say(`collection ${name} is there in version ${version}`);
-      if (installed?.isEdited) installation.warn(`${installed.folder} was changed after it was installed; --force replaces it`);
+      installation.say(`collection ${name} ${version} is already installed`);
+      if (installed?.isEdited) installation.warn(`${installed.folder} was modified after installation; use --force to replace it`);
     } else {
       if (installed?.isOwn && !choices.isForced(name))
-        throw new KplayError('E_GALAXY', `${installed.folder} is there, but was not installed`, { hint: '--force replaces it' });
+        throw new KplayError('E_GALAXY', `${installed.folder} exists but was not installed by kplay galaxy or ansible-galaxy`, {
+          hint: 'use --force to replace it',
+        });
       place(name, version, fetched, installation, placement);
     }
   }

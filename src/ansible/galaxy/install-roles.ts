@@ -43,22 +43,26 @@ const installRole = async (
     const isVersion = isOwn ? !isRequested : !options.upgrade && ['', there.version].includes(locked?.version ?? version);
     const isLocked = !locked || there.digest === locked.digest;
     if (isOwn ? isVersion || (locked && isLocked) : isVersion && (isLocked || there.isEdited)) {
-      say(`role ${name} is there${there.version ? ` in version ${there.version}` : ''}`);
-      if (there.isEdited) warn(`${directory} was changed after it was installed; --force replaces it`);
+      say(`role ${name}${there.version ? ` ${there.version}` : ''} is already installed`);
+      if (there.isEdited) warn(`${directory} was modified after installation; use --force to replace it`);
       return { tree: there.tree, entry: locked ?? { wanted, version: there.version ?? '', source, digest: there.digest } };
     }
     if (isOwn || there.isEdited)
-      throw new KplayError('E_GALAXY', `${directory} ${isOwn ? 'is there, but was not installed' : 'was changed after it was installed'}`, {
-        at: role.at,
-        hint: '--force replaces it',
-      });
+      throw new KplayError(
+        'E_GALAXY',
+        `${directory} ${isOwn ? 'exists but was not installed by kplay galaxy or ansible-galaxy' : 'was modified after installation'}`,
+        {
+          at: role.at,
+          hint: 'use --force to replace it',
+        },
+      );
   }
   if (there && !isRole(there.tree))
-    throw new KplayError('E_GALAXY', `${directory} holds something that is no role`, {
+    throw new KplayError('E_GALAXY', `${directory} exists and is not a role`, {
       at: role.at,
-      hint: 'remove it yourself, if that is right',
+      hint: 'remove the directory if you no longer need it',
     });
-  say(`getting role ${name} ${version}`.trimEnd().concat(` from ${source}`));
+  say(`downloading role ${name} ${version}`.trimEnd().concat(` from ${source}`));
   const { tree, ...fetched } = await fetchRole(role, locked, servers[0]!, around);
   const entry = { wanted, ...fetched, digest: digestOf(tree) };
   requireLockMatch(`the role ${name}`, entry, locked);
@@ -70,5 +74,5 @@ const installRole = async (
 /** A role's name is a path below the directory of roles. */
 const nameChecked = ({ name, at }: RoleRequirement): string => {
   if (!name.split('/').some(part => ['', '.', '..'].includes(part))) return name;
-  throw new KplayError('E_GALAXY', `"${name}" cannot be a role's name`, { at, hint: 'give it another one with `name`' });
+  throw new KplayError('E_GALAXY', `"${name}" is not a valid role name`, { at, hint: 'set another name with `name`' });
 };

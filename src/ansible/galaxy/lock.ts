@@ -51,9 +51,9 @@ const publicLock = ({ roles, collections }: Lock): Lock => ({ roles: publicEntri
 /** Fails with E_GALAXY where something is not what it was when it was locked; `label` is for the message. */
 export const requireLockMatch = (label: string, got: LockEntry, locked: LockEntry | undefined): void => {
   if (!locked || got.digest === locked.digest) return;
-  throw new KplayError('E_GALAXY', `${label} from ${got.source} is not what the lock file says`, {
-    detail: `locked: ${locked.digest}\nthere:  ${got.digest}`,
-    hint: 'somebody changed it there; if that is right, --upgrade takes what is there now',
+  throw new KplayError('E_GALAXY', `${label} from ${got.source} does not match the lock file`, {
+    detail: `locked: ${locked.digest}\nfound:  ${got.digest}`,
+    hint: 'the content changed at the source; if you expect that, run with --upgrade to accept it',
   });
 };
 
@@ -63,9 +63,9 @@ export const readLock = (file: string): Lock => {
   if (!existsSync(file)) return NO_LOCK;
   const read = LOCK.safeParse(parseJson(readFileSync(file, 'utf8')));
   if (read.success) return publicLock(read.data);
-  throw new KplayError('E_GALAXY', `${file} is no lock file of kplay`, {
+  throw new KplayError('E_GALAXY', `${file} is not a valid kplay lock file`, {
     detail: z.prettifyError(read.error),
-    hint: 'get it back from version control, or remove it: the next installation writes a new one',
+    hint: 'restore the file from version control, or remove it so that the next installation writes a new one',
   });
 };
 
@@ -76,6 +76,6 @@ export const writeLock = (file: string, lock: Lock): void => {
   try {
     writeAtomically(file, text);
   } catch (cause) {
-    throw new KplayError('E_FILE', `all is installed, but the lock file ${file} cannot be written`, { cause });
+    throw new KplayError('E_FILE', `the installation succeeded, but the lock file ${file} cannot be written`, { cause });
   }
 };

@@ -42,10 +42,10 @@ export interface Requirements {
 export const readRequirements = (file: string, cwd: string): Requirements => {
   const root = readYaml(file);
   if (root.kind === 'sequence') return { roles: rolesOf(root, cwd, [file]), collections: [] };
-  if (root.kind !== 'mapping') throw wrong(root, 'a list of roles, or `roles` and `collections`, is expected here');
+  if (root.kind !== 'mapping') throw wrong(root, 'expected a list of roles, or a mapping with `roles` and `collections`');
   for (const { key } of root.entries())
     if (!['roles', 'collections'].includes(str(key.value)))
-      throw wrong(key, `there are only \`roles\` and \`collections\`, not "${str(key.value)}"`);
+      throw wrong(key, `unknown key "${str(key.value)}": expected \`roles\` or \`collections\``);
   const collections = itemsOf(root.get('collections')).map(node => collectionOf(node, cwd));
   return { roles: rolesOf(root.get('roles'), cwd, [file]), collections };
 };
@@ -55,19 +55,19 @@ const readYaml = (file: string): YamlNode => {
   try {
     bytes = readFileSync(file);
   } catch (cause) {
-    throw new KplayError('E_FILE', `the requirements ${file} cannot be read`, { cause });
+    throw new KplayError('E_FILE', `cannot read the requirements file ${file}`, { cause });
   }
   return parseYaml(decodeText(bytes, file), file);
 };
 const wrong = ({ at }: YamlNode, message: string, hint?: string): KplayError => new KplayError('E_GALAXY', message, { at, hint });
 
 const itemsOf = (list: YamlNode | undefined): readonly YamlNode[] => {
-  if (list && list.kind !== 'sequence' && list.value !== null) throw wrong(list, 'a list is expected here');
+  if (list && list.kind !== 'sequence' && list.value !== null) throw wrong(list, 'expected a list');
   return list?.items() ?? [];
 };
 /** What a text in the list stands for, and where it is. */
 const inText = <T extends object>(node: YamlNode, read: (text: string) => T): T & { readonly at: Source } => {
-  if (node.value === null) throw wrong(node, 'nothing is asked for here');
+  if (node.value === null) throw wrong(node, 'empty requirement');
   try {
     return { ...read(str(node.value)), at: node.at };
   } catch (error) {
@@ -80,7 +80,7 @@ const refuseSlips = (node: YamlNode, known: readonly string[]): void => {
   for (const { key } of node.entries()) {
     const written = str(key.value);
     const hint = known.includes(written) ? undefined : didYouMean(written, known);
-    if (hint !== undefined) throw wrong(key, `there is no \`${written}\` here`, hint);
+    if (hint !== undefined) throw wrong(key, `unknown key \`${written}\``, hint);
   }
 };
 
@@ -91,7 +91,7 @@ const rolesOf = (list: YamlNode | undefined, cwd: string, within: readonly strin
     const include = textOf(node, 'include');
     if (include === undefined) return [roleOf(node)];
     const file = [resolve(cwd, include), resolve(dirname(within.at(-1)!), include)].find(existsSync);
-    if (file === undefined) throw wrong(node, `the included requirements ${include} are not there`);
+    if (file === undefined) throw wrong(node, `the included requirements file ${include} does not exist`);
     if (within.includes(file)) throw wrong(node, `${include} includes itself`);
     return rolesOf(readYaml(file), cwd, [...within, file]);
   });
@@ -110,7 +110,8 @@ export const roleOf = (node: YamlNode): RoleRequirement => {
 /** `src[,version[,name]]`, as in lists and on the command line. */
 export const roleInText = (text: string): RoleRequirement => {
   const [src = '', version = '', name = '', ...more] = text.trim().split(',');
-  if (more.length > 0) throw new KplayError('E_GALAXY', `"${text}" is no role`, { hint: 'write NAME[,VERSION[,NAME_HERE]]' });
+  if (more.length > 0)
+    throw new KplayError('E_GALAXY', `"${text}" is not a valid role requirement`, { hint: 'use SOURCE[,VERSION[,NAME]]' });
   return { ...fromSource(src, name === '' ? undefined : name), ...(version !== '' && { version }) };
 };
 
@@ -128,12 +129,12 @@ const collectionOf = (node: YamlNode, cwd: string): CollectionRequirement => {
   if (node.kind === 'scalar') return inText(node, text => collectionInText(text, cwd));
   refuseSlips(node, ['name', 'source', 'type', 'version', 'signatures']);
   if (node.get('signatures') !== undefined)
-    throw wrong(node, 'kplay does not check signatures', 'leave `signatures` out: the lock file holds digests');
+    throw wrong(node, 'kplay does not check signatures', 'remove `signatures`: the lock file records digests instead');
   const [name, source, type] = [textOf(node, 'name'), textOf(node, 'source'), textOf(node, 'type')];
   const version = textOf(node, 'version');
   const rest = { ...(version !== undefined && version !== '*' && { version }), at: node.at };
   if (name === undefined && source === undefined) throw wrong(node, 'a collection needs `name`');
-  if (type !== undefined && !isType(type)) throw wrong(node, `"${type}" is no type of a collection`, `there are: ${TYPES.join(', ')}`);
+  if (type !== undefined && !isType(type)) throw wrong(node, `unknown collection type "${type}"`, `valid types: ${TYPES.join(', ')}`);
   const found = type ?? typeOf(name ?? source!, cwd);
   if (found === undefined) throw wrong(node, unknown(name ?? source!));
   if (found === 'galaxy') {
@@ -156,8 +157,7 @@ export const collectionInText = (text: string, cwd: string): CollectionRequireme
 const TYPES: readonly CollectionType[] = ['galaxy', 'git', 'url', 'file', 'dir', 'subdirs'];
 const isType = (text: string): text is CollectionType => TYPES.includes(text as CollectionType);
 const COLLECTION_NAME = /^[a-z_]\w*\.[a-z_]\w*$/i;
-const unknown = (name: string): string =>
-  `"${name}" is neither a collection's name (namespace.name), nor an address, nor a path that holds one`;
+const unknown = (name: string): string => `"${name}" is not a collection name (namespace.name), a URL or the path of a collection`;
 
 const typeOf = (text: string, cwd: string): CollectionType | undefined => {
   if (COLLECTION_NAME.test(text)) return 'galaxy';
@@ -178,6 +178,6 @@ export const isCollection = (directory: string): boolean => ['galaxy.yml', 'MANI
 const textOf = (node: YamlNode, key: string): string | undefined => {
   const found = node.get(key);
   if (found === undefined || found.value === null || found.value === '') return undefined;
-  if (found.kind !== 'scalar') throw wrong(found, `\`${key}\` is a text`);
+  if (found.kind !== 'scalar') throw wrong(found, `\`${key}\` must be a string`);
   return str(found.value);
 };

@@ -60,9 +60,9 @@ const conflict = async (
   const name = asked[0]?.name ?? '';
   const versions = new Set<string>();
   for await (const { version } of candidatesOf(name)) versions.add(version);
-  if (versions.size === 0) return new KplayError('E_GALAXY', `there is no collection ${name}`, { detail: `for ${asked[0]?.by}` });
-  return new KplayError('E_GALAXY', `no version of ${name} is good for all that need it`, {
-    detail: asked.map(({ by, range }) => `${by} needs ${range}`).join('\n'),
-    hint: `there are: ${[...versions].join(', ')}`,
+  if (versions.size === 0) return new KplayError('E_GALAXY', `collection ${name} was not found`, { detail: `for ${asked[0]?.by}` });
+  return new KplayError('E_GALAXY', `no version of ${name} satisfies all requirements`, {
+    detail: asked.map(({ by, range }) => `${by} requires ${range}`).join('\n'),
+    hint: `available versions: ${[...versions].join(', ')}`,
   });
 };

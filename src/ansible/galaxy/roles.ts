@@ -33,8 +33,7 @@ export const fetchRole = async (
   const { name, src, scm, version = '' } = role;
   const fetched = { version, source: withoutUrlCredentials(src) };
   if (scm !== undefined) {
-    if (scm !== 'git')
-      throw new KplayError('E_GALAXY', `${name} lies in a repository of ${scm}, and kplay knows only git`, { at: role.at });
+    if (scm !== 'git') throw new KplayError('E_GALAXY', `${name} is in a ${scm} repository, but kplay supports only git`, { at: role.at });
     using checkout = await checkOut(src, locked?.commit ?? role.version, around);
     return { ...fetched, commit: checkout.commit, tree: roleIn(await readArchive(await checkout.archive(), src), name) };
   }
@@ -47,7 +46,7 @@ export const fetchRole = async (
     ? { version, url: src }
     : await publishedRole({ ...role, ...(locked && { version: locked.version }) }, server);
   const archive = await download(published.url, around);
-  if (!archive) throw new KplayError('E_GALAXY', `there is no role at ${withoutUrlCredentials(published.url)}`, { at: role.at });
+  if (!archive) throw new KplayError('E_GALAXY', `no role found at ${withoutUrlCredentials(published.url)}`, { at: role.at });
   const source = withoutUrlCredentials(published.url);
   return { version: published.version, source, tree: roleIn(await readArchive(archive, source), name) };
 };
@@ -57,7 +56,10 @@ const publishedRole = async ({ src, version, at }: RoleRequirement, server: Gala
   if (!role) throw new KplayError('E_GALAXY', `${server.settings.url} has no role ${src}`, { at });
   const names = role.versions.map(({ name }) => name);
   if (version !== undefined && version !== 'master' && names.length > 0 && !names.includes(version))
-    throw new KplayError('E_GALAXY', `there is no version ${version} of the role ${src}`, { at, hint: `there are: ${names.join(', ')}` });
+    throw new KplayError('E_GALAXY', `version ${version} of the role ${src} was not found`, {
+      at,
+      hint: `available versions: ${names.join(', ')}`,
+    });
   const chosen = version ?? names.toSorted((a, b) => compareVersions(a, b, 'loose')).at(-1) ?? role.branch ?? 'master';
   return { version: chosen, url: role.archiveOf(chosen) };
 };
@@ -67,7 +69,7 @@ const META = /(?:^|\/)meta\/main\.ya?ml$/;
 const roleIn = (tree: Tree, name: string): Tree => {
   const directories = [...tree.keys()].filter(path => META.test(path)).map(path => path.replace(META, ''));
   const [directory] = directories.toSorted((a, b) => a.length - b.length);
-  if (directory === undefined) throw new KplayError('E_GALAXY', `${name} is no role: it has no meta/main.yml`);
+  if (directory === undefined) throw new KplayError('E_GALAXY', `${name} is not a role: meta/main.yml is missing`);
   return withoutEmptyDirectories(refuseLinksOutside(subtree(tree, directory), name));
 };
 
@@ -104,7 +106,7 @@ export interface InstalledRole {
 /** What is in a role's directory; undefined where there is nothing. */
 export const installedRole = (directory: string): InstalledRole | undefined => {
   if (!existsSync(directory)) return undefined;
-  if (!statSync(directory).isDirectory()) throw new KplayError('E_GALAXY', `${directory}, where a role should be, is a file`);
+  if (!statSync(directory).isDirectory()) throw new KplayError('E_GALAXY', `${directory} is a file, not a role directory`);
   const tree = readTree(directory);
   if (tree.size === 0) return undefined;
   const digest = digestOf(tree);

@@ -108,7 +108,7 @@ export class GalaxyServer {
   async collection(name: string, version: string): Promise<PublishedCollection> {
     const address = `${await this.#collection(name)}versions/${version}/`;
     const found = await this.#get(address, COLLECTION);
-    if (!found) throw new KplayError('E_GALAXY', `${this.settings.url} lists ${name} ${version}, but has not got it`);
+    if (!found) throw new KplayError('E_GALAXY', `${this.settings.url} lists ${name} ${version}, but does not serve it`);
     const { download_url: url, artifact, metadata, href } = found;
     return { url: new URL(url, address).href, sha256: artifact.sha256, dependencies: metadata.dependencies ?? {}, href: href ?? address };
   }
@@ -154,7 +154,7 @@ export class GalaxyServer {
     const { url, versions } = await this.#findRoot();
     const path = versions[version];
     if (path === undefined)
-      throw new KplayError('E_GALAXY', `${this.settings.url} has no API ${version}, only ${Object.keys(versions).join(', ')}`);
+      throw new KplayError('E_GALAXY', `${this.settings.url} does not support API ${version}, only ${Object.keys(versions).join(', ')}`);
     return `${url}${path.replace(/^\/|\/$/g, '')}/`;
   }
 
@@ -168,7 +168,10 @@ export class GalaxyServer {
         if (answer.success) return { url, versions: answer.data.available_versions };
         if (refusal instanceof KplayError && refusal.code === 'E_TIMEOUT') break;
       }
-      throw refusal ?? new KplayError('E_GALAXY', `${this.settings.url} is no Galaxy server`, { hint: 'name one with --server' });
+      throw (
+        refusal ??
+        new KplayError('E_GALAXY', `${this.settings.url} is not a Galaxy server`, { hint: 'specify a Galaxy server with --server' })
+      );
     })());
   }
 
@@ -179,7 +182,7 @@ export class GalaxyServer {
     if (given === undefined) return undefined;
     const read = schema.safeParse(given);
     if (read.success) return read.data;
-    throw new KplayError('E_GALAXY', `${url} gives no answer of a Galaxy server`, { detail: z.prettifyError(read.error) });
+    throw new KplayError('E_GALAXY', `${url} did not return a valid Galaxy API response`, { detail: z.prettifyError(read.error) });
   }
 
   /** Undefined where there is nothing, null where it is no JSON. */
@@ -197,8 +200,8 @@ export class GalaxyServer {
     const { status, body } = await ask(authUrl, {}, this.#around, form);
     const answer = z.object({ access_token: z.string() }).safeParse(parseJson(body.toString()));
     if (answer.success) return `Bearer ${answer.data.access_token}`;
-    throw new KplayError('E_GALAXY', `${authUrl} gives no token for ${this.settings.url} (${status})`, {
-      hint: 'is the token still valid?',
+    throw new KplayError('E_GALAXY', `${authUrl} did not return a token for ${this.settings.url} (${status})`, {
+      hint: 'check that the token is still valid',
     });
   }
 }

@@ -55,7 +55,7 @@ const besides = (directory: string): { readonly fresh: string; readonly old: str
   return { fresh: `${beside}.kplay-new`, old: `${beside}.kplay-old` };
 };
 const notWritten = (directory: string, cause: unknown): KplayError =>
-  new KplayError('E_FILE', `${directory} cannot be written`, { cause, hint: 'choose another place with --path' });
+  new KplayError('E_FILE', `${directory} cannot be written`, { cause, hint: 'choose another directory with --path' });
 
 const write = (tree: Tree, root: string): void => {
   makeDirectory(root);

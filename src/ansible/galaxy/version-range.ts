@@ -27,7 +27,7 @@ export const isInRange = (version: string, range: string): boolean =>
     const wanted = /^\d+(?:\.\d+)?$/.test(given) ? `${given}${given.includes('.') ? '.0' : '.0.0'}` : given;
     const holds = OPERATORS[operator];
     if (!holds || !isVersion(wanted))
-      throw new KplayError('E_GALAXY', `"${range}" is no range of versions`, { hint: 'write one such as 1.2.3 or >=1.0.0,<2.0.0' });
+      throw new KplayError('E_GALAXY', `"${range}" is not a valid version range`, { hint: 'use a range such as 1.2.3 or >=1.0.0,<2.0.0' });
     return isVersion(version) && holds(compareVersions(version, wanted, 'semver'));
   });
 

@@ -98,7 +98,7 @@ export class Compilation {
     this.#isPastLimit = isTooDeep || ++this.#imports > LIMITS.imports.max;
     if (!this.#isPastLimit) return true;
     const error = isTooDeep
-      ? limitError('E_SYNTAX', 'importDepth', `${name} imports itself without end, or the nesting of imports`)
+      ? limitError('E_SYNTAX', 'importDepth', `${name} imports itself recursively, or the nesting of imports`)
       : limitError('E_SYNTAX', 'imports', `with ${name}, the playbook`);
     this.diagnostics.addError(error, at);
     return false;
@@ -177,12 +177,13 @@ export const evaluateEarly = (value: Value, at: Source, context: TaskContext, va
     return void context.compilation.diagnostics.addError(error, at, TOO_EARLY);
   }
 };
-const TOO_EARLY = 'this is read before the run: it sees vars, vars_files and extra vars, but no facts and no inventory variables';
+const TOO_EARLY =
+  'this value is evaluated before the run starts: it can use vars, vars_files and extra vars, but not facts or inventory variables';
 
 export const evaluateTextEarly = (value: Value, at: Source, context: TaskContext, vars?: RawVars): string | undefined => {
   const found = evaluateEarly(value, at, context, vars);
   const text = asText(found) ?? (typeof found === 'number' ? String(found) : undefined);
   if (found !== undefined && text === undefined)
-    context.compilation.diagnostics.error('E_SYNTAX', at, `a name is expected here, not ${scalarText(found)}`);
+    context.compilation.diagnostics.error('E_SYNTAX', at, `expected a name, got ${scalarText(found)}`);
   return text;
 };

@@ -95,7 +95,7 @@ const invalidVariable = (diagnostics: DiagnosticCollector, at: Source, holder: s
     'E_SYNTAX',
     at,
     `Invalid variable name in vars specified for ${holder}: '${name}' is not a valid variable name`,
-    'letters, digits and underscores, not starting with a digit',
+    'use letters, digits and underscores, and do not start with a digit',
   );
 
 /** What Ansible refuses when it loads a thing: keywords it does not know, and lists or mappings where text belongs. */

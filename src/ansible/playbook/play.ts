@@ -150,7 +150,7 @@ const withFiles = (vars: RawVars, files: readonly Located[], fields: Fields, fol
       .map(name => findFile(name, 'vars', [dirname(fields.at.file)], folder, compilation.options.files).path)
       .find(path => path !== undefined);
     if (found === undefined && known.length === names.length)
-      compilation.diagnostics.warn('E_FILE', at, `vars file ${known.join(', ')} was not found, and is left out as Ansible does`);
+      compilation.diagnostics.warn('E_FILE', at, `vars file ${known.join(', ')} was not found and is skipped, as in Ansible`);
     const root = found === undefined ? undefined : compilation.load(found, at);
     for (const entry of root?.entries() ?? []) all.set(scalarText(entry.key.value), entry.value.value);
   }

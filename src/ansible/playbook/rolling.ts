@@ -11,9 +11,9 @@ const share = (text: string): boolean => /^\d+(?:\.\d+)?%$/.test(text) && Number
 /** Keywords of one value each: what a literal must look like, and how that is called. */
 type Single = 'canary' | 'batch' | 'maxUnavailable' | 'soak';
 const VALUES: Readonly<Record<string, readonly [property: Single, fits: (text: string) => boolean, wanted: string]>> = {
-  canary: ['canary', text => whole(0)(text) || share(text), 'a number of hosts, or a percentage of all'],
-  batch: ['batch', text => whole(1)(text) || share(text), 'a number of hosts from 1 on, or a percentage of all'],
-  max_unavailable: ['maxUnavailable', text => whole(1)(text) || share(text), 'a number of hosts from 1 on, or a percentage of all'],
+  canary: ['canary', text => whole(0)(text) || share(text), 'a number or a percentage of hosts'],
+  batch: ['batch', text => whole(1)(text) || share(text), 'a number of hosts (at least 1) or a percentage'],
+  max_unavailable: ['maxUnavailable', text => whole(1)(text) || share(text), 'a number of hosts (at least 1) or a percentage'],
   soak: ['soak', text => /^\d+(?:\.\d+)?$/.test(text), 'a number of seconds'],
 };
 
@@ -29,8 +29,8 @@ export const rollingOf = (play: Fields, context: TaskContext): Rolling | undefin
     diagnostics.error(
       'E_SYNTAX',
       play.keyAt(keyword),
-      `'${keyword}' and 'rolling' exclude each other`,
-      `rolling says it all: leave '${keyword}' out`,
+      `'${keyword}' and 'rolling' are mutually exclusive`,
+      `remove '${keyword}': rolling replaces it`,
     );
   if (node.kind !== 'mapping')
     return void diagnostics.error('E_SYNTAX', node.at, "'rolling' must be a mapping", 'rolling: {canary: 1, batch: 25%, gate: [ … ]}');
@@ -38,7 +38,7 @@ export const rollingOf = (play: Fields, context: TaskContext): Rolling | undefin
   checkKeywords(fields, 'Rolling', diagnostics);
   const gate = taskList(fields.get('gate'), 'gate', context);
   if (fields.has('soak') && gate.length === 0)
-    diagnostics.error('E_SYNTAX', fields.keyAt('soak'), "'soak' without 'gate': there is nothing that could still hold after it");
+    diagnostics.error('E_SYNTAX', fields.keyAt('soak'), "'soak' requires 'gate', which is checked again after the soak time");
   const unavailable = listOf(fields, context.compilation);
   return {
     at: node.at,
@@ -67,6 +67,6 @@ const listOf = (fields: Fields, { diagnostics }: Compilation): Located | undefin
   const given = fields.located('unavailable');
   const isList = Array.isArray(given?.value) && given.value.every(item => asText(item) !== undefined);
   if (given && !isList && !holdsTemplate(given.value))
-    diagnostics.error('E_SYNTAX', given.at, "'unavailable' must be a list of host names, or a template that gives one");
+    diagnostics.error('E_SYNTAX', given.at, "'unavailable' must be a list of host names, or a template that returns one");
   return given;
 };

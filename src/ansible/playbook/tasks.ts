@@ -44,7 +44,7 @@ const taskOrBlock = (node: YamlNode, context: TaskContext): readonly Node[] => {
       'E_SYNTAX',
       node.at,
       `A malformed block was encountered while loading a block. The ds (${str([node.value])}) should be a dict but was a <class 'list'>`,
-      'write "- name: …" and the module under it',
+      'start each task with "- name: …" and put the module below it',
     );
   return [];
 };

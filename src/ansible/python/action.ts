@@ -120,7 +120,7 @@ class Conversation {
       if ('result' in message) return message;
       this.#write(await this.#answer(message).catch(asReply));
     }
-    throw new KplayError('E_ACT', 'the process that ran the action plugin has ended');
+    throw new KplayError('E_ACT', "the action plugin's process exited unexpectedly");
   }
   #write(message: object): void {
     this.#worker.socket.write(`${JSON.stringify(message)}\n`);

@@ -43,7 +43,7 @@ export interface PluginCall {
 
 type Answer = { readonly value: Wire } | { readonly error: string; readonly undefined: boolean } | MappingQuery;
 
-const INSTALL = 'install it (pip install ansible), or name the Python that has it as ansible_python in kplay.config.yaml';
+const INSTALL = 'install it (pip install ansible), or set ansible_python in kplay.config.yaml to a Python interpreter that has it';
 
 /**
  * The user's own ansible-core, which runs the plugins that are written in Python. Its process is started when something of it is first needed,
@@ -86,7 +86,8 @@ export class AnsibleCore {
   }
   /** What to do about a plugin that is nowhere. */
   hintFor(name: string): string | undefined {
-    if (this.#options.installed.python === undefined) return `plugins in Python need ansible-core, which is not installed here: ${INSTALL}`;
+    if (this.#options.installed.python === undefined)
+      return `Python plugins require ansible-core, which is not installed on the controller: ${INSTALL}`;
     const [, collection] = /^(\w+\.\w+)\.\w/.exec(name) ?? [];
     return collection && `if the collection is missing: ansible-galaxy collection install ${collection}`;
   }
@@ -109,7 +110,8 @@ export class AnsibleCore {
   inventory(plugin: string, path: string): Value {
     const problem = (message: string, hint?: string): KplayError =>
       new KplayError('E_INVENTORY', `the inventory plugin "${plugin}": ${message}`, { hint });
-    if (this.#options.installed.python === undefined) throw problem('it needs ansible-core, which is not installed here', INSTALL);
+    if (this.#options.installed.python === undefined)
+      throw problem('it requires ansible-core, which is not installed on the controller', INSTALL);
     this.#start();
     const cache = !this.#inventories.has(path);
     this.#inventories.add(path);
@@ -133,7 +135,7 @@ export class AnsibleCore {
   /** A new process that runs one action plugin, and ends with this connection. */
   async openWorker(): Promise<Socket> {
     if (this.#options.installed.python === undefined)
-      throw new KplayError('E_STATE', 'action plugins need ansible-core, which is not installed here', { hint: INSTALL });
+      throw new KplayError('E_STATE', 'action plugins require ansible-core, which is not installed on the controller', { hint: INSTALL });
     this.#start();
     this.#socket ??= String(this.#exchange({ do: 'listen' }));
     const socket = createConnection(this.#socket);

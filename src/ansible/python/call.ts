@@ -125,8 +125,8 @@ export const printedIn = ({ stdout, stderr, rc }: Output, module: string): Modul
   const answer = stdout.toString();
   const [, tried] = /^no (.*)\n$/.exec(answer) ?? [];
   if (tried !== undefined)
-    throw new KplayError('E_STATE', `${module} is a Python program, and the host has no Python (${tried})`, {
-      hint: 'install python3 there, or say with ansible_python_interpreter where it is',
+    throw new KplayError('E_STATE', `${module} requires Python, which was not found on the host (${tried})`, {
+      hint: 'install python3 on the host, or set ansible_python_interpreter to its path',
     });
   if (!answer.startsWith('[') || !answer.endsWith('\n'))
     throw new KplayError('E_ACT', `the host's Python could not run ${module}`, { detail: `${stdout}${stderr}`.trim() || `status ${rc}` });

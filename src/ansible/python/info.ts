@@ -8,7 +8,7 @@ export const foreignInfo = (fullName: string): Omit<ThirdPartyModule, 'kind' | '
   return {
     name,
     ...(parts.length > 2 && { collections: [parts.slice(0, -1).join('.')] }),
-    summary: `A module of ${parts.length > 2 ? parts.slice(0, 2).join('.') : 'the project'}.`,
+    summary: `A module from ${parts.length > 2 ? parts.slice(0, 2).join('.') : 'the project'}.`,
     args: z.looseObject({}),
     open: true,
     // What it does on a host is not known before.

@@ -28,8 +28,8 @@ class Shared {
     if (this.#common) return this.#common;
     const { ansible } = this.finder;
     if (ansible === undefined)
-      throw new KplayError('E_STATE', `${module} is a module for Ansible, and this machine has no Ansible to run it with`, {
-        hint: 'pip install ansible-core, and see that `ansible` is on PATH',
+      throw new KplayError('E_STATE', `${module} is an Ansible module, but Ansible is not installed on the controller`, {
+        hint: 'run pip install ansible-core, and check that `ansible` is on PATH',
       });
     return (this.#common = { archive: commonArchive(ansible), version: ansibleVersion(ansible) });
   }
@@ -85,7 +85,7 @@ export class ForeignModules {
       () => finder.searched,
       (name, file) => {
         const module = this.#defined({ name, file, pythonName: pythonNameOf(name) });
-        if (module?.kind !== 'third-party') throw new KplayError('E_STATE', `${name} is no module`);
+        if (module?.kind !== 'third-party') throw new KplayError('E_STATE', `${name} is not a module`);
         return module;
       },
     );

@@ -62,7 +62,7 @@ export class LineProcess {
   }
 
   #ended(cause?: unknown): KplayError {
-    return new KplayError('E_TEMPLATE', `${this.#name}, which runs plugins of Ansible's, has ended`, { cause });
+    return new KplayError('E_TEMPLATE', `the process that runs Ansible plugins (${this.#name}) exited unexpectedly`, { cause });
   }
 }
 
@@ -77,7 +77,7 @@ const makePipes = (): readonly [Pipe, Pipe] => {
   try {
     const paths = [join(directory, 'in'), join(directory, 'out')] as const;
     const { error, stderr } = spawnSync('mkfifo', ['-m', '600', ...paths], { encoding: 'utf8' });
-    if (error ?? stderr) throw new KplayError('E_FILE', `cannot make a pipe in ${directory}: ${error?.message ?? stderr}`);
+    if (error ?? stderr) throw new KplayError('E_FILE', `cannot create a pipe in ${directory}: ${error?.message ?? stderr}`);
     return [openBoth(paths[0]), openBoth(paths[1])];
   } finally {
     rmSync(directory, { recursive: true });

@@ -44,7 +44,7 @@ export const unpack = (wire: Wire, unsafe: (text: string) => Value = markUnsafe)
     case 'dict':
       return dictOf(parts.flatMap((key, at) => (at % 2 === 0 ? [[key, parts[at + 1] ?? null] as const] : [])));
     default:
-      throw new Error(`there is no type ${String(type)}`);
+      throw new Error(`unknown type ${String(type)}`);
   }
 };
 const SCALARS: ReadonlySet<string> = new Set(['int', 'float', 'bytes', 'undefined', 'verbatim', 'datetime']);

@@ -29,7 +29,7 @@ const outcome = (make: () => Value): readonly [kind: string, value: string] => {
 const compareSemantics = (make: (semantics: Semantics) => Value): string | undefined => {
   const [[before, old], [after, recent]] = [outcome(() => make(semanticsOf['2.18'])), outcome(() => make(semanticsOf['2.19']))];
   if (before === after && old === recent) return undefined;
-  if (before === after) return `another ${after} in ansible-core 2.19 than in 2.18`;
+  if (before === after) return `a different ${after} in ansible-core 2.19 than in 2.18`;
   return `${article(before)} in ansible-core 2.18, ${article(after)} in 2.19`;
 };
 /** How the results made of the same pieces differ; undefined if they do not. `ended` gives a result the newlines of its template. */

@@ -60,6 +60,6 @@ export interface TemplateIo {
 export class SpeculationRejected extends Error {
   override readonly name = 'SpeculationRejected';
   constructor(what: string) {
-    super(`${what} is not evaluated ahead of its turn`);
+    super(`${what} cannot be evaluated during look-ahead`);
   }
 }

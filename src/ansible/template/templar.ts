@@ -158,7 +158,7 @@ export class Templar {
     if (typeof given === 'boolean') return given;
     if (isText(given) && tainted)
       throw new KplayError('E_TEMPLATE', 'Conditional is marked as unsafe, and cannot be evaluated.', {
-        hint: 'what a host said would be run as an expression: write the variable without braces and quotes around it',
+        hint: 'data from a host would be evaluated as an expression: write the variable without braces or quotes',
       });
     const text = this.#semantics.expressionOf(given);
     if (text === '') return false;

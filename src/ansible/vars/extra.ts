@@ -27,8 +27,8 @@ const readOne = (option: string, { splitPairs, cwd, ...reading }: ExtraOptions):
   if (option.startsWith('@')) return readVarsFile(resolve(cwd, option.slice(1)), reading);
   if (/^[./]/.test(option)) throw new KplayError('E_USAGE', `-e ${option} looks like a file`, { hint: `write -e @${option}` });
   if (option.startsWith('{')) return varsOf(parseYaml(option, '-e', reading));
-  if (option.startsWith('[')) throw new KplayError('E_USAGE', '-e takes variables by name, not a list');
+  if (option.startsWith('[')) throw new KplayError('E_USAGE', '-e expects a mapping of variables, not a list');
   const pairs = splitPairs(option);
-  if (!pairs) throw new KplayError('E_USAGE', `-e ${option} opens a quote or a template that it does not close`);
+  if (!pairs) throw new KplayError('E_USAGE', `-e ${option} has an unclosed quote or template`);
   return new Map<string, Value>(pairs);
 };

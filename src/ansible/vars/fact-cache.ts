@@ -51,9 +51,9 @@ export class FactCache {
     try {
       const facts = fromJson(readFileSync(file, 'utf8'));
       if (facts instanceof Map) return new Map([...facts].map(([name, value]) => [String(name), value]));
-      warn(`the cached facts of ${host} are passed over: ${file} is no mapping`);
+      warn(`ignoring the cached facts of ${host}: ${file} is not a mapping`);
     } catch (error) {
-      warn(`the cached facts of ${host} are passed over: ${file} cannot be read: ${whyOf(error)}`);
+      warn(`ignoring the cached facts of ${host}: ${file} cannot be read: ${whyOf(error)}`);
     }
     return new Map();
   }
@@ -70,7 +70,7 @@ export class FactCache {
       writeAtomically(file, toJson(kept, { indent: 4, sortKeys: true }), { mode: PRIVATE, flush: false });
     } catch (error) {
       this.#isWritable = false;
-      warn(`facts are kept for this run only: ${file} cannot be written: ${whyOf(error)}`);
+      warn(`facts are not cached for later runs: ${file} cannot be written: ${whyOf(error)}`);
     }
   }
 
@@ -87,7 +87,7 @@ export class FactCache {
       kept.delete(name);
       // The module's own facts are incomplete now, so `gathering: smart` has to gather them again.
       if (name.startsWith('ansible_')) for (const mark of GATHERED) kept.delete(mark);
-      if (!this.#warnedOf.has(name)) warn(`the fact ${name} holds a secret and is not cached: later runs have to set or gather it again`);
+      if (!this.#warnedOf.has(name)) warn(`the fact ${name} contains a secret and is not cached: later runs must set or gather it again`);
       this.#warnedOf.add(name);
     }
     return kept;

@@ -34,7 +34,7 @@ const readBytes = (path: string): Buffer => {
   try {
     return readFileSync(path);
   } catch (cause) {
-    throw new KplayError('E_FILE', `the file of variables ${path} cannot be read`, { cause });
+    throw new KplayError('E_FILE', `cannot read the variables file ${path}`, { cause });
   }
 };
 

@@ -183,7 +183,7 @@ class LayeredVariables implements LayeredScope {
     if (this.#evaluating.has(name)) {
       const names = [...this.#evaluating];
       const circle = [...names.slice(names.indexOf(name)), name].join(' → ');
-      throw new KplayError('E_TEMPLATE', `the variable ${name} needs itself: ${circle}`);
+      throw new KplayError('E_TEMPLATE', `the variable ${name} refers to itself: ${circle}`);
     }
     checkLimit('E_TEMPLATE', 'templateDepth', `the chain of variables that leads to ${name}`, this.#evaluating.size + 1);
     this.#evaluating.add(name);

@@ -28,7 +28,7 @@ export const readEnvelope = (text: string): Envelope => {
   if (cipher !== 'AES256') throw new NotVault(`its cipher is ${cipher || 'missing'}, not AES256`);
   const parts = unhex(body.join('').replaceAll(/\s/g, '')).toString('latin1').split('\n');
   const [salt = '', hmac = '', ciphertext = ''] = parts;
-  if (parts.length !== 3 || ciphertext === '') throw new NotVault('it is not a salt, an HMAC and a ciphertext');
+  if (parts.length !== 3 || ciphertext === '') throw new NotVault('expected a salt, an HMAC and a ciphertext');
   return { label, salt: unhex(salt), hmac: unhex(hmac), ciphertext: unhex(ciphertext) };
 };
 

@@ -119,8 +119,8 @@ export class Vault {
     const labels = this.secrets.map(secret => secret.label).join(', ');
     return vaultError('Decryption failed (no vault secrets were found that could decrypt) on', where, {
       hint: isMarked
-        ? 'a password begins with a mark of byte order, which some editors and shells write: save its file as UTF-8 without one'
-        : `it bears the label ${label}; there are passwords of the label ${labels}${this.#match ? ', and vault_id_match is on' : ''}`,
+        ? 'a vault password starts with a byte order mark (BOM): save the password file as UTF-8 without a BOM'
+        : `the data has the vault ID ${label}; passwords were given for ${labels}${this.#match ? ', and vault_id_match is on' : ''}`,
     });
   }
 }

@@ -104,7 +104,7 @@ export class NodeBuilder {
 
   #alias(name: string, offset: number): YamlNode {
     const anchor = this.#anchors.get(name);
-    if (!anchor) throw this.#error(offset, `no anchor &${name} is complete before this alias`);
+    if (!anchor) throw this.#error(offset, `the anchor &${name} is not fully defined before this alias`);
     this.#count(anchor.values, anchor.characters, anchor.depth, offset);
     return anchor.node;
   }
@@ -180,7 +180,8 @@ export class NodeBuilder {
   #merge(into: Entries, from: YamlNode): void {
     const mappings = from.kind === 'sequence' ? from.items().toReversed() : [from];
     for (const mapping of mappings) {
-      if (mapping.kind !== 'mapping') throw new KplayError('E_YAML', `<< merges mappings, not a ${mapping.kind}`, { at: mapping.at });
+      if (mapping.kind !== 'mapping')
+        throw new KplayError('E_YAML', `<< can only merge mappings, not a ${mapping.kind}`, { at: mapping.at });
       for (const entry of mapping.entries()) into.set(keyIdentity(entry.key.value), entry);
     }
   }

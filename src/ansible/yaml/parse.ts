@@ -55,7 +55,7 @@ const read = (source: string, file: string): Reading => {
   if (unprintable)
     throw new KplayError('E_YAML', `the character ${codePoint(unprintable[0])} is not allowed`, {
       at: locate(unprintable.index),
-      hint: 'delete it',
+      hint: 'delete the character',
     });
   for (const [error] of documents.map(document => document.errors)) if (error && !json) throw syntaxError(text, locate, error);
   return { documents, json, locate };
@@ -77,7 +77,7 @@ const quietly: Warn = () => {};
 export const parseYaml = (text: string, file: string, { warn = quietly, vault = new Vault() }: YamlOptions = {}): YamlNode => {
   const { documents, json, locate } = read(text, file);
   const [first, second] = documents;
-  if (second) throw new KplayError('E_YAML', 'one document was expected, here a second one starts', { at: locate(second.range[0]) });
+  if (second) throw new KplayError('E_YAML', 'expected one YAML document, but a second one starts here', { at: locate(second.range[0]) });
   return new NodeBuilder({ locate, json, warn, vault }).node(first?.contents, 0);
 };
 

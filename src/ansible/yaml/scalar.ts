@@ -12,7 +12,7 @@ const TYPED = /^[-+.0-9~yYnNtTfFoO]/;
 const digits = (text: string, base: 2 | 8 | 10 | 16): number | bigint => {
   const clean = text.replace(/^0[oO]/, base === 8 ? '' : '$&').toLowerCase();
   const allowed = { 2: /^[01]+$/, 8: /^[0-7]+$/, 10: /^[0-9]+$/, 16: /^[0-9a-f]+$/ }[base];
-  if (!allowed.test(clean)) throw new InvalidScalar(`"${text}" is no integer in base ${base}`);
+  if (!allowed.test(clean)) throw new InvalidScalar(`"${text}" is not a valid integer in base ${base}`);
   const number = Number.parseInt(clean, base);
   if (Number.isSafeInteger(number)) return number;
   return BigInt({ 2: '0b', 8: '0o', 10: '', 16: '0x' }[base] + clean);
@@ -43,7 +43,8 @@ export const toFloat = (text: string): Float => {
   if (/^\.?(?:inf|infinity)$/.test(rest)) return new Float(sign * Number.POSITIVE_INFINITY);
   if (/^\.?nan$/.test(rest)) return new Float(Number.NaN);
   const parts = rest.split(':');
-  if (!parts.every(part => /^(?:[0-9]+\.?[0-9]*|\.[0-9]+)(?:e[-+]?[0-9]+)?$/.test(part))) throw new InvalidScalar(`"${text}" is no float`);
+  if (!parts.every(part => /^(?:[0-9]+\.?[0-9]*|\.[0-9]+)(?:e[-+]?[0-9]+)?$/.test(part)))
+    throw new InvalidScalar(`"${text}" is not a valid float`);
   return new Float(sign * parts.reduce((sum, part) => sum * 60 + Number(part), 0));
 };
 
@@ -51,7 +52,7 @@ export const toBool = (text: string): boolean => {
   const word = text.toLowerCase();
   if (/^(?:yes|true|on)$/.test(word)) return true;
   if (/^(?:no|false|off)$/.test(word)) return false;
-  throw new InvalidScalar(`"${text}" is no boolean`);
+  throw new InvalidScalar(`"${text}" is not a valid boolean`);
 };
 
 const STAMP = /^(\d{4})-(\d\d?)-(\d\d?)(?:(?:[Tt]|[ \t]+)(\d\d?):(\d\d):(\d\d)(?:\.(\d*))?(?:[ \t]*(?:(Z)|([-+])(\d\d?)(?::(\d\d))?))?)?$/;
@@ -60,13 +61,13 @@ const two = (text = '0'): string => text.padStart(2, '0');
 /** A date or time as Python's `str()` prints the object that PyYAML makes of it; kplay has no dates, so this text is the value. */
 export const toTimestamp = (text: string): string => {
   const match = STAMP.exec(text);
-  if (!match) throw new InvalidScalar(`"${text}" is no timestamp`);
+  if (!match) throw new InvalidScalar(`"${text}" is not a valid timestamp`);
   const [, year = '', month = '', day = '', hour, minute = '0', second = '0', fraction = '', zulu, sign, zoneHour, zoneMinute] = match;
   const date = new Date(Date.UTC(2000, Number(month) - 1, Number(day)));
   date.setUTCFullYear(Number(year), Number(month) - 1, Number(day));
   const exists = date.getUTCMonth() === Number(month) - 1 && date.getUTCDate() === Number(day) && Number(year) > 0;
   if (!exists || Number(hour ?? 0) > 23 || Number(minute) > 59 || Number(second) > 59)
-    throw new InvalidScalar(`"${text}" is no point in time`);
+    throw new InvalidScalar(`"${text}" is not a valid date or time`);
   const ymd = `${year}-${two(month)}-${two(day)}`;
   if (hour === undefined) return ymd;
   const micros = fraction.slice(0, 6).padEnd(6, '0');
@@ -75,7 +76,7 @@ export const toTimestamp = (text: string): string => {
 };
 const offset = (sign: string, hours: number, minutes: number): string => {
   const total = hours * 60 + minutes;
-  if (total >= 24 * 60) throw new InvalidScalar('a time zone is less than 24 hours from UTC');
+  if (total >= 24 * 60) throw new InvalidScalar('a time zone offset must be less than 24 hours');
   return `${total === 0 ? '+' : sign}${two(String(Math.floor(total / 60)))}:${two(String(total % 60))}`;
 };
 
@@ -84,7 +85,7 @@ const offset = (sign: string, hours: number, minutes: number): string => {
  * are strings. Throws `NotThat` for what only looks like a date, and for `=` and `<<`, which PyYAML cannot construct.
  */
 export const plainScalar = (text: string): Value => {
-  if (text === '=' || text === '<<') throw new InvalidScalar(`a plain "${text}" has a meaning of its own in YAML 1.1; quote it`);
+  if (text === '=' || text === '<<') throw new InvalidScalar(`an unquoted "${text}" has a special meaning in YAML 1.1; quote it`);
   if (text === '') return null;
   if (!TYPED.test(text)) return text;
   if (YAML_BOOL.test(text)) return toBool(text);

@@ -6,11 +6,11 @@ import type { Locate } from './node.ts';
 
 /** What people usually meant, by the line the parser stumbled over; the first that fits. */
 const HINTS: readonly (readonly [RegExp, string])[] = [
-  [/^\s*\t/, 'a tab is no indentation in YAML: use spaces'],
-  [/^\s*[\u2013\u2014]\s/, 'an item of a list starts with a hyphen: - item'],
-  [/[:-]\s+[\u2018-\u201f\u00ab\u00bb]/, 'typographic quotes are no quotes in YAML: use " or \''],
+  [/^\s*\t/, 'YAML does not allow tabs for indentation: use spaces'],
+  [/^\s*[\u2013\u2014]\s/, 'a list item starts with a hyphen: - item'],
+  [/[:-]\s+[\u2018-\u201f\u00ab\u00bb]/, 'YAML does not accept typographic quotes: use " or \''],
   [/(?:^|[:-])\s+\{\{|^\{\{/, 'a value that starts with a template needs quotes: "{{ name }}"'],
-  [/[:-]\s+(["']).*\1\s*[^\s#,\]}:]/, 'the quotes end before the value does: put the whole value in the other kind of quotes'],
+  [/[:-]\s+(["']).*\1\s*[^\s#,\]}:]/, 'the value continues after the closing quote: enclose the whole value in the other kind of quotes'],
   [/:\s+[%@`]/, 'a value that starts with %, @ or ` needs quotes'],
   [/:\s.*:(?:\s|$)/, 'a value with ": " in it needs quotes'],
 ];
@@ -22,7 +22,7 @@ const missed = (text: string, file: string): string | undefined => {
   if (!found) return undefined;
   const char = found[1] ?? found[2]!;
   const before = text.slice(0, found.index + found[0].length - char.length).split('\n');
-  return `${place({ file, line: before.length, col: before.at(-1)!.length + 1 })} has the character ${codePoint(char)}, which is not seen: type a blank instead, or delete it`;
+  return `${place({ file, line: before.length, col: before.at(-1)!.length + 1 })} has the invisible character ${codePoint(char)}: replace it with a space, or delete it`;
 };
 
 /** An error of the parser in kplay's terms. The line before counts too: many slips are noticed one line late. */
@@ -33,7 +33,7 @@ export const syntaxError = (text: string, locate: Locate, { code, message, pos }
   const lines = text.split(/\r?\n/);
   const nearbyLines = [lines[at.line - 1] ?? '', lines[at.line - 2] ?? ''];
   const slip = /closing ["']quote/.test(message)
-    ? 'a quote is opened and not closed'
+    ? 'a quote is not closed'
     : (missed(lines.slice(0, at.line).join('\n'), at.file) ??
       nearbyLines.flatMap(line => HINTS.filter(([pattern]) => pattern.test(line)))[0]?.[1]);
   const hint = at.file.endsWith('.json') ? `JSON: ${jsonError(text)}` : slip;
@@ -43,7 +43,7 @@ export const syntaxError = (text: string, locate: Locate, { code, message, pos }
 const jsonError = (text: string): string => {
   try {
     JSON.parse(text);
-    return 'nothing is wrong';
+    return 'no syntax error';
   } catch (error) {
     return (error as Error).message;
   }

@@ -11,7 +11,7 @@ export const warningText = ({ message, at }: Pick<Extract<Event, { type: 'warnin
   at === undefined ? message : `${message} (${place(at)})`;
 
 export const interruptedText = (task: TaskInfo): string =>
-  `${taskTitle(task)} was interrupted and nobody saw how it ended (${place(task.at)})`;
+  `${taskTitle(task)} was interrupted and its result is unknown (${place(task.at)})`;
 
 /** `3 hosts`, `1 host`. */
 export const counted = (count: number, thing: string): string => `${count} ${thing}${count === 1 ? '' : 's'}`;

@@ -232,7 +232,8 @@ class PlainLines {
     if (this.#bannerTask === task.id) return;
     this.#bannerTask = task.id;
     this.#banner(`${task.handler ? 'RUNNING HANDLER' : 'TASK'} [${taskTitle(task)}]${this.#mark(task.check)}`);
-    if (this.#options.verbosity > 1) this.#print([this.#taskPath(task), ...(task.foreign ? [this.#paint('faint', 'foreign module')] : [])]);
+    if (this.#options.verbosity > 1)
+      this.#print([this.#taskPath(task), ...(task.foreign ? [this.#paint('faint', 'third-party module')] : [])]);
   }
   #taskPath({ at }: TaskInfo): string {
     return this.#paint('faint', `task path: ${at.file}:${at.line}`);

@@ -97,9 +97,9 @@ class Profile {
     const all = rowOf('all tasks', this.#durationMs, this.#turns);
     return [
       paint('strong', 'PROFILE, in seconds'),
-      `${seconds(wallMs)} in all, ${seconds(wallMs - this.#durationMs)} of it starting and ending; ${seconds(processorMs)} of processor time here`,
-      `${counted(connect, 'connection')}; ${counted(look + act + ahead, 'request')}, ${ahead} of them ahead (${seconds(this.#aheadMs)})`,
-      ...table('Slowest tasks; but for wall, the sum of their hosts', [all, ...slowest(this.#byTask())], paint),
+      `${seconds(wallMs)} total, ${seconds(wallMs - this.#durationMs)} for startup and shutdown; ${seconds(processorMs)} of controller CPU time`,
+      `${counted(connect, 'connection')}; ${counted(look + act + ahead, 'request')}, ${ahead} of them look-ahead (${seconds(this.#aheadMs)})`,
+      ...table('Slowest tasks (summed over hosts, except wall)', [all, ...slowest(this.#byTask())], paint),
       ...table('Slowest on one host', slowest(this.#byHost()), paint),
       '',
     ];
@@ -110,7 +110,7 @@ class Profile {
       const { task, startedMs } = turns[0]!;
       const endedMs = turns.reduce((last, turn) => Math.max(last, turn.endedMs), 0);
       return rowOf(
-        `${taskTitle(task)} (${counted(turns.length, 'host')}${task.foreign ? ', foreign module' : ''})`,
+        `${taskTitle(task)} (${counted(turns.length, 'host')}${task.foreign ? ', third-party module' : ''})`,
         endedMs - (this.#taskStartsMs.get(id) ?? startedMs),
         turns,
       );

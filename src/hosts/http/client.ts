@@ -142,7 +142,7 @@ export class HttpClient implements Disposable {
     const stream = await open();
     if (this.#isDisposed) {
       stream.destroy();
-      throw new Error('nobody waits for an answer any more');
+      throw new Error('the request was canceled');
     }
     this.#streams.add(stream);
     stream.once('close', () => this.#streams.delete(stream));

@@ -34,9 +34,9 @@ LC_ALL=C; export LC_ALL`;
 export const noApt = (stdout: Buffer): KplayError | undefined => {
   const [word, other = ''] = stdout.toString().split('\0');
   if (word !== 'none') return undefined;
-  const found = other === '' ? 'no package manager that kplay knows' : `the package manager ${other}`;
-  return new KplayError('E_PROBE', `there is no apt on the host, but ${found}`, {
-    hint: 'kplay manages packages with apt only; use `command` there',
+  const found = other === '' ? 'no supported package manager' : `the package manager ${other}`;
+  return new KplayError('E_PROBE', `apt is not installed on the host, which has ${found}`, {
+    hint: "kplay's package modules support only apt; use `command` on this host",
   });
 };
 
@@ -78,7 +78,7 @@ export const packages: ProbeKind<Package> = {
     }
     return subjects.map(subject => {
       const [release, , name] = readSubject(subject);
-      return found.get(`${release}\0${name}`) ?? new KplayError('E_PROBE', `the package ${name} could not be looked at`);
+      return found.get(`${release}\0${name}`) ?? new KplayError('E_PROBE', `cannot query the package ${name}`);
     });
   },
 };

@@ -21,7 +21,7 @@ export const boot: ProbeKind<string> = {
     const answers = stdout.toString().split('\0');
     return subjects.map((_, i) => {
       const answer = answers[i]?.trim() ?? '';
-      return answer === '' ? new KplayError('E_PROBE', 'the host does not tell when it was booted') : answer;
+      return answer === '' ? new KplayError('E_PROBE', "cannot read the host's boot time") : answer;
     });
   },
 };

@@ -17,7 +17,7 @@ for user in ${subjects}; do text=$(tab "$user" -l 2>&3; rc=$?; echo .; exit $rc)
     return subjects.map((user, i): Buffer | Error => {
       const [rc = '', text = ''] = fields.slice(2 * i, 2 * i + 2);
       if (rc === '127')
-        return new KplayError('E_PROBE', 'there is no crontab on the host', { hint: 'install cron there, or use cron_file' });
+        return new KplayError('E_PROBE', 'crontab is not installed on the host', { hint: 'install cron on the host, or use cron_file' });
       // 1 can mean that there are no jobs.
       if (rc !== '0' && rc !== '1') return new KplayError('E_PROBE', `Unable to read crontab${user === '' ? '' : ` of ${user}`}`);
       return Buffer.from(text.replace(/\.$/, ''), 'latin1');

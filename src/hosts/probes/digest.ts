@@ -58,7 +58,7 @@ const digest = (algorithm: Algorithm): ProbeKind<string | undefined> => {
         if (answers[i] === '-') return undefined;
         const [hex = ''] = /^[\da-f]+/.exec(answers[i] ?? '') ?? [];
         if (hex.length === HEX_DIGITS[algorithm]) return interned(hex);
-        return new KplayError('E_PROBE', `no ${algorithm} of ${subject}`, {
+        return new KplayError('E_PROBE', `cannot compute the ${algorithm} checksum of ${subject}`, {
           hint: `the host needs ${tool}, and the file must be readable`,
         });
       });

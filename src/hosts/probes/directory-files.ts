@@ -21,7 +21,7 @@ const FIELDS = 4;
 
 /** The regular files right in a directory, in order of name, with their text; none where there is no such directory. */
 export const directoryFiles: ProbeKind<readonly DirectoryFile[]> = {
-  name: 'files of a folder',
+  name: 'directory files',
   looksAt: 'host',
   script: subjects => `look() {
 for f in "$1"/* "$1"/.[!.]*; do
@@ -34,7 +34,7 @@ ${subjects.map(subject => `look ${shellPath(subject).text}`).join('\n')}`,
     const fields = stdout.toString('latin1').split('\0');
     return subjects.map((subject): readonly DirectoryFile[] | Error => {
       const end = fields.findIndex((field, i) => field === '' && i % FIELDS === 0);
-      if (end < 0) return new KplayError('E_PROBE', `the files of ${subject} could not be looked at`);
+      if (end < 0) return new KplayError('E_PROBE', `cannot read the files in ${subject}`);
       const own = fields.splice(0, end + 1);
       return Array.from({ length: (own.length - 1) / FIELDS }, (_, i) => i * FIELDS).flatMap(at => {
         const bytes = own.slice(at, at + FIELDS).map(field => Buffer.from(field, 'latin1'));

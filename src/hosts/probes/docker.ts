@@ -197,7 +197,7 @@ const list = (json: string): readonly Inspected[] => (json.trim() === '' ? [] : 
 /** Messages other than that something is not there mean that nothing is known. */
 const failure = (json: string, said: string, absent: RegExp): KplayError | undefined => {
   if (json === 'none')
-    return new KplayError('E_PROBE', 'there is no docker on the host', { hint: 'install Docker, or take the host out of the play' });
+    return new KplayError('E_PROBE', 'docker is not installed on the host', { hint: 'install Docker, or remove the host from the play' });
   const odd = said.split('\n').filter(line => line.trim() !== '' && !absent.test(line));
-  return odd.length === 0 ? undefined : new KplayError('E_PROBE', `docker does not answer: ${odd[0]}`, { detail: said });
+  return odd.length === 0 ? undefined : new KplayError('E_PROBE', `cannot query docker: ${odd[0]}`, { detail: said });
 };

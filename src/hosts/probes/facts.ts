@@ -68,7 +68,7 @@ export const facts: ProbeKind<Fields> = {
     const host = gathered(stdout.toString());
     return subjects.map(name => {
       const collector = byName.get(name);
-      return collector === undefined ? new KplayError('E_PROBE', `there is no collector of facts called ${name}`) : collector.read(host);
+      return collector === undefined ? new KplayError('E_PROBE', `unknown fact collector ${name}`) : collector.read(host);
     });
   },
 };

@@ -19,7 +19,7 @@ any() { for f; do if [ -e "$f" ] || [ -L "$f" ]; then echo 1; return; fi; done; 
     const lines = stdout.toString().split('\n');
     return subjects.map((subject, i) => {
       const line = lines[i];
-      return line === '0' || line === '1' ? line === '1' : new KplayError('E_PROBE', `cannot look for ${subject}`);
+      return line === '0' || line === '1' ? line === '1' : new KplayError('E_PROBE', `cannot search for ${subject}`);
     });
   },
 };

@@ -51,7 +51,7 @@ export const hostNames: ProbeKind<Names> = {
   looksAt: 'host',
   script: () => NAMES_SCRIPT,
   parse(stdout, subjects) {
-    const found = parseNames(stdout) ?? new KplayError('E_PROBE', "the machine's name could not be looked at");
+    const found = parseNames(stdout) ?? new KplayError('E_PROBE', 'cannot read the hostname');
     return subjects.map(() => found);
   },
 };

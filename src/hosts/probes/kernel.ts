@@ -18,7 +18,7 @@ done`,
   parse(stdout, subjects) {
     const values = stdout.toString().split('\0');
     return subjects.map((subject, i): string | undefined | Error => {
-      if (i + 1 >= values.length) return new KplayError('E_PROBE', `the kernel parameter ${subject} could not be looked at`);
+      if (i + 1 >= values.length) return new KplayError('E_PROBE', `cannot read the kernel parameter ${subject}`);
       return values[i]?.startsWith('+') === true ? values[i].slice(1) : undefined;
     });
   },

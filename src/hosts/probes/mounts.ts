@@ -51,7 +51,7 @@ cat /proc/self/mountinfo 2>/dev/null
     return subjects.map((subject, i): Mounted | undefined | Error => {
       const path = paths[i];
       if (path === undefined || entries.length === 0)
-        return new KplayError('E_PROBE', `cannot see what is mounted on ${subject}`, { detail: 'no /proc/self/mountinfo' });
+        return new KplayError('E_PROBE', `cannot determine what is mounted on ${subject}`, { detail: 'no /proc/self/mountinfo' });
       const entry = byPath.get(path);
       return entry && { device: entry.device, source: sourceOf(entry, byId.get(entry.parent)) };
     });

@@ -10,7 +10,7 @@ export const shellAnswers: ProbeKind<string> = {
   parse: (stdout, subjects) => {
     const answers = stdout.toString().split('\0');
     return subjects.map((_, i) =>
-      i + 1 < answers.length ? (answers[i] ?? '') : new KplayError('E_PROBE', 'the shell on the host does not answer'),
+      i + 1 < answers.length ? (answers[i] ?? '') : new KplayError('E_PROBE', "the host's shell does not respond"),
     );
   },
 };

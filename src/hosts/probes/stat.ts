@@ -205,9 +205,7 @@ export const stat: ProbeKind<Stat> = {
       if (!(count > 0)) break;
       seen.push(...parseChunk(fields, count, umask));
     }
-    return subjects.map(
-      (subject, i) => seen[i] ?? new KplayError('E_PROBE', `${subject} could not be looked at`, { detail: stdout.toString() }),
-    );
+    return subjects.map((subject, i) => seen[i] ?? new KplayError('E_PROBE', `cannot stat ${subject}`, { detail: stdout.toString() }));
   },
 };
 

@@ -10,7 +10,7 @@ export const epoch: ProbeKind<number> = {
   parse: (stdout, subjects) => {
     const lines = stdout.toString().split('\n');
     return subjects.map((subject, i) =>
-      /^-?\d+$/.test(lines[i] ?? '') ? Number(lines[i]) : new KplayError('E_PROBE', `the host cannot read the time ${subject}`),
+      /^-?\d+$/.test(lines[i] ?? '') ? Number(lines[i]) : new KplayError('E_PROBE', `the host cannot parse the time ${subject}`),
     );
   },
 };
@@ -22,6 +22,6 @@ export const clock: ProbeKind<number> = {
   script: () => 'date +%s',
   parse: (stdout, subjects) => {
     const seconds = Number.parseInt(stdout.toString(), 10);
-    return subjects.map(() => (Number.isNaN(seconds) ? new KplayError('E_PROBE', 'the host does not tell the time') : seconds));
+    return subjects.map(() => (Number.isNaN(seconds) ? new KplayError('E_PROBE', "cannot read the host's clock") : seconds));
   },
 };

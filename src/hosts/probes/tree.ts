@@ -60,7 +60,7 @@ echo ${boundary}`;
     return subjects.map((subject, i) => {
       const answer = answers[i];
       if (boundary === '' || answer === undefined || i >= answers.length - 1)
-        return new KplayError('E_PROBE', `cannot look below ${subject}`);
+        return new KplayError('E_PROBE', `cannot list the contents of ${subject}`);
       if (answer === '') return undefined;
       const [line = '', ...records] = answer.split(`${boundary} `);
       const root = line.slice(0, -1);

@@ -52,7 +52,7 @@ exit 0`,
     if (text === 'none') return subjects.map(() => ({ found: false, status: {}, isUnknowable: true }));
     const units = text.startsWith('all\n') ? unitBlocks(text.slice(4)).map(known) : text.split('\0').slice(1).map(alone);
     if (units.length === subjects.length) return units;
-    return subjects.map(() => new KplayError('E_PROBE', 'systemctl show does not answer for every unit', { detail: text }));
+    return subjects.map(() => new KplayError('E_PROBE', 'systemctl show did not report every unit', { detail: text }));
   },
 });
 
@@ -119,7 +119,7 @@ done`,
   parse(stdout, subjects) {
     const states = stdout.toString().split('\n');
     if (states[0] === 'none') return subjects.map(() => '');
-    return subjects.map((_, i) => states[i] ?? new KplayError('E_PROBE', 'systemctl is-enabled does not answer'));
+    return subjects.map((_, i) => states[i] ?? new KplayError('E_PROBE', 'systemctl is-enabled returned no result'));
   },
 });
 

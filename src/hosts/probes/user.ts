@@ -55,7 +55,7 @@ for name in ${subjects}; do account "$name"; done`,
     const fields = stdout.toString().split('\0');
     return subjects.map((subject, i) => {
       const [passwd, shadow = '', local, there] = fields.slice(4 * i, 4 * i + 4);
-      if (there === undefined) return new KplayError('E_PROBE', `the account ${subject} could not be looked at`);
+      if (there === undefined) return new KplayError('E_PROBE', `cannot look up the account ${subject}`);
       return passwd === undefined || passwd === '' ? undefined : userOf(passwd, shadow, local === '1', there === '1');
     });
   },

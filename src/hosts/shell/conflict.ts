@@ -16,7 +16,7 @@ export const conflictIn = ({ rc, stderr }: Output): KplayError | undefined => {
   const name = stderr.toString().split(CONFLICT_MESSAGE)[1]?.trimEnd();
   if (name === undefined) return undefined;
   return new KplayError('E_CONFLICT', `${name} was not written, because another process changed it after kplay read it`, {
-    hint: 'stop the process that writes to it, or run the task again when that has finished',
+    hint: 'stop the process that writes to the file, or run the task again after that process has finished',
   });
 };
 

@@ -59,7 +59,7 @@ for own_at in ${places}; do
 ${trackHostTempDirectory('$own_at')}
 ${variable}=$(mktemp -d "$own_at/${TEMP_PREFIX.text}XXXXXX" 2>/dev/null) && break
 done
-[ -n "$${variable}" ] || { echo "no folder for temporary files can be written" >&2; exit 1; }`;
+[ -n "$${variable}" ] || { echo "no writable directory for temporary files" >&2; exit 1; }`;
 };
 
 /** Shell text that notes a directory, to be run before a temporary file is made there. */

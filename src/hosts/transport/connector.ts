@@ -67,8 +67,8 @@ export const connector = (options: ConnectorOptions): Connector => {
   const open = async (address: Address, signal: AbortSignal | undefined): Promise<Connection> => {
     if (address.connection === 'plugin') {
       const isKnown = ['ssh', 'local'].includes(address.plugin ?? '');
-      throw new KplayError('E_USAGE', `kplay has no ${isKnown ? 'such become_method' : `connection '${address.plugin}'`}`, {
-        hint: `it has ${isKnown ? 'sudo and su' : 'ssh, local and openssh'}; those of Ansible need ansible-core on this machine`,
+      throw new KplayError('E_USAGE', `kplay does not support ${isKnown ? 'this become_method' : `the connection '${address.plugin}'`}`, {
+        hint: `built in: ${isKnown ? 'sudo and su' : 'ssh, local and openssh'}; Ansible's plugins require ansible-core on the controller`,
       });
     }
     if (address.connection === 'local') return connectLocal(address, clock);

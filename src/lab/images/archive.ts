@@ -91,7 +91,7 @@ const optionWords = (options: Readonly<Record<string, string>>): readonly string
 export const mirror = async (): Promise<string> => {
   const [first] = (await run('apt-get', ['indextargets', '--format', '$(REPO_URI)', 'Created-By: Packages'])).split('\n');
   if (!first)
-    throw new KplayError('E_LAB', 'apt on this machine has no source', {
+    throw new KplayError('E_LAB', 'apt has no package source on this machine', {
       hint: 'a lab is built from the archive in /etc/apt/sources.list',
     });
   return first;

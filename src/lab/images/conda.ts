@@ -21,7 +21,7 @@ const CHANNEL = 'https://conda.anaconda.org/conda-forge/linux-64';
 /** The directory with a package's programs, fetched if the cache has none. */
 export const condaPrograms = (lab: Lab, { file, sha256 }: CondaPackage, progress: (line: string) => void): Promise<string> =>
   cached(join(lab.cacheDir, 'conda', file), async (directory, scratch) => {
-    if (process.arch !== 'x64') throw new KplayError('E_LAB', `${file} is for x86-64, and this machine is not`);
+    if (process.arch !== 'x64') throw new KplayError('E_LAB', `${file} requires an x86-64 machine`);
     await requirePrerequisites(['wget', 'python3']);
     progress(`fetching ${file} (once)`);
     const [archive, inner, tar] = [`${file}.conda`, `pkg-${file}.tar.zst`, 'pkg.tar'].map(name => join(scratch, name)) as [
@@ -34,7 +34,7 @@ export const condaPrograms = (lab: Lab, { file, sha256 }: CondaPackage, progress
       .update(await readFile(archive))
       .digest('hex');
     if (found !== sha256)
-      throw new KplayError('E_LAB', `${file}.conda is not what it was`, { detail: `expected ${sha256}\nfound    ${found}` });
+      throw new KplayError('E_LAB', `${file}.conda does not match its checksum`, { detail: `expected ${sha256}\nfound    ${found}` });
     await run('python3', ['-m', 'zipfile', '--extract', archive, scratch]);
     await pipeline(createReadStream(inner), createZstdDecompress(), createWriteStream(tar));
     await run('tar', ['--extract', `--file=${tar}`, `--directory=${directory}`, '--strip-components=1', '--no-same-owner', 'bin']);

@@ -70,7 +70,7 @@ export const goPrograms = (lab: Lab, programs: GoPrograms, progress: (line: stri
 const requireLibrary = async (name: string): Promise<void> => {
   await requirePrerequisites(['pkg-config']);
   await run('pkg-config', ['--exists', name]).catch((cause: unknown) => {
-    throw new KplayError('E_LAB', `this machine lacks ${name}-dev`, { hint: `apt-get install ${name}-dev`, cause });
+    throw new KplayError('E_LAB', `${name}-dev is not installed on this machine`, { hint: `apt-get install ${name}-dev`, cause });
   });
 };
 

@@ -30,7 +30,7 @@ export const packagesService = (lab: Lab): Service => ({
 /** Serves what the cache has, or gets now, and gives the URL. */
 export const servePackages = async (lab: Lab, progress: (line: string) => void): Promise<string> => {
   await requirePrerequisites(['busybox', 'dpkg-deb', 'debootstrap']);
-  if (!(await isUp(lab))) throw new KplayError('E_LAB', 'no lab is up', { hint: 'kplay lab up 1 --bare' });
+  if (!(await isUp(lab))) throw new KplayError('E_LAB', 'no lab is running', { hint: 'kplay lab up 1 --bare' });
   await requireMirrorReachable(lab);
   const base = await baseSystem(lab, 'bare', progress);
   return withLock(join(lab.cacheDir, 'packages'), async () => serveDirectory(lab, await repositoryOf(lab, PACKAGES, base, progress)));
@@ -48,7 +48,7 @@ export const serveDirectory = async (lab: Lab, folder: string): Promise<string> 
 /** The directory with a repository of packages and of all that they depend on and the base system lacks. */
 export const repositoryOf = (lab: Lab, packages: readonly string[], base: string, progress: (line: string) => void): Promise<string> =>
   cached(join(lab.cacheDir, 'packages', keyOf([SUITE, packages, basename(base)])), async folder => {
-    progress(`getting ${packages.join(', ')} and what they depend on (once)`);
+    progress(`downloading ${packages.join(', ')} with dependencies (once)`);
     await downloadPackages(lab, SUITE, packages, base, folder);
     await writeIndex(folder);
   });

@@ -42,5 +42,5 @@ export const pushBlob = async (api: string, bytes: Buffer): Promise<void> => {
 const ask = async (url: string, request: RequestInit, ...expected: readonly number[]): Promise<Response> => {
   const response = await fetch(url, { ...request, signal: AbortSignal.timeout(60_000) });
   if (expected.includes(response.status)) return response;
-  throw new KplayError('E_LAB', `the registry answers ${response.status} to ${request.method} ${url}`, { detail: await response.text() });
+  throw new KplayError('E_LAB', `the registry returned ${response.status} for ${request.method} ${url}`, { detail: await response.text() });
 };

@@ -22,7 +22,7 @@ export const builtOnce = (
     progress(`building ${what} (once)`);
     await make(directory, scratch);
   };
-  const onWait = (): void => progress(`waiting for another kplay, which builds ${what}`);
+  const onWait = (): void => progress(`waiting for another kplay process that is building ${what}`);
   return cached(join(lab.cacheDir, 'systems', keyOf(inputs)), build, onWait, signal);
 };
 

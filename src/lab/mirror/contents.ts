@@ -14,7 +14,9 @@ export interface Contents {
 export const contentsFor = (requested: readonly string[]): Contents => {
   const wrong = requested.find(version => !/^v?1\.\d+\.\d+$/.test(version));
   if (wrong !== undefined)
-    throw new KplayError('E_USAGE', `${wrong} is not a Kubernetes version`, { hint: `give one like ${DEFAULT_VERSIONS.kubernetes}` });
+    throw new KplayError('E_USAGE', `${wrong} is not a Kubernetes version`, {
+      hint: `use a version such as ${DEFAULT_VERSIONS.kubernetes}`,
+    });
   const kubernetes = requested.length === 0 ? [DEFAULT_VERSIONS.kubernetes] : requested.map(version => version.replace(/^v/, ''));
   // The default etcd takes minutes to compile, which a mirror of prebuilt versions is meant to avoid.
   const etcd = kubernetes.every(isPrebuilt) ? ETCD : [...ETCD, DEFAULT_VERSIONS.etcd];

@@ -42,7 +42,7 @@ export const serveMirror = async (lab: Lab, kubernetesVersions: readonly string[
 };
 
 const requireLab = async (lab: Lab): Promise<void> => {
-  if (!(await isUp(lab))) throw new KplayError('E_LAB', 'no lab is up', { hint: 'kplay lab up 3 --bare' });
+  if (!(await isUp(lab))) throw new KplayError('E_LAB', 'no lab is running', { hint: 'kplay lab up 3 --bare' });
   await requireMirrorReachable(lab);
 };
 

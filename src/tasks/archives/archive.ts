@@ -28,13 +28,13 @@ import {
 import { COPY_DEST_ATTRIBUTES } from '../files/atomic-write.ts';
 
 const args = argsOf(() => ({
-  path: listOf(path).describe('Files, folders and globs to pack.'),
-  dest: optional(path).describe('The archive. Needed unless path is a single file, which is then packed beside itself.'),
-  format: choice('gz', 'bz2', 'xz', 'tar', 'zip').default('gz').describe('How to pack. All but zip are tar archives.'),
-  exclude_path: list.default([]).describe('Of what path names, leave these out; globs too.'),
-  exclusion_patterns: optional(list).describe('Globs of names in the archive to leave out.'),
-  force_archive: bool.default(false).describe('Make an archive of a single file too, instead of only compressing it.'),
-  remove: bool.default(false).describe('Remove what was packed.'),
+  path: listOf(path).describe('Files, directories and globs to archive.'),
+  dest: optional(path).describe('Path of the archive. Required unless `path` is a single file, which is then compressed next to itself.'),
+  format: choice('gz', 'bz2', 'xz', 'tar', 'zip').default('gz').describe('Archive format. All formats except zip are tar archives.'),
+  exclude_path: list.default([]).describe('Paths or globs to exclude from `path`.'),
+  exclusion_patterns: optional(list).describe('Globs of names to exclude from the archive.'),
+  force_archive: bool.default(false).describe('Create an archive even for a single file, instead of only compressing it.'),
+  remove: bool.default(false).describe('Remove the source files after archiving.'),
   ...attributeArgs,
 }));
 type Args = z.output<typeof args>;
@@ -84,7 +84,7 @@ ${looks.join('\n')}`;
         targets.push({ type: type as Target['type'], path: name, below: fields.slice(at + 2, end) });
         at = end;
       }
-      if (at++ >= fields.length - 1) return new KplayError('E_PROBE', 'what is to be packed could not be looked at');
+      if (at++ >= fields.length - 1) return new KplayError('E_PROBE', 'cannot list the files to archive');
       return { targets, isGlob: (JSON.parse(subject) as string[]).some(isGlob) };
     });
   },
@@ -201,7 +201,7 @@ const stateOf = ({ targets, names, dest }: Plan, hasArchive: boolean): string =>
 export const archive = defineModule<Seen, Plan>()({
   name: 'archive',
   collections: ['community.general'],
-  summary: 'Pack files and folders of the host.',
+  summary: 'Archive files and directories on the host.',
   args,
   aliases: { exclude: 'exclude_path', attr: 'attributes' },
   reach: 'host',

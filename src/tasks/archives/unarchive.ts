@@ -24,25 +24,25 @@ import { readSource, type ContentSource } from '../files/content-source.ts';
 
 const args = argsOf(() => ({
   src: str.describe(
-    'The archive: tar in any compression that the host can read, or zip where it has unzip. On the controller, or with remote_src on the host, or a URL.',
+    'Archive on the controller, or with `remote_src` a path on the host or a URL. Supports tar with any compression that the host can read, and zip if the host has unzip.',
   ),
-  dest: path.describe('Folder of the host that it goes into; it must be there.'),
+  dest: path.describe('Existing directory on the host to extract into.'),
   remote_src: optional(bool).describe('The archive is on the host.'),
-  copy: optional(bool).describe('Old name of the opposite of remote_src.'),
-  creates: optional(path).describe('When this exists on the host, nothing is done.'),
-  exclude: list.default([]).describe('Names and globs to leave out.'),
-  include: list.default([]).describe('Only these names.'),
-  extra_opts: list.default([]).describe('Further options for tar or unzip, each a word: `--strip-components=1`.'),
-  keep_newer: bool.default(false).describe('Leave files alone that are newer than those of the archive.'),
-  list_files: bool.default(false).describe('Give the names in the archive as `files`.'),
-  decrypt: bool.default(true).describe('Decrypt what Ansible Vault encrypted.'),
-  validate_certs: bool.default(true).describe('Taken and ignored: archives are not fetched.'),
-  io_buffer_size: optional(int).describe('Taken and ignored.'),
+  copy: optional(bool).describe('Deprecated inverse of `remote_src`.'),
+  creates: optional(path).describe('Skip the task if this path exists on the host.'),
+  exclude: list.default([]).describe('Names and globs to exclude.'),
+  include: list.default([]).describe('Extract only these names.'),
+  extra_opts: list.default([]).describe('Extra options for tar or unzip, one word each: `--strip-components=1`.'),
+  keep_newer: bool.default(false).describe('Do not replace files that are newer than those in the archive.'),
+  list_files: bool.default(false).describe('Return the names in the archive as `files`.'),
+  decrypt: bool.default(true).describe('Decrypt the source if it is encrypted with Ansible Vault.'),
+  validate_certs: bool.default(true).describe('Accepted and ignored.'),
+  io_buffer_size: optional(int).describe('Accepted and ignored.'),
   ...attributeArgs,
 })).superRefine(({ src, remote_src, copy, include, exclude }, context) => {
   if (remote_src !== undefined && copy !== undefined) context.addIssue('parameters are mutually exclusive: copy|remote_src');
   if (include.length > 0 && exclude.length > 0) context.addIssue('parameters are mutually exclusive: include|exclude');
-  if (src.includes('://') && !isRemote({ remote_src, copy })) context.addIssue('src is a URL: that needs remote_src');
+  if (src.includes('://') && !isRemote({ remote_src, copy })) context.addIssue('src is a URL, which requires remote_src');
 });
 type Args = z.output<typeof args>;
 interface Ready {
@@ -191,7 +191,7 @@ const isUrl = (src: string): boolean => src.includes('://');
 /** ansible.builtin.unarchive. */
 export const unarchive = definePrepared<Seen, Ready>()({
   name: 'unarchive',
-  summary: 'Unpack an archive on the host.',
+  summary: 'Extract an archive on the host.',
   args,
   aliases: { attr: 'attributes' },
   missingMessage: 'src (or content) and dest are required',

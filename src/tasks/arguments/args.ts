@@ -164,7 +164,7 @@ export const choice = <const Name extends string>(...names: readonly Name[]) =>
  * A path on the host. A leading `~` or `~user` and `$NAME`/`${NAME}` are expanded there, when it is looked at (see probes/path.ts): `stat`
  * tells the path that came of it. Relative paths start at the remote user's working directory.
  */
-export const path = str.refine(value => !value.includes('\0'), 'must not hold a NUL byte');
+export const path = str.refine(value => !value.includes('\0'), 'must not contain a NUL byte');
 
 /**
  * Permissions, canonical: octal text as Ansible prints it (`0644`), symbolic (`u=rwX,g-w`), or `preserve` where the module takes it. A number

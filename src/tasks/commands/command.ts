@@ -11,19 +11,19 @@ import { shlexJoin, shlexSplit } from '../../ansible/value/text/shlex.ts';
 
 const common = {
   cmd: optional(str).describe('The command line, as free-form text or by name.'),
-  argv: optional(list).describe('The command as a list of words.'),
-  chdir: optional(path).describe('Folder on the host to run in.'),
-  creates: optional(path).describe('A path or glob on the host: when it exists, nothing is run.'),
-  removes: optional(path).describe('A path or glob on the host: when nothing matches, nothing is run.'),
-  executable: optional(str).describe('The shell to use, as an absolute path. `command` takes no shell and ignores it.'),
-  stdin: optional(str).describe('Text for the standard input.'),
+  argv: optional(list).describe('The command as a list of arguments.'),
+  chdir: optional(path).describe('Working directory on the host.'),
+  creates: optional(path).describe('Skip the command if this path or glob exists on the host.'),
+  removes: optional(path).describe('Skip the command unless this path or glob exists on the host.'),
+  executable: optional(str).describe('Absolute path of the shell. `command` uses no shell and ignores it.'),
+  stdin: optional(str).describe('Text to send to standard input.'),
   stdin_add_newline: bool.default(true).describe('Add a newline to the end of `stdin`.'),
   strip_empty_ends: bool.default(true).describe('Strip newlines from the end of stdout and stderr.'),
 };
 const bothArgs = z.strictObject(common);
-const shellArgs = bothArgs.extend({ expand_argument_vars: optional(any).describe('Refused: the shell expands what it likes.') });
+const shellArgs = bothArgs.extend({ expand_argument_vars: optional(any).describe('Not allowed: the shell always expands variables.') });
 const commandArgs = bothArgs.extend({
-  expand_argument_vars: bool.default(true).describe('Expand `~` and environment variables in the words, on the host.'),
+  expand_argument_vars: bool.default(true).describe('Expand `~` and environment variables in the arguments, on the host.'),
 });
 
 /** The command, as a script that sets `$@`, and as the result shows it. */

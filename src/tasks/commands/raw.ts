@@ -3,13 +3,13 @@ import { defineModule } from '../arguments/define.ts';
 import { programStep, parseProgramOutput, shellCommand, outputFields } from '../program.ts';
 
 const args = argsOf(() => ({
-  free_form: str.describe('The command line for the login shell of the host, as it is.'),
-  executable: optional(str).describe('Another shell, as an absolute path.'),
+  free_form: str.describe("The command line, passed unchanged to the host's login shell."),
+  executable: optional(str).describe('Absolute path of another shell.'),
 }));
 
 export const raw = defineModule<undefined>()({
   name: 'raw',
-  summary: 'Run a command line on a host as it is, with nothing expected of the host.',
+  summary: 'Run a command line unchanged, without requiring any programs on the host.',
   args,
   freeForm: 'free_form',
   reach: 'world',

@@ -14,11 +14,11 @@ import { shlexWords } from '../../ansible/value/text/shlex.ts';
 
 const args = argsOf(() => ({
   cmd: optional(str).describe('Path of the script on the controller, and its arguments as shell text.'),
-  chdir: optional(path).describe('Absolute folder on the host to run in.'),
-  creates: optional(path).describe('A path on the host: when it exists, nothing is run.'),
-  removes: optional(path).describe('A path on the host: when it does not exist, nothing is run.'),
-  decrypt: bool.default(true).describe('Decrypt a script that Ansible Vault encrypted.'),
-  executable: optional(str).describe('Program that reads the script, instead of what its first line names.'),
+  chdir: optional(path).describe('Absolute path of the working directory on the host.'),
+  creates: optional(path).describe('Skip the script if this path exists on the host.'),
+  removes: optional(path).describe('Skip the script unless this path exists on the host.'),
+  decrypt: bool.default(true).describe('Decrypt the script if it is encrypted with Ansible Vault.'),
+  executable: optional(str).describe("Interpreter to use instead of the script's shebang line."),
 }));
 
 interface Prepared {
@@ -56,7 +56,7 @@ exec </dev/null`;
 
 export const script = definePrepared<Seen, Prepared>()({
   name: 'script',
-  summary: 'Run a script of the controller on the host.',
+  summary: 'Run a script from the controller on the host.',
   args,
   freeForm: 'cmd',
   reach: 'world',

@@ -91,7 +91,9 @@ export const analyze = (wanted: ContainerSpec, { current, leftover, digest }: Co
   }
   const hasImage = wanted.line.image !== '';
   if (!hasImage && current.container === undefined)
-    throw new KplayError('E_ARGS', 'Cannot create container when image is not specified!', { hint: `there is no container ${name} yet` });
+    throw new KplayError('E_ARGS', 'Cannot create container when image is not specified!', {
+      hint: `the container ${name} does not exist yet`,
+    });
   const changes: Change[] = [
     ...(hasImage ? imageChange(wanted, current.container, current.wanted, digest) : []),
     ...containerChanges(wanted, current, leftover),

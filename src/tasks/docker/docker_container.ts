@@ -10,42 +10,44 @@ import { imageName } from './values.ts';
 import { shlexSplit } from '../../ansible/value/text/shlex.ts';
 
 const args = argsOf(() => ({
-  name: str.describe('The container: its whole name, or its id as docker prints it.'),
-  image: optional(str).describe('The image; needed where there is no such container yet.'),
-  command: optional(any).describe('The command, as a line or a list.'),
+  name: str.describe('Full name of the container, or its ID as docker prints it.'),
+  image: optional(str).describe('The image. Required if the container does not exist yet.'),
+  command: optional(any).describe('The command, as a string or a list.'),
   entrypoint: optional(list).describe('The entrypoint, one program.'),
-  state: choice('started', 'stopped', 'present', 'absent').default('started').describe('What the container is to be.'),
-  pull: optional(any).describe('`missing`, `always` or `never`; yes is `always`, no is `missing`.'),
-  recreate: bool.default(false).describe('Replace the container though nothing differs.'),
-  restart: bool.default(false).describe('Restart a container that runs.'),
-  restart_policy: optional(choice('no', 'on-failure', 'always', 'unless-stopped')).describe('When docker starts it again.'),
-  restart_retries: optional(int).describe('How often, for on-failure.'),
-  stop_timeout: optional(int).describe('Seconds a container gets to end before it is killed; a new one keeps them as its own.'),
-  published_ports: optional(list).describe('Ports to publish, as `docker run -p`; `all` publishes all exposed ones.'),
-  exposed_ports: optional(list).describe('Further ports the container listens on.'),
-  volumes: optional(list).describe('Volumes, as `docker run -v`.'),
+  state: choice('started', 'stopped', 'present', 'absent').default('started').describe('Desired state of the container.'),
+  pull: optional(any).describe('Pull policy: `missing`, `always` or `never`. True means `always`, false means `missing`.'),
+  recreate: bool.default(false).describe('Recreate the container even if its configuration is unchanged.'),
+  restart: bool.default(false).describe('Restart the container if it is running.'),
+  restart_policy: optional(choice('no', 'on-failure', 'always', 'unless-stopped')).describe('Restart policy.'),
+  restart_retries: optional(int).describe('Maximum number of restarts with the on-failure policy.'),
+  stop_timeout: optional(int).describe(
+    'Seconds to wait for the container to stop before killing it. Also set as the stop timeout of a new container.',
+  ),
+  published_ports: optional(list).describe('Ports to publish, as for `docker run -p`. `all` publishes all exposed ports.'),
+  exposed_ports: optional(list).describe('Additional ports to expose.'),
+  volumes: optional(list).describe('Volumes, as for `docker run -v`.'),
   volumes_from: optional(list).describe('Containers whose volumes to mount.'),
-  tmpfs: optional(list).describe('File systems in memory, as `docker run --tmpfs`.'),
-  devices: optional(list).describe('Devices, as `docker run --device`.'),
+  tmpfs: optional(list).describe('tmpfs mounts, as for `docker run --tmpfs`.'),
+  devices: optional(list).describe('Devices, as for `docker run --device`.'),
   env: optional(dict).describe('Environment variables.'),
   labels: optional(dict).describe('Labels.'),
   etc_hosts: optional(dict).describe('Names and addresses to add to /etc/hosts.'),
-  sysctls: optional(dict).describe('Kernel settings of its namespaces.'),
-  network_mode: optional(str).describe('The network.'),
-  networks: optional(any).describe('Networks to be in: mappings with `name`, `aliases`, `ipv4_address`, `ipv6_address`, or names.'),
-  dns_servers: optional(list).describe('Name servers.'),
-  dns_search_domains: optional(list).describe('Search domains.'),
+  sysctls: optional(dict).describe('Namespaced kernel parameters (sysctls).'),
+  network_mode: optional(str).describe('Network mode.'),
+  networks: optional(any).describe('Networks to connect to: names, or mappings with `name`, `aliases`, `ipv4_address` and `ipv6_address`.'),
+  dns_servers: optional(list).describe('DNS servers.'),
+  dns_search_domains: optional(list).describe('DNS search domains.'),
   dns_opts: optional(list).describe('Resolver options.'),
-  privileged: optional(bool).describe('All capabilities and devices.'),
+  privileged: optional(bool).describe('Run privileged, with all capabilities and devices.'),
   capabilities: optional(list).describe('Capabilities to add.'),
   cap_drop: optional(list).describe('Capabilities to drop.'),
   security_opts: optional(list).describe('Security options.'),
-  hostname: optional(str).describe('Its hostname.'),
-  domainname: optional(str).describe('Its domain name.'),
-  user: optional(str).describe('User or id, with group or not.'),
-  groups: optional(list).describe('Further groups.'),
-  working_dir: optional(str).describe('Folder to run in.'),
-  pid_mode: optional(str).describe('Process namespace.'),
+  hostname: optional(str).describe('Hostname of the container.'),
+  domainname: optional(str).describe('Domain name of the container.'),
+  user: optional(str).describe('User name or UID, optionally with a group.'),
+  groups: optional(list).describe('Supplementary groups.'),
+  working_dir: optional(str).describe('Working directory.'),
+  pid_mode: optional(str).describe('PID namespace.'),
   ipc_mode: optional(str).describe('IPC namespace.'),
   uts: optional(str).describe('UTS namespace.'),
   userns_mode: optional(str).describe('User namespace.'),
@@ -53,24 +55,24 @@ const args = argsOf(() => ({
   runtime: optional(str).describe('OCI runtime.'),
   init: optional(bool).describe('Run an init that reaps processes.'),
   interactive: optional(bool).describe('Keep stdin open.'),
-  tty: optional(bool).describe('Give it a terminal.'),
-  read_only: optional(bool).describe('Its root file system is read-only.'),
-  auto_remove: optional(bool).describe('Remove it when it ends.'),
+  tty: optional(bool).describe('Allocate a TTY.'),
+  read_only: optional(bool).describe('Mount the root file system read-only.'),
+  auto_remove: optional(bool).describe('Remove the container when it exits.'),
   memory: optional(str).describe('Memory limit.'),
   memory_reservation: optional(str).describe('Soft memory limit.'),
-  memory_swap: optional(str).describe('Limit of memory and swap.'),
+  memory_swap: optional(str).describe('Limit for memory plus swap.'),
   shm_size: optional(str).describe('Size of /dev/shm.'),
-  cpus: optional(float).describe('CPUs it may use.'),
+  cpus: optional(float).describe('CPU limit, as a number of CPUs.'),
   cpu_shares: optional(int).describe('Relative CPU weight.'),
-  cpuset_cpus: optional(str).describe('CPUs by number.'),
-  pids_limit: optional(int).describe('Limit of processes.'),
-  oom_score_adj: optional(int).describe('Preference of the OOM killer.'),
-  ulimits: optional(list).describe('Limits, `name:soft:hard`.'),
+  cpuset_cpus: optional(str).describe('CPUs that the container may run on (cpuset).'),
+  pids_limit: optional(int).describe('Maximum number of processes.'),
+  oom_score_adj: optional(int).describe('OOM score adjustment.'),
+  ulimits: optional(list).describe('Resource limits (ulimits), as `name:soft:hard`.'),
   log_driver: optional(str).describe('Log driver.'),
-  log_options: optional(dict).describe('Options of the log driver.'),
-  stop_signal: optional(str).describe('Signal that ends it.'),
-  comparisons: optional(dict).describe('By option, or `*`: strict, ignore or allow_more_present.'),
-  settle: float.default(2).describe('Seconds a new container must keep running before the one it replaces is given up.'),
+  log_options: optional(dict).describe('Log driver options.'),
+  stop_signal: optional(str).describe('Signal that stops the container.'),
+  comparisons: optional(dict).describe('Comparison mode per option, or for `*`: strict, ignore or allow_more_present.'),
+  settle: float.default(2).describe('Seconds that a new container must keep running before the previous container is removed.'),
 })).superRefine(({ state, image }, context) => {
   if (state === 'present' && image === undefined) context.addIssue('state is present but all of the following are missing: image');
 });
@@ -90,7 +92,7 @@ interface NetworkMembership {
 const membershipsIn = (networks: Plain | undefined): readonly NetworkMembership[] =>
   (Array.isArray(networks) ? networks : []).map(entry => {
     const found = (typeof entry === 'string' ? { name: entry } : entry) as Readonly<Record<string, Plain>>;
-    if (typeof found['name'] !== 'string') throw new KplayError('E_ARGS', 'each of networks needs a name');
+    if (typeof found['name'] !== 'string') throw new KplayError('E_ARGS', 'each entry in networks needs a name');
     const texts = (value: Plain | undefined): readonly string[] =>
       Array.isArray(value) ? value.map(String) : value == null ? [] : [String(value)];
     return { name: found['name'], aliases: texts(found['aliases']), ip: texts(found['ipv4_address']), ip6: texts(found['ipv6_address']) };
@@ -204,13 +206,13 @@ const pullOf = (pull: Plain | undefined): ContainerSpec['pull'] => {
   if (pull === undefined || pull === false || pull === 'missing' || pull === 'no') return 'missing';
   if (pull === true || pull === 'always' || pull === 'yes') return 'always';
   if (pull === 'never') return 'never';
-  throw new KplayError('E_ARGS', `pull is missing, always or never, not ${String(pull)}`);
+  throw new KplayError('E_ARGS', `pull must be missing, always or never, not ${String(pull)}`);
 };
 
 export const dockerContainer = definePrepared<ContainerSeen, ContainerSpec>()({
   name: 'docker_container',
   collections: ['community.docker'],
-  summary: 'Keep a container as its arguments say; what they do not say is left alone.',
+  summary: 'Manage a Docker container. Options that are not specified are left unchanged.',
   args,
   aliases: { ports: 'published_ports', exposed: 'exposed_ports', expose: 'exposed_ports', log_opt: 'log_options' },
   disruptive: true,

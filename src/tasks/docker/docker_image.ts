@@ -10,15 +10,15 @@ import { argsOf, bool, choice, optional, path, str } from '../arguments/args.ts'
 import { definePrepared } from '../arguments/define.ts';
 
 const args = argsOf(() => ({
-  name: str.describe('The image: a reference without a tag, with one, with a digest, or an id.'),
-  tag: str.default('latest').describe('The tag where the name has none.'),
+  name: str.describe('Image name, with an optional tag or digest, or an image ID.'),
+  tag: str.default('latest').describe('Tag to use if the name has none.'),
   source: optional(choice('pull', 'load', 'import', 'local')).describe(
-    'Where a missing image comes from: a registry, an archive of `docker save`, or a file system to import (both `load_path`).',
+    'Source of a missing image: a registry, a `docker save` archive, or a file system to import. The last two use `load_path`.',
   ),
-  load_path: optional(path).describe('Archive on the host.'),
-  state: choice('present', 'absent').default('present').describe('Whether the image is on the host.'),
-  force_source: bool.default(false).describe('Take it from its source though it is there.'),
-  force_absent: bool.default(false).describe('Remove it though stopped containers use it, or it has other tags.'),
+  load_path: optional(path).describe('Path of the archive on the host.'),
+  state: choice('present', 'absent').default('present').describe('Whether the image should be present on the host.'),
+  force_source: bool.default(false).describe('Pull, load or import the image even if it is present.'),
+  force_absent: bool.default(false).describe('Remove the image even if stopped containers use it or it has other tags.'),
 }));
 interface Prepared {
   readonly args: z.output<typeof args>;
@@ -43,7 +43,7 @@ const acquireScript = ({ args: { source, load_path = '' }, reference }: Prepared
 export const dockerImage = definePrepared<Seen, Prepared>()({
   name: 'docker_image',
   collections: ['community.docker'],
-  summary: 'Keep an image on the host, pulled, loaded or imported.',
+  summary: 'Pull, load, import or remove a Docker image.',
   args,
   reach: 'host',
   prepare(params): Prepared {

@@ -19,24 +19,28 @@ const pool = z.strictObject({
 type Pool = z.output<typeof pool>;
 
 const args = argsOf(() => ({
-  name: str.describe('The network.'),
-  state: choice('present', 'absent').default('present').describe('Whether it is there. `absent` takes its containers out of it first.'),
-  driver: str.default('bridge').describe('What makes it.'),
-  driver_options: dict.default({}).describe('Options of the driver.'),
+  name: str.describe('Network mode.'),
+  state: choice('present', 'absent')
+    .default('present')
+    .describe('Whether the network should exist. `absent` disconnects its containers first.'),
+  driver: str.default('bridge').describe('Network driver.'),
+  driver_options: dict.default({}).describe('Driver options.'),
   labels: dict.default({}).describe('Labels.'),
-  connected: list.default([]).describe('Containers to be in it; of those that are not there nothing is said. None: whichever are in it.'),
-  appends: bool.default(false).describe('Leave containers in it that `connected` does not name.'),
-  force: bool.default(false).describe('Make it anew though nothing differs.'),
-  internal: optional(bool).describe('Without a way out.'),
-  attachable: optional(bool).describe('Containers may join a network of the swarm by themselves.'),
-  ingress: optional(bool).describe("The network of the swarm's published ports."),
-  scope: optional(choice('local', 'global', 'swarm')).describe('Where it reaches.'),
-  enable_ipv6: optional(bool).describe('Addresses of IPv6, too.'),
-  config_only: optional(bool).describe('Only a configuration for others.'),
-  config_from: optional(str).describe('The network that it takes its configuration from.'),
-  ipam_driver: optional(str).describe('What gives out addresses.'),
-  ipam_driver_options: optional(dict).describe('Options of that.'),
-  ipam_config: optional(listOf(pool)).describe('Ranges of addresses: `subnet`, `iprange`, `gateway`, `aux_addresses`.'),
+  connected: list
+    .default([])
+    .describe('Containers to connect. Containers that do not exist are ignored. Unset: keep the current connections.'),
+  appends: bool.default(false).describe('Do not disconnect containers that are missing from `connected`.'),
+  force: bool.default(false).describe('Recreate the network even if its configuration is unchanged.'),
+  internal: optional(bool).describe('Block external access from the network.'),
+  attachable: optional(bool).describe('Allow standalone containers to attach to a swarm network.'),
+  ingress: optional(bool).describe("Create the swarm's ingress network."),
+  scope: optional(choice('local', 'global', 'swarm')).describe('Scope of the network.'),
+  enable_ipv6: optional(bool).describe('Enable IPv6.'),
+  config_only: optional(bool).describe('Create a configuration-only network.'),
+  config_from: optional(str).describe('Network to copy the configuration from.'),
+  ipam_driver: optional(str).describe('IPAM driver.'),
+  ipam_driver_options: optional(dict).describe('IPAM driver options.'),
+  ipam_config: optional(listOf(pool)).describe('IPAM address ranges: `subnet`, `iprange`, `gateway`, `aux_addresses`.'),
 }));
 type Args = z.output<typeof args>;
 
@@ -161,7 +165,7 @@ const creation = (wanted: Args): readonly string[] => {
 export const dockerNetwork = definePrepared<Seen, Wanted, Plan>()({
   name: 'docker_network',
   collections: ['community.docker'],
-  summary: 'Keep a network of docker, and containers in it.',
+  summary: 'Manage a Docker network and its connected containers.',
   args,
   aliases: { network_name: 'name', containers: 'connected', incremental: 'appends' },
   disruptive: true,

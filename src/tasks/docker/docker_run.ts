@@ -7,17 +7,21 @@ import { checkValues } from './compare.ts';
 import { imageName } from './values.ts';
 
 const args = argsOf(() => ({
-  command: str.describe('The `docker run …` line as you would run it on the host; a backslash continues it on the next line.'),
-  name: optional(str).describe('The container; else the line says it with --name.'),
+  command: str.describe('The `docker run …` command as you would run it on the host. A backslash continues it on the next line.'),
+  name: optional(str).describe('Name of the container. Unset: the value of --name in the command.'),
   pull: choice(...PULLS)
     .default('missing')
-    .describe('`always` asks the registry each time whether the tag means another image now.'),
+    .describe('Pull policy. `always` checks the registry on every run for a new image under the tag.'),
   state: choice(...STATES)
     .default('started')
-    .describe('`present` leaves it running or not; `stopped` and `present` create a missing one without starting it.'),
-  recreate: bool.default(false).describe('Replace the container though nothing differs.'),
-  stop_timeout: optional(int).describe('Seconds a container gets to end before it is killed. Unset: its own, or 10.'),
-  settle: float.default(2).describe('Seconds a new container must keep running before the one it replaces is given up.'),
+    .describe(
+      'Desired state. `present` neither starts nor stops the container. `stopped` and `present` create a missing container without starting it.',
+    ),
+  recreate: bool.default(false).describe('Recreate the container even if its configuration is unchanged.'),
+  stop_timeout: optional(int).describe(
+    "Seconds to wait for the container to stop before killing it. Unset: the container's stop timeout, or 10.",
+  ),
+  settle: float.default(2).describe('Seconds that a new container must keep running before the previous container is removed.'),
 }));
 
 /** Options that exclude each other, as in docker itself. */
@@ -30,7 +34,7 @@ const refuseConflicts = ({ options }: RunLine): void => {
 
 export const dockerRun = definePrepared<ContainerSeen, ContainerSpec>()({
   name: 'docker_run',
-  summary: 'Keep a container as its docker run line says; replace it only when it differs.',
+  summary: 'Manage a container from its `docker run` command, and recreate it only if its configuration differs.',
   args,
   freeForm: 'command',
   disruptive: true,
@@ -40,9 +44,9 @@ export const dockerRun = definePrepared<ContainerSeen, ContainerSpec>()({
     refuseConflicts(parsed);
     const said = parsed.options.get('--name')?.at(-1);
     const name = params.name ?? said;
-    if (name === undefined) throw new KplayError('E_ARGS', 'the docker run line names no container', { hint: 'add --name' });
-    if (said !== undefined && said !== name)
-      throw new KplayError('E_ARGS', `the container is called ${said} by --name and ${name} by name`);
+    if (name === undefined)
+      throw new KplayError('E_ARGS', 'the docker run command has no --name, and name is not set', { hint: 'add --name' });
+    if (said !== undefined && said !== name) throw new KplayError('E_ARGS', `--name is ${said}, but name is ${name}`);
     const line = { ...parsed, image: imageName(parsed.image), options: new Map([...parsed.options, ['--name', [name]]]) };
     checkValues(line, name);
     const { stop_timeout, settle, ...rest } = params;

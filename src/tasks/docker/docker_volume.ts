@@ -8,14 +8,14 @@ import { inspected } from './inspected.ts';
 import { labelsOf, optionsOf } from './named-values.ts';
 
 const args = argsOf(() => ({
-  volume_name: str.describe('The volume.'),
-  state: choice('present', 'absent').default('present').describe('Whether it is there.'),
-  driver: str.default('local').describe('What keeps it.'),
-  driver_options: dict.default({}).describe('Options of the driver.'),
+  volume_name: str.describe('Name of the volume.'),
+  state: choice('present', 'absent').default('present').describe('Desired state.'),
+  driver: str.default('local').describe('Volume driver.'),
+  driver_options: dict.default({}).describe('Driver options.'),
   labels: optional(dict).describe('Labels.'),
   recreate: choice('always', 'never', 'options-changed')
     .default('never')
-    .describe('When a volume that is there is removed, with all that is in it, and made anew.'),
+    .describe('When to delete an existing volume, with all its data, and recreate it.'),
 }));
 type Args = z.output<typeof args>;
 
@@ -44,7 +44,7 @@ const differences = ({ driver, driver_options, labels }: Args, found: Inspected)
 export const dockerVolume = definePrepared<Inspected | undefined, Wanted, Plan>()({
   name: 'docker_volume',
   collections: ['community.docker'],
-  summary: 'Keep a volume of docker.',
+  summary: 'Manage a Docker volume.',
   args,
   aliases: { name: 'volume_name' },
   reach: 'host',

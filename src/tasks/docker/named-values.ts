@@ -11,6 +11,6 @@ export const optionsOf = (values: Named): readonly (readonly [string, string])[]
 export const labelsOf = (values: Named): readonly (readonly [string, string])[] => {
   for (const [name, value] of Object.entries(values))
     if (typeof value === 'boolean' || (typeof value === 'number' && !Number.isInteger(value)))
-      throw new KplayError('E_ARGS', `the value of the label ${name} is no text: ${String(value)}`, { hint: 'put it into quotes' });
+      throw new KplayError('E_ARGS', `the value of the label ${name} is not a string: ${String(value)}`, { hint: 'quote the value' });
   return optionsOf(values);
 };

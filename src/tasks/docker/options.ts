@@ -39,7 +39,7 @@ export const OPTIONS: readonly Option[] = [
   set('--cap-drop', host('CapDrop'), value.capability),
   text('--cgroup-parent', host('CgroupParent')),
   ifGiven(text('--cgroupns', host('CgroupnsMode'))),
-  refused('--cidfile', 'kplay names containers, and would leave the file behind'),
+  refused('--cidfile', 'kplay identifies containers by name, and would not remove the file'),
   count('--cpu-period', 'CpuPeriod'),
   count('--cpu-quota', 'CpuQuota'),
   count('--cpu-rt-period', 'CpuRealtimePeriod'),

@@ -35,7 +35,9 @@ export const env: Option = {
   wanted(values, { image }) {
     const bare = values.find(entry => !entry.includes('='));
     if (bare !== undefined)
-      throw new KplayError('E_ARGS', `--env ${bare} takes its value from whoever runs docker`, { hint: `write --env ${bare}=value` });
+      throw new KplayError('E_ARGS', `--env ${bare} takes its value from the environment of the docker client`, {
+        hint: `write --env ${bare}=value`,
+      });
     return byKey({ ...value.pairs(strings(image['Env'] ?? null)), ...value.pairs(values) });
   },
   observed(base, values) {

@@ -22,7 +22,9 @@ export const parseLine = (text: string): RunLine => {
   const words = shlexSplit(text.replace(/\\[ \t]*\r?\n/g, ' '));
   const start = words[0] !== 'docker' ? 0 : words[1] === 'run' ? 2 : words[1] === 'container' && words[2] === 'run' ? 3 : 0;
   if (start === 0)
-    throw new KplayError('E_ARGS', 'the line must begin with "docker run"', { hint: 'write the line as you would run it on the host' });
+    throw new KplayError('E_ARGS', 'the command must begin with "docker run"', {
+      hint: 'write the command as you would run it on the host',
+    });
   return parseWords(words.slice(start));
 };
 
@@ -46,7 +48,7 @@ export const parseWords = (words: readonly string[]): RunLine => {
   const next = (name: string): string => {
     at += 1;
     const value = words[at];
-    if (value === undefined) throw new KplayError('E_ARGS', `docker run's option ${name} needs a value`);
+    if (value === undefined) throw new KplayError('E_ARGS', `the docker run option ${name} requires a value`);
     return value;
   };
   for (; at < words.length; at += 1) {
@@ -60,7 +62,7 @@ export const parseWords = (words: readonly string[]): RunLine => {
     else short(word, find, add, next);
   }
   const [image, ...command] = words.slice(at);
-  if (image === undefined || image === '') throw new KplayError('E_ARGS', 'the docker run line names no image');
+  if (image === undefined || image === '') throw new KplayError('E_ARGS', 'the docker run command has no image');
   return { options, image, command };
 };
 type Find = (name: string) => Option;
@@ -92,7 +94,7 @@ const short = (word: string, find: Find, add: Add, next: Next): void => {
 const truth = (name: string, value: string): string => {
   if (/^(1|t|true)$/i.test(value)) return 'true';
   if (/^(0|f|false)$/i.test(value)) return 'false';
-  throw new KplayError('E_ARGS', `docker run's option ${name} is true or false, not ${value}`);
+  throw new KplayError('E_ARGS', `the docker run option ${name} must be true or false, not ${value}`);
 };
 
 /** The words after `docker run`, canonical: parseWords gives the same line again. */

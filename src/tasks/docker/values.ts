@@ -66,7 +66,7 @@ export const published = (value: string): readonly (readonly [port: string, bind
     /^(?:(?:(\[[^\]]*\]|[^:]*):)?([\d-]*):)?([\d-]+)(?:\/(\w+))?$/.exec(value) ?? refuse('invalid port to publish', value);
   const ports = range(inside);
   const hosts = host === '' ? [] : range(host);
-  if (hosts.length > 0 && hosts.length !== ports.length && ports.length !== 1) refuse('ranges of ports differ in length', value);
+  if (hosts.length > 0 && hosts.length !== ports.length && ports.length !== 1) refuse('the port ranges differ in length', value);
   const bound = (i: number): string => (ports.length === 1 ? host : String(hosts[i] ?? ''));
   return ports.map((port, i) => [`${port}/${protocol.toLowerCase()}`, `${address(ip.replace(/^\[|\]$/g, ''))}:${bound(i)}`]);
 };

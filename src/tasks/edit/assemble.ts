@@ -28,13 +28,13 @@ import {
 
 const { path: _path, ...fileArgs } = editArgs;
 const args = argsOf(() => ({
-  src: path.describe('Folder of the fragments, on the host.'),
-  dest: path.describe('The file that they are put together in, in order of their names.'),
-  remote_src: bool.default(true).describe('If false, src is a folder of the controller.'),
-  delimiter: optional(str).describe('A line between two fragments; `\\n` and the like are what they are in Python.'),
-  regexp: optional(str).describe('Python regular expression: only fragments whose names it matches somewhere.'),
-  ignore_hidden: bool.default(false).describe('Leave out fragments whose names begin with a dot.'),
-  decrypt: bool.default(true).describe('Decrypt what Ansible Vault encrypted on the controller.'),
+  src: path.describe('Directory of the fragments, on the host.'),
+  dest: path.describe('File to create from the fragments, in name order.'),
+  remote_src: bool.default(true).describe('If false, `src` is a directory on the controller.'),
+  delimiter: optional(str).describe('Line to insert between fragments. Python escapes such as `\\n` are expanded.'),
+  regexp: optional(str).describe('Use only fragments whose names match this Python regular expression.'),
+  ignore_hidden: bool.default(false).describe('Ignore fragments whose names begin with a dot.'),
+  decrypt: bool.default(true).describe('Decrypt fragments on the controller that are encrypted with Ansible Vault.'),
   ...fileArgs,
 }));
 type Args = z.output<typeof args>;
@@ -133,7 +133,7 @@ const UNTRIED: EditPlan = { msg: '', isSkipped: false, attributes: {}, changes: 
 /** ansible.builtin.assemble. */
 export const assemble = definePrepared<Seen, Ready, EditPlan>()({
   name: 'assemble',
-  summary: 'Put a file together from the fragments in a folder.',
+  summary: 'Assemble a file from the fragments in a directory.',
   reach: 'host',
   writes: writesPathIn('dest'),
   args,

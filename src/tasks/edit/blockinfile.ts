@@ -23,16 +23,20 @@ import {
 
 const args = argsOf(() => ({
   ...editArgs,
-  state: choice('present', 'absent').default('present').describe('Whether the block is to be there.'),
-  block: str.default('').describe('The text between the markers. Empty removes the block with its markers.'),
-  marker: str.default('# {mark} ANSIBLE MANAGED BLOCK').describe('The line around the block; {mark} becomes marker_begin or marker_end.'),
-  marker_begin: str.default('BEGIN').describe('{mark} of the first line.'),
-  marker_end: str.default('END').describe('{mark} of the last line.'),
-  insertafter: optional(str).describe('A new block goes after the last line that matches this, or to the EOF, the default.'),
-  insertbefore: optional(str).describe('A new block goes before the last line that matches this, or to BOF.'),
-  create: bool.default(false).describe('Make the file if it does not exist.'),
-  append_newline: bool.default(false).describe('Have an empty line after the block.'),
-  prepend_newline: bool.default(false).describe('Have an empty line before the block.'),
+  state: choice('present', 'absent').default('present').describe('Whether the block should be present.'),
+  block: str.default('').describe('Text between the markers. An empty block removes the block and its markers.'),
+  marker: str
+    .default('# {mark} ANSIBLE MANAGED BLOCK')
+    .describe('Template of the marker lines. {mark} is replaced by `marker_begin` or `marker_end`.'),
+  marker_begin: str.default('BEGIN').describe('Value of {mark} in the opening marker.'),
+  marker_end: str.default('END').describe('Value of {mark} in the closing marker.'),
+  insertafter: optional(str).describe(
+    'Insert a new block after the last line that matches this regular expression, or at EOF (the default).',
+  ),
+  insertbefore: optional(str).describe('Insert a new block before the last line that matches this regular expression, or at BOF.'),
+  create: bool.default(false).describe('Create the file if it does not exist.'),
+  append_newline: bool.default(false).describe('Ensure a blank line after the block.'),
+  prepend_newline: bool.default(false).describe('Ensure a blank line before the block.'),
 })).refine(({ insertbefore, insertafter }) => insertbefore === undefined || insertafter === undefined, {
   error: 'parameters are mutually exclusive: insertbefore|insertafter',
 });
@@ -92,7 +96,7 @@ const editing =
 /** ansible.builtin.blockinfile. */
 export const blockinfile = defineModule<EditSeen, EditPlan>()({
   name: 'blockinfile',
-  summary: 'Have a block of lines between markers in a file, or not.',
+  summary: 'Insert, update or remove a block of lines between markers in a file.',
   reach: 'host',
   writes: writesPathIn('path'),
   args,

@@ -29,9 +29,11 @@ import { unchangedFile } from '../files/precondition.ts';
 /** The common part of lineinfile, blockinfile and replace: they read a file, edit its bytes on the controller, and replace it if it has changed. */
 
 export const editArgs = {
-  path: path.describe('The file to edit. A symlink is followed.'),
-  backup: bool.default(false).describe('Keep the old file beside the new one, with a time in its name.'),
-  validate: optional(str).describe('Command with %s for the new file; the old one stays unless it succeeds.'),
+  path: path.describe('File to edit. Symlinks are followed.'),
+  backup: bool.default(false).describe('Keep a timestamped backup next to the file.'),
+  validate: optional(str).describe(
+    'Command that validates the new file, with %s for its path. The file is replaced only if the command succeeds.',
+  ),
   ...attributeArgs,
 };
 export const editAliases = { dest: 'path', destfile: 'path', name: 'path', attr: 'attributes' };

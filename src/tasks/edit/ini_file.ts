@@ -22,26 +22,26 @@ import {
 import { editIni } from './ini-section.ts';
 
 const values = {
-  value: optional(str).describe('Its value.'),
-  values: optional(list).describe('All its values, for an option that has several lines.'),
+  value: optional(str).describe('Value of the option.'),
+  values: optional(list).describe('All values of an option that appears on several lines.'),
 };
-const condition = z.strictObject({ option: str.describe('An option.'), ...values });
+const condition = z.strictObject({ option: str.describe('Name of an option.'), ...values });
 const { validate: _validate, ...fileArgs } = editArgs;
 const args = argsOf(() => ({
   ...fileArgs,
   path: editArgs.path.describe('The file to edit.'),
-  section: optional(str).describe('The section, without brackets. Unset: what comes before the first one.'),
-  section_has_values: optional(listOf(condition)).describe('Of several sections with the name, the first that has these options.'),
-  option: optional(str).describe('The option. Unset: only the section is made or removed.'),
+  section: optional(str).describe('Section name, without brackets. Unset: the part before the first section.'),
+  section_has_values: optional(listOf(condition)).describe('If several sections have this name, use the first that has these options.'),
+  option: optional(str).describe('Option name. Unset: only create or remove the section.'),
   ...values,
-  state: choice('present', 'absent').default('present').describe('Whether it is to be there.'),
-  exclusive: bool.default(true).describe('The option has no other values than these; if absent, it goes whatever its value.'),
-  no_extra_spaces: bool.default(false).describe('No spaces around the equals sign.'),
-  ignore_spaces: bool.default(false).describe('Leave a line alone that has only other spaces around the equals sign.'),
-  create: bool.default(true).describe('Make the file if it does not exist.'),
-  allow_no_value: bool.default(false).describe('The option may stand alone, without an equals sign.'),
-  modify_inactive_option: bool.default(true).describe('A commented line of the option may become the option.'),
-  follow: bool.default(false).describe('Edit what a symlink leads to, instead of replacing it.'),
+  state: choice('present', 'absent').default('present').describe('Whether the option or section should be present.'),
+  exclusive: bool.default(true).describe("Remove the option's other values. With state absent, remove the option whatever its value."),
+  no_extra_spaces: bool.default(false).describe('Do not put spaces around the equals sign.'),
+  ignore_spaces: bool.default(false).describe('Do not change a line that differs only in the spaces around the equals sign.'),
+  create: bool.default(true).describe('Create the file if it does not exist.'),
+  allow_no_value: bool.default(false).describe('Allow an option without a value or an equals sign.'),
+  modify_inactive_option: bool.default(true).describe('Replace a commented-out line of the option.'),
+  follow: bool.default(false).describe('Follow a symlink instead of replacing it.'),
 })).superRefine((params, context) => {
   const { state, allow_no_value, section_has_values: conditions = [] } = params;
   if ([params, ...conditions].some(one => one.value !== undefined && one.values !== undefined))
@@ -85,7 +85,7 @@ const seenBy = (params: Args, seen: EditSeen): EditSeen => replacingLink(seen, e
 export const iniFile = defineModule<EditSeen, EditPlan>()({
   name: 'ini_file',
   collections: ['community.general'],
-  summary: 'Have an option in a section of an INI file, or not.',
+  summary: 'Manage an option in an INI file.',
   reach: 'host',
   writes: writesPathIn('path'),
   args,

@@ -25,15 +25,19 @@ import {
 
 const args = argsOf(() => ({
   ...editArgs,
-  state: choice('present', 'absent').default('present').describe('Whether the line is to be there.'),
-  regexp: optional(str).describe('Python regular expression: the last line it matches is replaced, with state absent all are removed.'),
-  search_string: optional(str).describe('Text to look for instead of a regular expression.'),
-  line: optional(str).describe('The line. Needed with state present.'),
-  insertafter: optional(str).describe('Where nothing matched: after the last line that matches this, or EOF, the default.'),
-  insertbefore: optional(str).describe('Where nothing matched: before the last line that matches this, or BOF.'),
-  firstmatch: bool.default(false).describe('The first match counts, not the last.'),
-  backrefs: bool.default(false).describe('Fill \\1 … and \\g<name> in from the match; change nothing where nothing matches.'),
-  create: bool.default(false).describe('Make the file if it does not exist.'),
+  state: choice('present', 'absent').default('present').describe('Whether the line should be present.'),
+  regexp: optional(str).describe(
+    'Python regular expression. The last matching line is replaced; with state absent, all matching lines are removed.',
+  ),
+  search_string: optional(str).describe('Literal text to search for instead of a regular expression.'),
+  line: optional(str).describe('The line. Required with state present.'),
+  insertafter: optional(str).describe(
+    'If no line matches, insert after the last line that matches this regular expression, or at EOF (the default).',
+  ),
+  insertbefore: optional(str).describe('If no line matches, insert before the last line that matches this regular expression, or at BOF.'),
+  firstmatch: bool.default(false).describe('Use the first match instead of the last.'),
+  backrefs: bool.default(false).describe('Expand \\1 … and \\g<name> from the match. Nothing changes if no line matches.'),
+  create: bool.default(false).describe('Create the file if it does not exist.'),
 })).superRefine((params, context) => {
   const exclusive = [
     ['insertbefore', 'insertafter'],
@@ -156,7 +160,7 @@ const editing =
 /** ansible.builtin.lineinfile. */
 export const lineinfile = defineModule<EditSeen, EditPlan>()({
   name: 'lineinfile',
-  summary: 'Have a line in a file, or not.',
+  summary: 'Insert, replace or remove a line in a file.',
   reach: 'host',
   writes: writesPathIn('path'),
   args,

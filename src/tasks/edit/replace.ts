@@ -23,10 +23,10 @@ import {
 
 const args = argsOf(() => ({
   ...editArgs,
-  regexp: str.describe('Python regular expression (multiline: ^ and $ are ends of lines); every match is replaced.'),
-  replace: str.default('').describe('What matches become; \\1 … and \\g<name> are groups. Unset removes matches.'),
-  after: optional(str).describe('Only what follows the first match of this regular expression.'),
-  before: optional(str).describe('Only what precedes the first match of this regular expression.'),
+  regexp: str.describe('Python regular expression in multiline mode (^ and $ match at line boundaries). Every match is replaced.'),
+  replace: str.default('').describe('Replacement text; \\1 … and \\g<name> refer to groups. Unset: remove the matches.'),
+  after: optional(str).describe('Replace only after the first match of this regular expression.'),
+  before: optional(str).describe('Replace only before the first match of this regular expression.'),
   encoding: str.default('utf-8').describe('Encoding of the file: utf-8 or latin-1.'),
 }));
 type Args = z.output<typeof args>;
@@ -115,7 +115,7 @@ const editing =
 /** ansible.builtin.replace. */
 export const replace = definePrepared<EditSeen, Args, EditPlan>()({
   name: 'replace',
-  summary: 'Replace all that matches a regular expression in a file.',
+  summary: 'Replace all matches of a regular expression in a file.',
   reach: 'host',
   writes: writesPathIn('path'),
   args,

@@ -11,15 +11,19 @@ import { requireUnchanged, stillHasMode } from './precondition.ts';
 
 /** Arguments that all file modules share (ansible-core's FILE_COMMON_ARGUMENTS). */
 export const attributeArgs = {
-  mode: optional(mode).describe('Permissions, octal or symbolic. Unset leaves an old file as it is; a new one gets 0666 less the umask.'),
-  owner: optional(str).describe('User name or number. Unset leaves the owner alone.'),
-  group: optional(str).describe('Group name or number. Unset leaves the group alone.'),
-  seuser: optional(str).describe('User part of the SELinux context; taken only where SELinux is on.'),
+  mode: optional(mode).describe(
+    'Permissions, octal or symbolic. Unset: an existing file keeps its mode, and a new file gets 0666 minus the umask.',
+  ),
+  owner: optional(str).describe('User name or UID. Unset: the owner is not changed.'),
+  group: optional(str).describe('Group name or GID. Unset: the group is not changed.'),
+  seuser: optional(str).describe('User part of the SELinux context. Applied only if SELinux is enabled.'),
   serole: optional(str).describe('Role part of the SELinux context.'),
   setype: optional(str).describe('Type part of the SELinux context.'),
   selevel: optional(str).describe('Level part of the SELinux context.'),
-  attributes: optional(str).describe('Flags of the file, as chattr(1) takes them: `=i`, `+A`, `-A`; without a sign these and no others.'),
-  unsafe_writes: bool.default(false).describe('Write into the file where it cannot be replaced (a bind mount).'),
+  attributes: optional(str).describe(
+    'File attributes in chattr(1) syntax: `=i`, `+A`, `-A`. Without an operator, set exactly these attributes.',
+  ),
+  unsafe_writes: bool.default(false).describe('Write in place if the file cannot be replaced atomically, as with a bind mount.'),
 };
 
 export interface Attributes {

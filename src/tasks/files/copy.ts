@@ -28,18 +28,20 @@ import { treeCopySteps, treeCopyResult, type TreePlan } from './remote-tree.ts';
 import { readSource, bytesSource, walkTree } from './content-source.ts';
 
 const args = argsOf(() => ({
-  dest: path.describe('Where to put it on the host. With a trailing slash, or where there is a directory, below it.'),
-  src: optional(path).describe('File or directory of the controller. With a trailing slash, only what is in the directory.'),
-  content: any.optional().describe('What the file is to hold, instead of src. Lists and mappings are written as JSON.'),
-  backup: bool.default(false).describe('Keep the old file beside the new one, with a time in its name.'),
-  force: bool.default(true).describe('Replace what is there. If false, only what is absent is put there.'),
-  directory_mode: optional(mode).describe('Permissions of directories that are made.'),
-  remote_src: bool.default(false).describe('src is on the host.'),
-  follow: bool.default(false).describe('Write to what a symlink at dest leads to, instead of replacing it.'),
-  local_follow: optional(bool).describe('Copy what symlinks of the source lead to. Unset: yes, but with remote_src no.'),
-  checksum: optional(str).describe('SHA-1 that the source must have.'),
-  validate: optional(str).describe('Command with %s for the new file; the old one stays unless it succeeds.'),
-  decrypt: bool.default(true).describe('Decrypt a source that Ansible Vault encrypted.'),
+  dest: path.describe('Destination on the host. If it is a directory or ends with a slash, the source is copied into it.'),
+  src: optional(path).describe("File or directory on the controller. With a trailing slash, only the directory's contents are copied."),
+  content: any.optional().describe('Content to write, instead of `src`. Lists and mappings are written as JSON.'),
+  backup: bool.default(false).describe('Keep a timestamped backup next to the file.'),
+  force: bool.default(true).describe('Replace existing files. If false, copy only files that are missing.'),
+  directory_mode: optional(mode).describe('Permissions of newly created directories.'),
+  remote_src: bool.default(false).describe('`src` is on the host.'),
+  follow: bool.default(false).describe('Follow a symlink at `dest` instead of replacing it.'),
+  local_follow: optional(bool).describe('Follow symlinks in the source. Unset: true, or false with `remote_src`.'),
+  checksum: optional(str).describe('Expected SHA-1 checksum of the source.'),
+  validate: optional(str).describe(
+    'Command that validates the new file, with %s for its path. The file is replaced only if the command succeeds.',
+  ),
+  decrypt: bool.default(true).describe('Decrypt the source if it is encrypted with Ansible Vault.'),
   ...attributeArgs,
 }));
 type Args = z.output<typeof args>;

@@ -15,13 +15,13 @@ import { argsOf, bool, path, str } from '../arguments/args.ts';
 import { defineAction } from '../arguments/define.ts';
 
 const args = argsOf(() => ({
-  src: path.describe('File of the host.'),
+  src: path.describe('File on the host.'),
   dest: str.describe(
-    'Directory of the controller: the file goes to DEST/HOST/SRC. With flat, the file itself, or the directory if it ends in a slash.',
+    "Directory on the controller; the file is saved as DEST/HOST/SRC. With `flat`, the file's path, or its directory if it ends with a slash.",
   ),
-  flat: bool.default(false).describe("Do not put the host's name and the path into the file's name."),
-  fail_on_missing: bool.default(true).describe('Fail when there is no such file.'),
-  validate_checksum: bool.default(true).describe('Fail when what arrived is not what the host has.'),
+  flat: bool.default(false).describe('Do not add the host name and the source path to `dest`.'),
+  fail_on_missing: bool.default(true).describe('Fail if the file does not exist.'),
+  validate_checksum: bool.default(true).describe('Verify the checksum of the fetched file.'),
 }));
 type Args = z.output<typeof args>;
 

@@ -21,18 +21,18 @@ const TIME_FORMAT = '%Y%m%d%H%M.%S';
 const args = argsOf(() => ({
   path: path.describe('The file to manage.'),
   state: optional(choice('absent', 'directory', 'file', 'hard', 'link', 'touch')).describe(
-    'What is to be at the path. Unset keeps what is there; `file` where nothing is, `directory` with recurse.',
+    'Desired type of the path. Unset: the current type; `file` if the path does not exist, or `directory` with `recurse`.',
   ),
-  src: optional(path).describe('What a link leads to; only with state link or hard. A symlink may be relative to its own directory.'),
-  recurse: bool.default(false).describe('Set the attributes of everything below a directory too.'),
-  force: bool.default(false).describe('Make links that lead nowhere, and replace files and empty directories by links.'),
-  follow: bool.default(true).describe('Work on what a symlink leads to.'),
-  modification_time: optional(str).describe('`preserve`, `now`, or a time; touch sets it to now, everything else preserves it.'),
+  src: optional(path).describe("Target of the link, with state link or hard. A symlink's target may be relative to the link's directory."),
+  recurse: bool.default(false).describe("Apply the attributes recursively to a directory's contents."),
+  force: bool.default(false).describe('Create dangling links, and replace files and empty directories with links.'),
+  follow: bool.default(true).describe('Follow symlinks.'),
+  modification_time: optional(str).describe('`preserve`, `now`, or a time. Unset: `now` with state touch, otherwise `preserve`.'),
   modification_time_format: str.default(TIME_FORMAT).describe('strptime(3) format of modification_time.'),
   access_time: optional(str).describe('`preserve`, `now`, or a time.'),
   access_time_format: str.default(TIME_FORMAT).describe('strptime(3) format of access_time.'),
-  _original_basename: optional(str).describe('Name of the file where the path is a folder; set by other modules of Ansible.'),
-  _diff_peek: optional(bool).describe('Only tell whether the file looks binary; set by other modules of Ansible.'),
+  _original_basename: optional(str).describe('Internal to Ansible modules: the file name to use if the path is a directory.'),
+  _diff_peek: optional(bool).describe('Internal to Ansible modules: only report whether the file appears to be binary.'),
   ...attributeArgs,
 }));
 type Args = z.output<typeof args>;

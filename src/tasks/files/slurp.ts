@@ -5,7 +5,7 @@ import { type Stat, stat } from '../../hosts/probes/stat.ts';
 import { argsOf, path } from '../arguments/args.ts';
 import { defineModule } from '../arguments/define.ts';
 
-const args = argsOf(() => ({ src: path.describe('File of the host.') }));
+const args = argsOf(() => ({ src: path.describe('File on the host.') }));
 
 /** ansible.builtin.slurp. */
 export const slurp = defineModule<{ at: Stat; bytes: Buffer | undefined; folder: Stat }>()({

@@ -8,14 +8,14 @@ import { defineModule } from '../arguments/define.ts';
 import { statInfo } from './stat-info.ts';
 
 const args = argsOf(() => ({
-  path: path.describe('What to look at.'),
-  follow: bool.default(false).describe('Look at what a symlink leads to.'),
-  get_checksum: bool.default(true).describe('Read the file for its digest.'),
-  get_mime: bool.default(true).describe('Ask file(1) what the file holds.'),
-  get_attributes: bool.default(true).describe('Ask lsattr(1) for the flags.'),
+  path: path.describe('Path to inspect.'),
+  follow: bool.default(false).describe('Follow symlinks.'),
+  get_checksum: bool.default(true).describe("Return the file's checksum."),
+  get_mime: bool.default(true).describe('Return the MIME type, from file(1).'),
+  get_attributes: bool.default(true).describe('Return the file attributes, from lsattr(1).'),
   checksum_algorithm: choice(...ALGORITHMS)
     .default('sha1')
-    .describe('Algorithm of the digest.'),
+    .describe('Checksum algorithm.'),
 }));
 
 interface Seen {
@@ -74,7 +74,7 @@ const flagFields = (answer: string): Fields => {
 /** ansible.builtin.stat. Never changes anything. */
 export const stat = defineModule<Seen>()({
   name: 'stat',
-  summary: 'Tell everything about a path.',
+  summary: 'Return the status of a file or directory.',
   reach: 'host',
   args,
   aliases: {
@@ -104,7 +104,7 @@ export const stat = defineModule<Seen>()({
     const node = follow ? at.target : at.node;
     if (node === undefined) return { changed: false, stat: { exists: false } };
     if (get_checksum && node.type === 'file' && at.access.read && digest === undefined)
-      throw new KplayError('E_PROBE', `${at.path} changed while it was looked at`);
+      throw new KplayError('E_PROBE', `${at.path} changed while it was being read`);
     return {
       changed: false,
       stat: {

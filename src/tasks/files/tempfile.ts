@@ -7,16 +7,16 @@ import { writesNothing } from '../arguments/writes.ts';
 import { nodeFields, printedNode, printNode } from './attributes.ts';
 
 const args = argsOf(() => ({
-  state: choice('file', 'directory').default('file').describe('What to make.'),
-  path: optional(path).describe("Folder in which it is made. Unset: the system's for temporary files."),
-  prefix: str.default('ansible.').describe('What its name begins with.'),
-  suffix: str.default('').describe('What its name ends in.'),
+  state: choice('file', 'directory').default('file').describe('Whether to create a file or a directory.'),
+  path: optional(path).describe("Parent directory. Unset: the system's temporary directory."),
+  prefix: str.default('ansible.').describe('Prefix of the name.'),
+  suffix: str.default('').describe('Suffix of the name.'),
 }));
 
 /** ansible.builtin.tempfile: a new file or directory, of the task's user alone. */
 export const tempfile = defineModule<undefined>()({
   name: 'tempfile',
-  summary: 'Make a temporary file or directory.',
+  summary: 'Create a temporary file or directory.',
   args,
   reach: 'host',
   // Nothing can be using a new name.

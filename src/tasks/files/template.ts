@@ -15,25 +15,27 @@ import { bytesSource } from './content-source.ts';
 
 const args = argsOf(() => ({
   src: str.describe('Template on the controller, UTF-8.'),
-  dest: path.describe('Where the text goes on the host. With a trailing slash, or where there is a directory, below it.'),
-  backup: bool.default(false).describe('Keep the old file beside the new one, with a time in its name.'),
-  force: bool.default(true).describe('Replace what is there. If false, only what is absent is put there.'),
-  follow: bool.default(false).describe('Write to what a symlink at dest leads to, instead of replacing it.'),
-  directory_mode: optional(mode).describe('Permissions of directories that are made.'),
-  validate: optional(str).describe('Command with %s for the new file; the old one stays unless it succeeds.'),
-  newline_sequence: str.default('\n').describe('What ends lines: \\n, \\r or \\r\\n.'),
-  trim_blocks: bool.default(true).describe('Drop the newline after a block.'),
-  lstrip_blocks: bool.default(false).describe('Drop blanks before a block.'),
-  variable_start_string: optional(str).describe('Instead of {{.'),
-  variable_end_string: optional(str).describe('Instead of }}.'),
-  block_start_string: optional(str).describe('Instead of {%.'),
-  block_end_string: optional(str).describe('Instead of %}.'),
-  comment_start_string: optional(str).describe('Instead of {#.'),
-  comment_end_string: optional(str).describe('Instead of #}.'),
+  dest: path.describe('Destination on the host. If it is a directory or ends with a slash, the file is written into it.'),
+  backup: bool.default(false).describe('Keep a timestamped backup next to the file.'),
+  force: bool.default(true).describe('Replace existing files. If false, copy only files that are missing.'),
+  follow: bool.default(false).describe('Follow a symlink at `dest` instead of replacing it.'),
+  directory_mode: optional(mode).describe('Permissions of newly created directories.'),
+  validate: optional(str).describe(
+    'Command that validates the new file, with %s for its path. The file is replaced only if the command succeeds.',
+  ),
+  newline_sequence: str.default('\n').describe('Line ending: \\n, \\r or \\r\\n.'),
+  trim_blocks: bool.default(true).describe('Remove the first newline after a block tag.'),
+  lstrip_blocks: bool.default(false).describe('Remove spaces and tabs before a block tag.'),
+  variable_start_string: optional(str).describe('Delimiter to use instead of {{.'),
+  variable_end_string: optional(str).describe('Delimiter to use instead of }}.'),
+  block_start_string: optional(str).describe('Delimiter to use instead of {%.'),
+  block_end_string: optional(str).describe('Delimiter to use instead of %}.'),
+  comment_start_string: optional(str).describe('Delimiter to use instead of {#.'),
+  comment_end_string: optional(str).describe('Delimiter to use instead of #}.'),
   output_encoding: str
     .default('utf-8')
     .describe(
-      'Encoding of the file: utf-8, utf-16 (with a mark) or -le, ascii, latin-1 and others of one byte a character (windows-1252).',
+      'Output encoding: utf-8, utf-16 (with a BOM), utf-16-le, ascii, latin-1, or another single-byte encoding such as windows-1252.',
     ),
   ...attributeArgs,
 }));

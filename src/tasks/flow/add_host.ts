@@ -5,8 +5,8 @@ import { list, optional, str } from '../arguments/args.ts';
 import { defineAction } from '../arguments/define.ts';
 
 const args = z.looseObject({
-  name: optional(str).describe('The host, with a port where it has one of its own (`name:port`). All other arguments are variables of it.'),
-  groups: list.default([]).describe('Groups it is in; those that are not there are made.'),
+  name: optional(str).describe('Host name, optionally with a port (`name:port`). All other arguments become host variables.'),
+  groups: list.default([]).describe('Groups to add the host to. Missing groups are created.'),
 });
 
 /** ansible.builtin.add_host. */

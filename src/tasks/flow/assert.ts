@@ -3,19 +3,19 @@ import { any, argsOf, bool, optional } from '../arguments/args.ts';
 import { defineAction } from '../arguments/define.ts';
 
 /** Ansible turns nothing else into text here. */
-const message = optional(z.union([z.string(), z.array(z.string())], { error: 'expected a text or a list of texts' }));
+const message = optional(z.union([z.string(), z.array(z.string())], { error: 'expected a string or a list of strings' }));
 const args = argsOf(() => ({
-  that: any.describe('Conditions, all of which must hold; a list or one.'),
-  fail_msg: message.describe('What to say when one does not hold.'),
-  success_msg: message.describe('What to say when all hold.'),
-  quiet: bool.default(false).describe('Do not show without -v that all hold.'),
+  that: any.describe('A condition, or a list of conditions that must all be true.'),
+  fail_msg: message.describe('Message if a condition is false.'),
+  success_msg: message.describe('Message if all conditions are true.'),
+  quiet: bool.default(false).describe('Print the success message only with -v.'),
 }));
 
 /** https://docs.ansible.com/ansible/latest/collections/ansible/builtin/assert_module.html */
 export const assert = defineAction({
   name: 'assert',
   aliases: { msg: 'fail_msg' },
-  summary: 'Fail unless conditions hold.',
+  summary: 'Fail unless all conditions are true.',
   args,
   raw: ['that'],
   run({ that, fail_msg: failure, success_msg: success, quiet }, context) {

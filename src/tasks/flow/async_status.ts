@@ -4,15 +4,15 @@ import { argsOf, choice, str } from '../arguments/args.ts';
 import { defineAction } from '../arguments/define.ts';
 
 const args = argsOf(() => ({
-  jid: str.describe('What the task that began the job registered as `ansible_job_id`, in this run.'),
-  mode: choice('status', 'cleanup').default('status').describe('`cleanup` removes what the host has of the job.'),
+  jid: str.describe('The `ansible_job_id` that an async task registered in this run.'),
+  mode: choice('status', 'cleanup').default('status').describe("`cleanup` removes the job's files from the host."),
 }));
 
 /** https://docs.ansible.com/ansible/latest/collections/ansible/builtin/async_status_module.html */
 export const asyncStatus = defineAction({
   name: 'async_status',
   usesHost: true,
-  summary: 'See how a job is that `async` with `poll: 0` left to go on by itself.',
+  summary: 'Return the status of a job started with `async` and `poll: 0`.',
   args,
   async run({ jid, mode }, context) {
     const directory = context.variable('ansible_async_dir') ?? '~/.ansible_async';

@@ -6,8 +6,8 @@ import { any, argsOf, int, optional } from '../arguments/args.ts';
 import { defineAction } from '../arguments/define.ts';
 
 const args = argsOf(() => ({
-  msg: optional(any).describe('What to print. Default: Hello world!'),
-  var: optional(any).describe('An expression to print the value of.'),
+  msg: optional(any).describe('Message to print. Default: Hello world!'),
+  var: optional(any).describe('Expression whose value is printed.'),
   verbosity: int.default(0).describe('Print only at this -v level or above.'),
 }));
 

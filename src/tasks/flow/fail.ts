@@ -1,7 +1,7 @@
 import { any, argsOf } from '../arguments/args.ts';
 import { defineAction } from '../arguments/define.ts';
 
-const args = argsOf(() => ({ msg: any.default('Failed as requested from task').describe('What to say.') }));
+const args = argsOf(() => ({ msg: any.default('Failed as requested from task').describe('Failure message.') }));
 
 /** https://docs.ansible.com/ansible/latest/collections/ansible/builtin/fail_module.html */
 export const fail = defineAction({

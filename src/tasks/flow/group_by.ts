@@ -2,15 +2,15 @@ import { argsOf, list, str } from '../arguments/args.ts';
 import { defineAction } from '../arguments/define.ts';
 
 const args = argsOf(() => ({
-  key: str.describe('The group that the host comes into; blanks in it become hyphens.'),
-  parents: list.default(['all']).describe('Groups above it.'),
+  key: str.describe('Group to add the host to. Spaces in the name become hyphens.'),
+  parents: list.default(['all']).describe('Parent groups.'),
 }));
 
 /** ansible.builtin.group_by. */
 export const groupBy = defineAction({
   name: 'group_by',
   missingMessage: "the 'key' param is required when using group_by",
-  summary: 'Put hosts into groups that their variables name, for the rest of the run.',
+  summary: 'Add hosts to groups based on their variables, for the rest of the run.',
   args,
   run({ key, parents }, { inventory }) {
     const [group = '', ...parentGroups] = [key, ...parents].map(name => String(name).replaceAll(' ', '-'));

@@ -11,15 +11,15 @@ import { defineAction } from '../arguments/define.ts';
 import { isVaultedFile } from '../files/content-source.ts';
 
 const args = argsOf(() => ({
-  file: optional(str).describe('A file of variables, looked for in vars/ of the role and beside the playbook.'),
-  dir: optional(str).describe('A folder; all of its files are read, in alphabetical order.'),
+  file: optional(str).describe("Variables file. kplay searches the role's vars/ directory and the playbook's directory."),
+  dir: optional(str).describe('Directory whose files are loaded in alphabetical order.'),
   name: optional(str).describe('Put the variables into a dictionary of this name.'),
-  hash_behaviour: optional(z.enum(['replace', 'merge'])).describe('`merge` adds dictionaries to those of the same name that are there.'),
-  depth: int.default(0).describe('How deep to look into `dir`; 0 is all the way.'),
-  files_matching: optional(str).describe('Read only files of `dir` whose name matches this regular expression.'),
-  ignore_files: list.default([]).describe('Names in `dir` to leave out, as regular expressions for their ends.'),
-  extensions: list.default(['yaml', 'yml', 'json']).describe('Extensions that count as files of variables in `dir`.'),
-  ignore_unknown_extensions: bool.default(false).describe('Pass over other extensions instead of failing.'),
+  hash_behaviour: optional(z.enum(['replace', 'merge'])).describe('`merge` merges dictionaries with existing variables of the same name.'),
+  depth: int.default(0).describe('Maximum depth in `dir`; 0 is unlimited.'),
+  files_matching: optional(str).describe('Load only files in `dir` whose names match this regular expression.'),
+  ignore_files: list.default([]).describe('Files in `dir` to ignore, as regular expressions that match the end of the name.'),
+  extensions: list.default(['yaml', 'yml', 'json']).describe('File extensions to load from `dir`.'),
+  ignore_unknown_extensions: bool.default(false).describe('Ignore files with other extensions instead of failing.'),
 }));
 type Args = z.output<typeof args>;
 
@@ -29,7 +29,7 @@ class Refused extends Error {}
 /** https://docs.ansible.com/ansible/latest/collections/ansible/builtin/include_vars_module.html */
 export const includeVars = defineAction({
   name: 'include_vars',
-  summary: 'Read variables from files, for this host and the rest of the run.',
+  summary: 'Load variables from files for this host, for the rest of the run.',
   args,
   endsPrefetch: true,
   freeForm: 'file',
@@ -132,6 +132,6 @@ const added = (vars: Fields, context: ActionContext): Fields =>
     Object.entries(vars).map(([name, value]) => {
       const before = context.variable(name);
       if (isFields(before) && isFields(value)) return [name, mergedFields(before, value)];
-      throw new KplayError('E_ARGS', `failed to combine variables, expected dicts: ${name} is none, or was none before`);
+      throw new KplayError('E_ARGS', `failed to combine variables, expected dicts: the old or the new value of ${name} is not a dict`);
     }),
   );

@@ -14,18 +14,18 @@ const whole = z.union([z.number(), z.string(), z.boolean(), z.instanceof(ExactNu
   return number;
 });
 const args = argsOf(() => ({
-  seconds: optional(whole).describe('How long to wait, at least 1.'),
-  minutes: optional(whole).describe('How long to wait.'),
+  seconds: optional(whole).describe('Seconds to wait, at least 1.'),
+  minutes: optional(whole).describe('Minutes to wait.'),
   prompt: optional(str).describe(
-    'What to ask. Without a length of time the run goes on when Enter is pressed; one with no terminal goes on at once, with a warning.',
+    'Prompt text. Without a duration, the run continues when you press Enter. Without a terminal, it continues immediately with a warning.',
   ),
-  echo: bool.default(true).describe('Whether to show what is typed.'),
+  echo: bool.default(true).describe('Whether to echo the input.'),
 }));
 
 /** https://docs.ansible.com/ansible/latest/collections/ansible/builtin/pause_module.html */
 export const pause = defineAction({
   name: 'pause',
-  summary: 'Wait for a while, or for an answer. Ctrl-C then asks whether to go on or to abort.',
+  summary: 'Pause for a duration or for input. During the pause, Ctrl-C asks whether to continue or abort.',
   args,
   endsPrefetch: true,
   bypassHostLoop: true,

@@ -5,7 +5,7 @@ import { bool } from '../arguments/args.ts';
 import { defineAction } from '../arguments/define.ts';
 
 const args = z.looseObject({
-  cacheable: bool.default(false).describe('Make it a fact of the host as well, which the fact cache keeps for later runs.'),
+  cacheable: bool.default(false).describe('Also store the variables as host facts, which the fact cache keeps for later runs.'),
 });
 
 /** Where templates make text, Ansible reads these words as booleans, in any case, when they are a whole fact. */
@@ -15,7 +15,7 @@ const asFact = (value: Plain, keepsTypes: boolean): Plain =>
 /** https://docs.ansible.com/ansible/latest/collections/ansible/builtin/set_fact_module.html */
 export const setFact = defineAction({
   name: 'set_fact',
-  summary: 'Set variables of the host for the rest of the run.',
+  summary: 'Set host variables for the rest of the run.',
   args,
   open: true,
   facts: 'set_fact',

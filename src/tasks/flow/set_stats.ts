@@ -8,14 +8,14 @@ const flag = any.transform(value => /^(?:y|yes|on|1|true|t|1\.0)$/i.test(String(
 
 const args = argsOf(() => ({
   data: any.default({}).describe('Names and values.'),
-  per_host: flag.default(false).describe('They are about the host, not the run.'),
-  aggregate: flag.default(true).describe('Add them to what was said before, and do not replace that.'),
+  per_host: flag.default(false).describe('Record the values per host instead of for the run.'),
+  aggregate: flag.default(true).describe('Add the values to earlier ones instead of replacing them.'),
 }));
 
 /** ansible.builtin.set_stats: what the recap tells beside its counts. */
 export const setStats = defineAction({
   name: 'set_stats',
-  summary: 'Tell values of your own at the end of the run. They are printed where `show_custom_stats` is set.',
+  summary: 'Record custom statistics. They are printed at the end of the run if `show_custom_stats` is set.',
   args,
   run({ data, per_host, aggregate }) {
     if (!isFields(data)) throw new KplayError('E_ARGS', "The 'data' option needs to be a dictionary/hash");

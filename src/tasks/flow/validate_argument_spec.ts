@@ -14,14 +14,14 @@ const args = argsOf(() => ({
   argument_spec: value.describe("Options by name, each with its type, choices and so on, as in a role's `meta/argument_specs.yml`."),
   provided_arguments: value
     .default(() => new Map())
-    .describe('Options that are given, by name; they come before variables of the same names.'),
-  validate_args_context: any.default({}).describe('Comes back in the result.'),
+    .describe('Arguments to validate, by name. They take precedence over variables with the same names.'),
+  validate_args_context: any.default({}).describe('Context to return in the result.'),
 }));
 
 /** https://docs.ansible.com/ansible/latest/collections/ansible/builtin/validate_argument_spec_module.html */
 export const validateArgumentSpec = defineAction({
   name: 'validate_argument_spec',
-  summary: 'Check variables against an argument spec. It is what a role with one begins with.',
+  summary: 'Validate variables against an argument spec. A role that has a spec runs this check first.',
   args,
   values: ['argument_spec', 'provided_arguments'],
   run({ validate_args_context, ...params }, context) {

@@ -157,9 +157,10 @@ const LOCAL_FIELDS = 10;
 
 const answer = (fields: readonly string[]): Checkout | KplayError => {
   const [state, path = '', url = '', separateDirectory = '', gitDirectory = '', ...rest] = fields;
-  if (state === 'missing') return new KplayError('E_PROBE', 'there is no git on the host', { hint: 'install the package git there first' });
+  if (state === 'missing')
+    return new KplayError('E_PROBE', 'git is not installed on the host', { hint: 'install the git package on the host first' });
   if (state === 'broken') return new KplayError('E_STATE', path);
-  if (state !== 'looked') return new KplayError('E_PROBE', 'the checkout could not be looked at');
+  if (state !== 'looked') return new KplayError('E_PROBE', 'cannot inspect the checkout');
   const local = gitDirectory === '' ? undefined : localOf(gitDirectory, rest.splice(0, LOCAL_FIELDS));
   const [rc = ''] = rest.splice(0, 1);
   const said = rc === '' ? '' : (rest.shift() ?? '');

@@ -7,10 +7,10 @@ import { argsOf, int, str } from '../arguments/args.ts';
 import { defineApi, keepTunnel } from '../arguments/define.ts';
 
 const args = argsOf(() => ({
-  name: str.describe('The fully qualified name. No search domain is tried.'),
-  server: str.describe('The DNS server, as the host reaches it.'),
-  port: int.default(53).describe('Its TCP port.'),
-  timeout: int.default(5).describe('Seconds to wait for the answer.'),
+  name: str.describe('Fully qualified domain name. Search domains are not used.'),
+  server: str.describe('Address of the DNS server, as reached from the host.'),
+  port: int.default(53).describe('TCP port of the DNS server.'),
+  timeout: int.default(5).describe('Seconds to wait for the response.'),
 }));
 type Query = z.output<typeof args>;
 
@@ -48,12 +48,12 @@ export const dnsQuery = defineApi({
   async observe(query: Query, { tunnel }): Promise<readonly string[]> {
     const failure = (why: string, cause?: unknown): KplayError =>
       new KplayError('E_STATE', `${query.server} does not resolve ${query.name} for ${tunnel.host}: ${why}`, {
-        hint: 'check the logs of that DNS server, and that it reaches the servers that it forwards to',
+        hint: "check the DNS server's logs, and that it can reach its upstream servers",
         cause,
       });
     const { code, addresses } = await ask(query, tunnel).catch((error: Error) => {
       tunnel.signal.throwIfAborted();
-      throw failure(/^(Abort|Timeout)Error$/.test(error.name) ? `no answer within ${query.timeout} s` : error.message, error);
+      throw failure(/^(Abort|Timeout)Error$/.test(error.name) ? `no response within ${query.timeout} s` : error.message, error);
     });
     if (addresses.length === 0) throw failure(CODES[code] ?? `response code ${code}`);
     return addresses;

@@ -24,28 +24,28 @@ import { httpProbe } from './http-probe.ts';
 import { parseSavedFile, saveFileScript } from './saved-file.ts';
 
 const args = argsOf(() => ({
-  url: str.describe('Where the file is: http or https.'),
-  dest: path.describe('File on the host; in a folder that is there it gets the name the server or the URL gives.'),
+  url: str.describe('HTTP or HTTPS URL of the file.'),
+  dest: path.describe('Destination on the host. For an existing directory, the file name comes from the server or the URL.'),
   checksum: str
     .default('')
-    .describe('`ALGORITHM:DIGEST`, or `ALGORITHM:URL` of a list of digests. A file that has it is not fetched again.'),
-  force: bool.default(false).describe('Fetch it though the host has the same or a newer one.'),
-  backup: bool.default(false).describe('Keep the old file beside the new one, with a time in its name.'),
-  headers: dict.default({}).describe('Further headers.'),
+    .describe('`ALGORITHM:DIGEST`, or `ALGORITHM:URL` of a checksum file. A file that already matches is not downloaded again.'),
+  force: bool.default(false).describe('Download even if the host has the same or a newer file.'),
+  backup: bool.default(false).describe('Keep a timestamped backup next to the file.'),
+  headers: dict.default({}).describe('Additional HTTP headers.'),
   timeout: int.default(10).describe('Seconds to wait for a connection, and for data.'),
-  validate_certs: bool.default(true).describe('Check the certificate.'),
+  validate_certs: bool.default(true).describe("Verify the server's TLS certificate."),
   url_username: optional(str).describe('User for basic authentication.'),
   url_password: optional(str).describe('Password for basic authentication.'),
-  force_basic_auth: bool.default(false).describe('Taken: authentication is always sent with the first request.'),
+  force_basic_auth: bool.default(false).describe('Accepted and ignored: credentials are always sent with the first request.'),
   use_proxy: bool.default(true).describe("Use the host's proxy settings."),
   use_netrc: bool.default(true).describe("Use the user's .netrc."),
-  http_agent: str.default('ansible-httpget').describe('User-Agent.'),
-  client_cert: optional(path).describe('Certificate of the client.'),
-  client_key: optional(path).describe('Its key.'),
-  tmp_dest: optional(path).describe('Taken and ignored: the file is put together beside its place.'),
-  decompress: bool.default(true).describe('Taken: no compressed answer is asked for.'),
-  ciphers: optional(list).describe('Taken and ignored.'),
-  use_gssapi: bool.default(false).describe('Taken and ignored.'),
+  http_agent: str.default('ansible-httpget').describe('User-Agent header.'),
+  client_cert: optional(path).describe('TLS client certificate.'),
+  client_key: optional(path).describe('Private key of the client certificate.'),
+  tmp_dest: optional(path).describe('Accepted and ignored: the temporary file is created next to `dest`.'),
+  decompress: bool.default(true).describe('Accepted and ignored: kplay does not request compressed responses.'),
+  ciphers: optional(list).describe('Accepted and ignored.'),
+  use_gssapi: bool.default(false).describe('Accepted and ignored.'),
   unredirected_headers: listOf(str).default([]).describe('Headers that are not sent after a redirect.'),
   ...attributeArgs,
 })).superRefine(({ url, checksum }, context) => {
@@ -53,7 +53,7 @@ const args = argsOf(() => ({
   if (checksum === '') return;
   const [, algorithm = '', digest = ''] = /^([^:]*):(.*)$/s.exec(checksum) ?? [];
   if (digest === '') context.addIssue('The checksum parameter has to be in format <algorithm>:<checksum>');
-  else if (!ALGORITHMS.includes(algorithm as Algorithm)) context.addIssue(`no digest that a host can make: ${algorithm}`);
+  else if (!ALGORITHMS.includes(algorithm as Algorithm)) context.addIssue(`unsupported checksum algorithm: ${algorithm}`);
   else if (!isUrl(digest) && !/^[\da-f]+$/i.test(digest.replace(/\W+/g, ''))) context.addIssue('The checksum format is invalid');
 });
 type Args = z.output<typeof args>;
@@ -155,7 +155,7 @@ const requestError = ({ url, dest }: Args, { status, message, reason, elapsedSec
 /** ansible.builtin.get_url: a file from a web server, fetched by the host. */
 export const getUrl = defineModule<Seen, Plan>()({
   name: 'get_url',
-  summary: 'Fetch a file from a web server to the host, with its curl or wget.',
+  summary: "Download a file to the host, using the host's curl or wget.",
   args,
   aliases: { username: 'url_username', password: 'url_password', attr: 'attributes' },
   reach: 'host',

@@ -22,7 +22,7 @@ export const httpProbe: ProbeKind<HttpResponse> = {
       const end = stdout.indexOf(boundary, from);
       const answer = stdout.subarray(from, end);
       from = end + boundary.length;
-      return end < 0 ? new KplayError('E_PROBE', 'the web server could not be asked') : parseAnswer(answer);
+      return end < 0 ? new KplayError('E_PROBE', 'cannot send the HTTP request') : parseAnswer(answer);
     });
   },
 };

@@ -240,8 +240,8 @@ export const parseResponse = (stdout: Buffer): HttpResponse => {
   const [how = '', said = '', headers = ''] = fields;
   const [, tool = '', code = '-1', seconds = '0', url = ''] = /^(\S*) (\S+) (\d+) (.*)$/s.exec(how) ?? [];
   if (tool === '')
-    throw new KplayError('E_PROBE', 'nothing on the host can make this request', {
-      hint: 'install curl or wget there, or delegate the task',
+    throw new KplayError('E_PROBE', 'the host has no HTTP client that can make this request', {
+      hint: 'install curl or wget on the host, or delegate the task',
     });
   const blocks = headerBlocks(headers);
   const last = blocks.at(-1);

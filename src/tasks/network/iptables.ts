@@ -11,16 +11,16 @@ import { ruleArgs, ruleOf } from './firewall-rule.ts';
 
 const args = argsOf(() => ({
   table: choice('filter', 'nat', 'mangle', 'raw', 'security').default('filter').describe('The table.'),
-  chain: optional(str).describe('The chain: `INPUT`, or one of your own. Needed but for `flush`.'),
-  state: choice('present', 'absent').default('present').describe('Whether the rule is there; without a rule: the chain.'),
-  action: choice('append', 'insert').default('append').describe('Where a new rule goes: to the end or to the top.'),
-  rule_num: optional(str).describe('The place of a rule that is inserted.'),
+  chain: optional(str).describe('The chain, such as `INPUT` or a custom chain. Required except with `flush`.'),
+  state: choice('present', 'absent')
+    .default('present')
+    .describe('Whether the rule should be present. Without a rule, applies to the chain.'),
+  action: choice('append', 'insert').default('append').describe('Whether to append or insert a new rule.'),
+  rule_num: optional(str).describe('Position of an inserted rule.'),
   flush: bool.default(false).describe('Remove all rules of the chain, or of the table.'),
-  policy: optional(choice('ACCEPT', 'DROP', 'QUEUE', 'RETURN')).describe(
-    'What becomes of packets that no rule of the chain decides about.',
-  ),
-  chain_management: bool.default(false).describe('Make and remove chains, where the task has no rule.'),
-  numeric: bool.default(false).describe('Look no names up.'),
+  policy: optional(choice('ACCEPT', 'DROP', 'QUEUE', 'RETURN')).describe('Default policy of the chain.'),
+  chain_management: bool.default(false).describe('Create or remove the chain if the task has no rule.'),
+  numeric: bool.default(false).describe('Do not resolve names when listing rules.'),
   ...ruleArgs,
 })).superRefine((params, context) => {
   const both = (one: keyof typeof params, other: keyof typeof params): boolean => Boolean(params[one]) && Boolean(params[other]);
@@ -109,7 +109,7 @@ const changesFor = (wanted: Wanted, seen: FirewallAnswer | undefined): Changes =
 /** ansible.builtin.iptables. */
 export const iptables = definePrepared<FirewallAnswer | undefined, Wanted>()({
   name: 'iptables',
-  summary: "Keep rules of the kernel's packet filter until the next start.",
+  summary: 'Manage iptables rules. The rules do not persist across reboots.',
   args,
   disruptive: true,
   reach: 'world',

@@ -4,17 +4,17 @@ import { shellAnswers } from '../../hosts/probes/shell.ts';
 import { argsOf, str } from '../arguments/args.ts';
 import { defineModule } from '../arguments/define.ts';
 
-const args = argsOf(() => ({ data: str.default('pong').describe('What to answer; `crash` fails, as in Ansible.') }));
+const args = argsOf(() => ({ data: str.default('pong').describe('Value to return. `crash` fails, as in Ansible.') }));
 
 export const ping = defineModule<string>()({
   name: 'ping',
-  summary: 'See that a shell answers on the host.',
+  summary: "Check that the host's shell responds.",
   args,
   reach: 'host',
   observe: ({ data }) => ({ kind: shellAnswers, subject: data }),
   analyze({ data }, answer) {
     if (data === 'crash') throw new KplayError('E_STATE', 'boom', { fields: crashed('boom') });
-    if (answer !== data) throw new KplayError('E_PROBE', 'the host does not answer as it was asked to', { detail: answer });
+    if (answer !== data) throw new KplayError('E_PROBE', 'the host returned an unexpected response', { detail: answer });
     return [];
   },
   act: () => [],

@@ -133,7 +133,7 @@ const sameUrl = (url: string): string => url.replace(/^(\w+:\/\/[^/?#]+)\/$/, '$
 
 export const uri = definePrepared<Seen, Prepared>()({
   name: 'uri',
-  summary: 'Ask a web server, from the target.',
+  summary: 'Send an HTTP request from the host.',
   args: uriArgs,
   aliases: { user: 'url_username', password: 'url_password', attr: 'attributes' },
   reach: 'world',

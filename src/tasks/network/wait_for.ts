@@ -21,20 +21,20 @@ const TCP_STATES: Readonly<Record<string, string>> = {
 };
 
 const args = argsOf(() => ({
-  host: str.default('127.0.0.1').describe('Name or address, as the target sees it.'),
+  host: str.default('127.0.0.1').describe('Name or address, as resolved on the host.'),
   port: optional(int).describe('Port to wait for.'),
-  path: optional(path).describe('File on the target to wait for.'),
+  path: optional(path).describe('File on the host to wait for.'),
   state: choice('started', 'stopped', 'present', 'absent', 'drained')
     .default('started')
-    .describe('For a port: open, closed or without connections; for a file: there or not.'),
-  search_regex: optional(str).describe('Text that a line of the file, or what the port sends, must match.'),
-  timeout: int.default(300).describe('Seconds to wait in all.'),
+    .describe('State to wait for. A port can be open, closed or drained of connections; a file can be present or absent.'),
+  search_regex: optional(str).describe('Regular expression that a line of the file, or data from the port, must match.'),
+  timeout: int.default(300).describe('Total timeout in seconds.'),
   connect_timeout: int.default(5).describe('Seconds to wait for one connection.'),
-  delay: int.default(0).describe('Seconds to wait before the first look.'),
-  sleep: int.default(1).describe('Seconds between looks.'),
-  exclude_hosts: optional(list).describe('With drained: addresses whose connections do not count.'),
-  active_connection_states: list.default(Object.keys(TCP_STATES)).describe('With drained: TCP states that count.'),
-  msg: optional(str).describe('What to say when it took too long.'),
+  delay: int.default(0).describe('Seconds to wait before the first check.'),
+  sleep: int.default(1).describe('Seconds between checks.'),
+  exclude_hosts: optional(list).describe('With drained: addresses whose connections are ignored.'),
+  active_connection_states: list.default(Object.keys(TCP_STATES)).describe('With drained: TCP states that count as active.'),
+  msg: optional(str).describe('Error message on timeout.'),
 })).superRefine((params, context) => {
   if (params.port !== undefined && params.path !== undefined)
     context.addIssue('port and path parameter can not both be passed to wait_for');
@@ -90,7 +90,7 @@ const kernelAddress = (address: string): string => {
   const known = address === 'localhost' ? '127.0.0.1' : address;
   const words = isIP(known) === 4 ? [known.split('.').map(Number)] : isIP(known) === 6 ? v6Words(known) : undefined;
   if (words === undefined)
-    throw new KplayError('E_ARGS', `state=drained needs addresses, not the name ${address}`, { hint: 'write the address' });
+    throw new KplayError('E_ARGS', `state=drained requires IP addresses, not the name ${address}`, { hint: 'use the IP address' });
   return words.map(bytes => bytes.toReversed().map(hex).join('')).join('');
 };
 const hex = (byte: number): string => byte.toString(16).padStart(2, '0').toUpperCase();
@@ -171,7 +171,7 @@ const pathInfo = (line: string): Fields => {
 
 export const waitFor = defineModule<undefined>()({
   name: 'wait_for',
-  summary: 'Wait on the target for a port, a file, or the end of connections.',
+  summary: 'Wait on the host for a port, a file, or connections to drain.',
   args,
   endsPrefetch: true,
   reach: 'host',
@@ -204,8 +204,8 @@ found() { :; }`;
     if (output === undefined) return { changed: false, skipped: true, msg: 'remote module (wait_for) does not support check mode' };
     const [, word, seconds = '0', text = ''] = /^(\w+)(?: (\d+))?\n?([^]*)$/.exec(output.stdout.toString()) ?? [];
     if (word === 'tool')
-      throw new KplayError('E_PROBE', 'nothing on the host can try a port', {
-        hint: 'install bash, nc or curl there, or delegate the task',
+      throw new KplayError('E_PROBE', 'the host has no program that can test a port', {
+        hint: 'install bash, nc or curl on the host, or delegate the task',
       });
     const elapsed = Number(seconds);
     if (word !== 'met') return { changed: false, failed: true, msg: params.msg ?? timeoutMessage(params), elapsed };

@@ -3,17 +3,19 @@ import { argsOf, int, optional } from '../arguments/args.ts';
 import { defineAction } from '../arguments/define.ts';
 
 const args = argsOf(() => ({
-  timeout: int.default(600).describe('Seconds to wait in all, after `delay`.'),
-  delay: int.default(0).describe('Seconds before the host is looked for.'),
-  sleep: int.default(1).describe('Seconds between looks.'),
-  connect_timeout: optional(int).describe("Seconds to wait for each connection; unset: the run's own, as Ansible's ssh takes it."),
+  timeout: int.default(600).describe('Total timeout in seconds, after `delay`.'),
+  delay: int.default(0).describe('Seconds to wait before the first connection attempt.'),
+  sleep: int.default(1).describe('Seconds between checks.'),
+  connect_timeout: optional(int).describe(
+    "Timeout of each connection attempt in seconds. Unset: the run's connection timeout, as in Ansible.",
+  ),
 }));
 
 /** https://docs.ansible.com/ansible/latest/collections/ansible/builtin/wait_for_connection_module.html */
 export const waitForConnection = defineAction({
   name: 'wait_for_connection',
   usesHost: true,
-  summary: 'Wait until a shell of the host answers on a new connection. Skipped in check mode.',
+  summary: 'Wait until the host accepts a new connection and its shell responds. Skipped in check mode.',
   args,
   endsPrefetch: true,
   async run({ timeout, delay, sleep, connect_timeout }, context) {

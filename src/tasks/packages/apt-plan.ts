@@ -80,13 +80,13 @@ export const planApt = (params: AptArgs, seen: AptSeen, { check }: Pick<Mode, 'c
 };
 const upgradeChanges = ([verb = '']: readonly string[], intents: readonly SimulatedChange[]): readonly Change[] =>
   intents.length === 0
-    ? [{ key: verb, before: null, after: 'known once the lists are fetched' }]
+    ? [{ key: verb, before: null, after: 'known after the cache update' }]
     : intents.map(({ name, before = null, after = null }) => ({ key: name, before, after }));
 
 const debChanges = (params: AptArgs, seen: readonly (Deb | undefined)[]): readonly PackageChange[] =>
   debFiles(params).flatMap((file, i) => {
     const found = seen[i];
-    if (found === undefined) throw new KplayError('E_STATE', `Unable to install package: ${file} is no package, or not there`);
+    if (found === undefined) throw new KplayError('E_STATE', `Unable to install package: ${file} is missing or is not a package`);
     if (found.installed === found.version) return [];
     // apt-get takes a word with a slash for a file.
     const word = file.includes('/') ? file : `./${file}`;

@@ -84,5 +84,5 @@ export const packageModule = defineModule<AptSeen, AptPlan>()({
   args: packageArgs,
   name: 'package',
   standsFor: 'apt',
-  summary: "Manage packages with the host's package manager, which has to be apt.",
+  summary: "Manage packages with the host's package manager, which must be apt.",
 });

@@ -14,14 +14,14 @@ import { keyIdOf } from './openpgp.ts';
 const SOURCES = ['data', 'file', 'keyserver', 'url'] as const;
 
 const args = argsOf(() => ({
-  id: optional(str).describe("The key's id or fingerprint. Unset: that of the first key in `data`, `file` or `url`."),
-  data: optional(str).describe('The key itself.'),
-  file: optional(path).describe('A file on the host that has the key.'),
-  url: optional(str).describe('Where the host fetches the key from.'),
-  keyserver: optional(str).describe('A server that the host asks for `id`.'),
+  id: optional(str).describe('ID or fingerprint of the key. Unset: the first key in `data`, `file` or `url`.'),
+  data: optional(str).describe('Content of the key.'),
+  file: optional(path).describe('Path of a key file on the host.'),
+  url: optional(str).describe('URL that the host downloads the key from.'),
+  keyserver: optional(str).describe('Keyserver that the host fetches `id` from.'),
   keyring: optional(path).describe('Keyring to use, in /etc/apt/trusted.gpg.d; unset: /etc/apt/trusted.gpg.'),
-  state: choice('present', 'absent').default('present').describe('Whether apt trusts the key.'),
-  validate_certs: bool.default(true).describe("Check the web server's certificate."),
+  state: choice('present', 'absent').default('present').describe('Whether apt should trust the key.'),
+  validate_certs: bool.default(true).describe("Verify the server's TLS certificate."),
 })).refine(params => SOURCES.filter(name => params[name] !== undefined).length < 2, {
   error: `parameters are mutually exclusive: ${SOURCES.join('|')}`,
 });
@@ -55,7 +55,7 @@ const sourceOf = (params: Args, { file, fetched }: Seen): { readonly id: string;
   const found = keyIdOf(data ?? file ?? Buffer.alloc(0));
   if (found === undefined && (data ?? params.file) !== undefined)
     throw new KplayError('E_STATE', `Unable to extract key from '${params.file ?? 'inline data'}'`, {
-      hint: 'it has to be a public key of OpenPGP, as `gpg --export` writes it',
+      hint: 'the key must be an OpenPGP public key, as written by `gpg --export`',
     });
   return { id: found ?? '', data };
 };
@@ -66,7 +66,7 @@ const idsOf = (id: string): { readonly key: string; readonly short: string; read
   if (!/^[0-9A-F]+$/.test(key) || (key.length !== 8 && key.length < 16))
     throw new KplayError('E_ARGS', 'Invalid key_id', {
       fields: { id },
-      hint: 'an id has 8, 16 or more hexadecimal digits, without blanks',
+      hint: 'a key ID has 8, 16 or more hexadecimal digits, without spaces',
     });
   return { key, short: key.slice(-8), wanted: key.slice(-16) };
 };
@@ -123,7 +123,9 @@ const adding = (params: Args, key: string, data: Buffer | undefined): Step => {
   if (file !== undefined) return { script: aptKeyScript(params, sh`add ${shellPath(file)}`) };
   if (url !== undefined) return { script: httpScript(requestFor(params), addFetched(params)) };
   if (keyserver === undefined)
-    throw new KplayError('E_ARGS', `There is no key to add: ${key}`, { hint: `say where it is with one of ${SOURCES.join(', ')}` });
+    throw new KplayError('E_ARGS', `There is no key to add: ${key}`, {
+      hint: `specify the key's source with one of ${SOURCES.join(', ')}`,
+    });
   return {
     script: sh`proxy=${raw('${HTTPS_PROXY:-${https_proxy:-${HTTP_PROXY:-$http_proxy}}}')}
 for try in 1 2 3 4 5; do

@@ -16,15 +16,15 @@ const args = argsOf(() => ({
   repo: str.describe('The repository as a line of sources.list(5): `deb [signed-by=…] https://… bookworm main`.'),
   state: choice('present', 'absent')
     .default('present')
-    .describe('Whether apt uses it. With `absent` its lines are removed wherever they are.'),
-  filename: optional(str).describe('Name of the file in /etc/apt/sources.list.d, without `.list`; unset: made of the address.'),
-  mode: optional(mode).describe('Permissions of the file that it is added to.'),
-  update_cache: bool.default(true).describe("Fetch the repositories' lists after a change. Where that fails, the change is undone."),
-  update_cache_retries: int.default(5).describe('How often that is tried.'),
-  update_cache_retry_max_delay: int.default(12).describe('Most seconds between tries.'),
-  codename: optional(str).describe('Taken and ignored: it is for PPAs.'),
-  install_python_apt: bool.default(true).describe('Taken and ignored: no Python is needed.'),
-  validate_certs: bool.default(true).describe('Taken and ignored: it is for PPAs.'),
+    .describe('Whether the repository should be present. `absent` removes its lines from every source list.'),
+  filename: optional(str).describe('File name in /etc/apt/sources.list.d, without `.list`. Unset: derived from the URL.'),
+  mode: optional(mode).describe('Permissions of the source list file.'),
+  update_cache: bool.default(true).describe('Update the package cache after a change. If the update fails, the change is rolled back.'),
+  update_cache_retries: int.default(5).describe('Number of attempts to update the cache.'),
+  update_cache_retry_max_delay: int.default(12).describe('Maximum delay between attempts, in seconds.'),
+  codename: optional(str).describe('Accepted and ignored: applies only to PPAs.'),
+  install_python_apt: bool.default(true).describe('Accepted and ignored: Python is not required.'),
+  validate_certs: bool.default(true).describe('Accepted and ignored: applies only to PPAs.'),
 }));
 type Args = z.output<typeof args>;
 
@@ -80,7 +80,7 @@ interface Plan {
 /** ansible.builtin.apt_repository: a repository in apt's one-line style. */
 export const aptRepository = defineModule<Seen, Plan>()({
   name: 'apt_repository',
-  summary: "Manage apt's repositories in the one-line style.",
+  summary: 'Manage apt repositories in the one-line format.',
   args,
   aliases: { 'update-cache': 'update_cache' },
   reach: 'host',

@@ -11,33 +11,33 @@ import { type HttpResponse, plainGet } from '../network/http.ts';
 
 /** Fields of the file, by argument; its order is that of their names. */
 const fields = {
-  allow_downgrade_to_insecure: optional(bool).describe('Lists may lose their signature.'),
-  allow_insecure: optional(bool).describe('Lists need no signature.'),
-  allow_weak: optional(bool).describe('Weak digests will do.'),
-  architectures: optional(list).describe('Architectures to fetch lists for.'),
-  by_hash: optional(bool).describe('Fetch lists by their digest.'),
-  check_date: optional(bool).describe('Refuse lists that are from the future.'),
-  check_valid_until: optional(bool).describe('Refuse lists that are too old.'),
-  components: optional(list).describe('Components: `main`.'),
-  date_max_future: optional(int).describe('Seconds from the future that are taken.'),
-  enabled: optional(bool).describe('Whether apt uses it.'),
+  allow_downgrade_to_insecure: optional(bool).describe('Allow a signed repository to become unsigned.'),
+  allow_insecure: optional(bool).describe('Allow an unsigned repository.'),
+  allow_weak: optional(bool).describe('Allow weak digest algorithms.'),
+  architectures: optional(list).describe('Architectures to download indexes for.'),
+  by_hash: optional(bool).describe('Download indexes by hash.'),
+  check_date: optional(bool).describe('Reject release files dated in the future.'),
+  check_valid_until: optional(bool).describe('Reject expired release files.'),
+  components: optional(list).describe('Components, such as `main`.'),
+  date_max_future: optional(int).describe('Seconds that a release file may be dated in the future.'),
+  enabled: optional(bool).describe('Whether the repository is enabled.'),
   inrelease_path: optional(str).describe('Path of InRelease in the repository.'),
-  languages: optional(list).describe('Languages of descriptions.'),
-  name: str.describe('Name of the repository; the file is named for it.'),
-  pdiffs: optional(bool).describe('Fetch differences.'),
+  languages: optional(list).describe('Languages of package descriptions.'),
+  name: str.describe('Name of the repository, also used for the file name.'),
+  pdiffs: optional(bool).describe('Download index diffs (PDiffs).'),
   signed_by: optional(str).describe(
-    'The key: a URL that the host fetches it from, a file there, a fingerprint, or the key itself as text.',
+    'Signing key: a URL that the host downloads, a path on the host, a fingerprint, or the key itself as text.',
   ),
-  suites: optional(list).describe('Suites: `bookworm`.'),
-  targets: optional(list).describe('Further things to fetch.'),
-  trusted: optional(bool).describe('Take the repository as it is, signed or not.'),
-  types: listOf(choice('deb', 'deb-src')).default(['deb']).describe('What is in it.'),
-  uris: optional(list).describe('Where it is.'),
+  suites: optional(list).describe('Suites, such as `bookworm`.'),
+  targets: optional(list).describe('Additional index targets to download.'),
+  trusted: optional(bool).describe('Trust the repository even if it is unsigned.'),
+  types: listOf(choice('deb', 'deb-src')).default(['deb']).describe('Package types: binary, source, or both.'),
+  uris: optional(list).describe('URIs of the repository.'),
 };
 const args = argsOf(() => ({
   ...fields,
   mode: mode.default('0644').describe("Permissions of the repository's file."),
-  state: choice('present', 'absent').default('present').describe('Whether the file is there.'),
+  state: choice('present', 'absent').default('present').describe("Whether the repository's file should exist."),
 }));
 type Args = z.output<typeof args>;
 interface Seen extends EditSeen {
@@ -110,7 +110,7 @@ interface Plan {
 /** ansible.builtin.deb822_repository: a repository of apt's in a file of its own. */
 export const deb822Repository = defineModule<Seen, Plan>()({
   name: 'deb822_repository',
-  summary: "Manage apt's repositories.",
+  summary: 'Manage apt repositories in the deb822 format.',
   args,
   reach: 'host',
   observe: params => ({

@@ -7,19 +7,19 @@ import { defineModule } from '../arguments/define.ts';
 
 const args = argsOf(() => ({
   name: str.describe('The package.'),
-  question: optional(str).describe('The question; unset: only tell all answers.'),
+  question: optional(str).describe('The debconf question. Unset: only return the current answers.'),
   vtype: optional(choice('boolean', 'error', 'multiselect', 'note', 'password', 'seen', 'select', 'string', 'text', 'title')).describe(
     "The question's type.",
   ),
   value: optional(any).describe('The answer. For `multiselect` it may be a list.'),
-  unseen: bool.default(false).describe('Let debconf ask the question all the same.'),
+  unseen: bool.default(false).describe('Do not mark the question as seen.'),
 })).superRefine(({ question, vtype, value }, context) => {
   const given = [question, vtype, value].filter(item => item !== undefined).length;
   if (given !== 0 && given !== 3) context.addIssue('parameters are required together: question, vtype, value');
   if (Array.isArray(value) && value.some(item => typeof item !== 'string'))
-    context.addIssue("Invalid value provided for 'multiselect': every item must be a text");
+    context.addIssue("Invalid value provided for 'multiselect': every item must be a string");
   else if (typeof value === 'object' && (vtype !== 'multiselect' || !Array.isArray(value)))
-    context.addIssue('value must be a text; a list is for vtype multiselect');
+    context.addIssue('value must be a string; only vtype multiselect accepts a list');
 });
 type Args = z.output<typeof args>;
 interface Seen {
@@ -52,7 +52,7 @@ const told = (params: Args, answer: string): string => (params.vtype === 'passwo
 /** ansible.builtin.debconf: answers to questions that packages ask when they are installed. */
 export const debconf = defineModule<Seen>()({
   name: 'debconf',
-  summary: 'Answer the questions that packages ask when they are configured.',
+  summary: 'Set the debconf answers of a package.',
   args,
   aliases: { pkg: 'name', selection: 'question', setting: 'question', answer: 'value' },
   contents: ['value'],

@@ -7,21 +7,21 @@ import { defineModule } from '../arguments/define.ts';
 const args = argsOf(() => ({
   name: str.describe('The package.'),
   selection: choice('install', 'hold', 'deinstall', 'purge').describe(
-    'What dpkg is to do with it: `hold` keeps its version, `install` lets it be upgraded. Nothing is installed or removed by this.',
+    'Selection state: `hold` pins the version, and `install` allows upgrades. No package is installed or removed.',
   ),
 }));
 
 /** ansible.builtin.dpkg_selections: packages that keep their version. */
 export const dpkgSelections = defineModule<{ readonly current: string | undefined }>()({
   name: 'dpkg_selections',
-  summary: 'Hold packages at their version, and let them go again.',
+  summary: 'Hold packages at their version, or release the hold.',
   args,
   reach: 'host',
   observe: ({ name }) => ({ current: { kind: selection, subject: name } }),
   analyze({ name, selection: after }, { current: before }) {
     if (before === undefined)
       throw new KplayError('E_STATE', `Failed to find package '${name}' to perform selection '${after}'.`, {
-        hint: 'dpkg knows packages that are or were installed',
+        hint: 'dpkg only tracks packages that are or were installed',
       });
     return before === after ? [] : [{ key: name, before, after }];
   },

@@ -74,7 +74,7 @@ const install = (spec: PackageSpec, seen: Package, { state, only_upgrade, stale 
   const other = otherVersion(spec, seen);
   if (!satisfied && other === undefined)
     throw new KplayError('E_STATE', `no available installation candidate for ${specText(spec)}`, {
-      hint: 'is there a repository with that version, and are its lists fetched (update_cache)?',
+      hint: 'check that a repository has that version, and that the package cache is current (update_cache)',
     });
   if (other !== undefined && (latest || !satisfied)) return changeTo(spec, seen, other, latest);
   // Ansible installs the newest that matches a wildcard, whatever state says.

@@ -11,8 +11,8 @@ const MANAGERS = 'apk apt dnf dnf5 openbsd_pkg pacman pkg pkg5 pkg_info pkgng po
 const ASKED: readonly string[] = ['apt', 'apk'];
 
 const args = argsOf(() => ({
-  manager: list.default(['auto']).describe("Package managers to ask; `auto` is the host's. Only apt and apk can be asked."),
-  strategy: choice('first', 'all').default('first').describe('Whether to stop at the first one that answers.'),
+  manager: list.default(['auto']).describe("Package managers to query; `auto` detects the host's. Only apt and apk are supported."),
+  strategy: choice('first', 'all').default('first').describe('Whether to stop at the first package manager that responds.'),
 }));
 
 interface Seen {
@@ -59,7 +59,7 @@ const answers = (manager: readonly string[], strategy: string, { apt, apk }: See
 /** ansible.builtin.package_facts: what is installed, as the fact `packages`. */
 export const packageFacts = defineModule<Seen>()({
   name: 'package_facts',
-  summary: 'Gather which packages are installed.',
+  summary: 'Gather facts about installed packages.',
   args,
   reach: 'host',
   gathersFacts: true,
@@ -78,7 +78,7 @@ export const packageFacts = defineModule<Seen>()({
     throw new KplayError(
       'E_STATE',
       `Could not detect a supported package manager from the following list: [${asked.join(', ')}], or the required Python library is not installed. Check warnings for details.`,
-      { hint: 'kplay asks apt and apk only', fields: told },
+      { hint: 'kplay supports only apt and apk', fields: told },
     );
   },
   act: () => [],

@@ -18,16 +18,16 @@ import { type HttpResponse, plainGet } from '../network/http.ts';
 import { editKeys, type Key, keyIn, optionsOf } from './authorized-keys.ts';
 
 const args = argsOf(() => ({
-  user: str.describe('Whose keys they are.'),
-  key: str.describe('Public keys, one a line, or a URL that gives them.'),
-  path: optional(path).describe('Another file than .ssh/authorized_keys in the home of the user.'),
-  manage_dir: bool.default(true).describe('Make the folder of the file, and let only the user in.'),
-  state: choice('present', 'absent').default('present').describe('Whether the keys are there.'),
-  key_options: optional(str).describe('Options before the key, instead of its own (sshd(8), AUTHORIZED_KEYS FILE FORMAT).'),
-  exclusive: bool.default(false).describe('Remove all other lines. With a loop, only the key of the last item stays.'),
-  comment: optional(str).describe('Comment after the key, instead of its own.'),
-  validate_certs: bool.default(true).describe('Check the certificate of the web server.'),
-  follow: bool.default(false).describe('Write what a symlink leads to, instead of replacing it.'),
+  user: str.describe('User whose authorized keys are managed.'),
+  key: str.describe('Public keys, one per line, or a URL that returns them.'),
+  path: optional(path).describe("File to use instead of the user's ~/.ssh/authorized_keys."),
+  manage_dir: bool.default(true).describe("Create the file's directory and restrict it to the user."),
+  state: choice('present', 'absent').default('present').describe('Whether the keys should be present.'),
+  key_options: optional(str).describe("Key options that replace the key's own (sshd(8), AUTHORIZED_KEYS FILE FORMAT)."),
+  exclusive: bool.default(false).describe("Remove all other keys. In a loop, only the last item's key remains."),
+  comment: optional(str).describe("Comment that replaces the key's own."),
+  validate_certs: bool.default(true).describe("Verify the server's TLS certificate."),
+  follow: bool.default(false).describe('Follow a symlink instead of replacing it.'),
 }));
 type Args = z.output<typeof args>;
 
@@ -70,7 +70,7 @@ const keysOf = (params: Args, fetched: HttpResponse | undefined): readonly Key[]
 export const authorizedKey = defineModule<Seen, Plan>()({
   name: 'authorized_key',
   collections: ['ansible.posix'],
-  summary: 'Let owners of SSH keys log in as a user, or not.',
+  summary: "Add or remove a user's authorized SSH keys.",
   args,
   reach: 'host',
   observe: params => {
@@ -85,7 +85,7 @@ export const authorizedKey = defineModule<Seen, Plan>()({
 
   analyze(params, { at, bytes, user, fetched }, { check }) {
     if (user === undefined && !(check && params.path !== undefined))
-      throw new KplayError('E_STATE', `Failed to lookup user ${params.user}`, { hint: 'the user must be there before its keys' });
+      throw new KplayError('E_STATE', `Failed to lookup user ${params.user}`, { hint: 'create the user before adding keys' });
     const before = latin1Text(bytes ?? '');
     const after = editKeys(before, { ...params, keys: keysOf(params, fetched) });
     return { after, changes: after === before ? [] : [{ path: at.path, key: 'content', before: shown(before), after: shown(after) }] };

@@ -20,11 +20,13 @@ import { nodeFields, printedNode } from '../files/attributes.ts';
 import { requireUnchanged, unchangedFile } from '../files/precondition.ts';
 
 const args = argsOf(() => ({
-  name: str.describe('The host, as `ssh` is told it; with another port than 22 `[HOST]:PORT`.'),
-  key: optional(str).describe('A line of a known_hosts file: the host, the type and the key. Needed with state present.'),
-  path: path.default('~/.ssh/known_hosts').describe('The file. Its folder must be there.'),
-  hash_host: bool.default(false).describe('Write a hash instead of the name of the host.'),
-  state: choice('present', 'absent').default('present').describe('Whether the key is there; if absent without key, no key of the host is.'),
+  name: str.describe('Host name as passed to `ssh`, or `[HOST]:PORT` for a port other than 22.'),
+  key: optional(str).describe('A known_hosts line: the host, the key type and the key. Required with state present.'),
+  path: path.default('~/.ssh/known_hosts').describe('Path of the known_hosts file. Its directory must exist.'),
+  hash_host: bool.default(false).describe('Hash the host name.'),
+  state: choice('present', 'absent')
+    .default('present')
+    .describe('Whether the key should be present. `absent` without `key` removes all keys of the host.'),
 })).superRefine(({ name, key = '', state }, context) => {
   if (key === '' && state === 'present') context.addIssue('No key specified when adding a host');
   if (key === '') return;
@@ -89,7 +91,7 @@ const edited = ({ name, key = '', hash_host, state }: Args, before: string): str
 /** ansible.builtin.known_hosts. */
 export const knownHosts = defineModule<EditSeen, EditPlan>()({
   name: 'known_hosts',
-  summary: 'Have the SSH key of a host on record, or not.',
+  summary: 'Add or remove a host key in a known_hosts file.',
   args,
   aliases: { host: 'name' },
   reach: 'host',
@@ -97,8 +99,8 @@ export const knownHosts = defineModule<EditSeen, EditPlan>()({
   analyze(params, seen, mode) {
     const { at } = seen;
     if (at.parent === undefined && params.state === 'present' && !mode.check)
-      throw new KplayError('E_STATE', `Failed to write to file ${at.path}: its folder does not exist`, {
-        hint: 'make it with the module file',
+      throw new KplayError('E_STATE', `Failed to write to file ${at.path}: its directory does not exist`, {
+        hint: 'create the directory with the file module',
       });
     return planEdit(
       editOnly(params.path),

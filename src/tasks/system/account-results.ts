@@ -14,4 +14,4 @@ export const outputFields = (output: Output | undefined): Fields => {
 export const failure = (name: string, output: Output | undefined): Fields | undefined =>
   output === undefined || output.rc === 0
     ? undefined
-    : { changed: false, failed: true, name, msg: output.stderr.toString().trim() || `the act ended with status ${output.rc}` };
+    : { changed: false, failed: true, name, msg: output.stderr.toString().trim() || `the command exited with status ${output.rc}` };

@@ -195,7 +195,7 @@ fi`;
 
 /** Where the program that it asks cannot run (a home mounted noexec), ssh-keygen makes a key without a passphrase, and says that all is well. */
 const REFUSE_OPEN_KEY = `if ssh-keygen -y -P '' -f "$made/key" </dev/null >/dev/null 2>&1; then
-  echo 'ssh-keygen could not be given the passphrase, so no key was made: may programs run in the folder of the key?' >&2; exit 1
+  echo 'cannot pass the passphrase to ssh-keygen, so no key was generated: check that the directory of the key is not mounted noexec' >&2; exit 1
 fi`;
 
 /** ssh-keygen asks twice. The answer waits in a pipe, so that neither a disk nor the environment holds it; who reads it puts it back. */

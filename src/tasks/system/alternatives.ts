@@ -8,20 +8,20 @@ import { argsOf, choice, int, listOf, optional, path, str } from '../arguments/a
 import { defineModule } from '../arguments/define.ts';
 
 const subcommand = z.strictObject({
-  name: str.describe('Its name.'),
-  link: path.describe('The link.'),
-  path: path.describe('What it leads to.'),
+  name: str.describe('Name of the subcommand.'),
+  link: path.describe('Path of the symlink.'),
+  path: path.describe('Target of the symlink.'),
 });
 const args = argsOf(() => ({
-  name: str.describe('The name of the group: `editor`.'),
-  path: optional(path).describe('The program that its link is to lead to.'),
-  family: optional(str).describe("Family of programs, on Red Hat's kin only."),
-  link: optional(path).describe('The link itself: `/usr/bin/editor`. Needed for a new group.'),
-  priority: optional(int).describe('The highest one wins where nobody chose. 50, if it is new.'),
+  name: str.describe('Name of the link group, such as `editor`.'),
+  path: optional(path).describe('Program that the link should point to.'),
+  family: optional(str).describe('Family of the alternative. Red Hat and derivatives only.'),
+  link: optional(path).describe('Path of the symlink, such as `/usr/bin/editor`. Required for a new group.'),
+  priority: optional(int).describe('Priority. In auto mode, the highest priority is selected. Defaults to 50 for a new alternative.'),
   state: choice('present', 'selected', 'auto', 'absent')
     .default('selected')
-    .describe('`present` only makes it known, `selected` chooses it, `auto` leaves the choice to the priorities.'),
-  subcommands: optional(listOf(subcommand)).describe('Links that follow: `name`, `link`, `path`.'),
+    .describe('`present` registers the alternative, `selected` also selects it, and `auto` selects by priority.'),
+  subcommands: optional(listOf(subcommand)).describe('Dependent links: `name`, `link`, `path`.'),
 })).refine(params => params.path !== undefined || params.family !== undefined, { error: 'one of the following is required: path, family' });
 type Args = z.output<typeof args>;
 
@@ -57,7 +57,7 @@ const isSelected = ({ path: wanted, family }: Args, { current, all }: Alternativ
 export const alternatives = defineModule<Seen>()({
   name: 'alternatives',
   collections: ['community.general'],
-  summary: 'Choose between programs that do the same.',
+  summary: 'Manage alternatives with update-alternatives.',
   args,
   aliases: { slaves: 'subcommands' },
   reach: 'host',
@@ -73,7 +73,7 @@ export const alternatives = defineModule<Seen>()({
     if (registers.length > 0 && file?.target === undefined) throw new KplayError('E_STATE', `Specified path ${wanted} does not exist`);
     if (registers.length > 0 && (link ?? seen.link) === undefined)
       throw new KplayError('E_STATE', 'Needed to install the alternative, but unable to do so as we are missing the link', {
-        hint: `say with \`link\` which link is to lead to ${name}`,
+        hint: `set \`link\` to the symlink that should point to ${name}`,
       });
     return [
       ...registers,

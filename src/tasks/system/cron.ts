@@ -23,24 +23,26 @@ import { defineModule } from '../arguments/define.ts';
 import { writeTextFile } from '../files/atomic-write.ts';
 import { type Precondition, printsDigest, removeFile, requireUnchanged, unchangedFile } from '../files/precondition.ts';
 
-const when = (what: string) => str.default('*').describe(`${what}, as crontab(5) has it.`);
+const when = (what: string) => str.default('*').describe(`${what}, in crontab(5) syntax.`);
 const args = argsOf(() => ({
-  name: str.describe('The name of the job, kept in a line `#Ansible: NAME` above it; with env the name of the variable.'),
-  job: optional(str).describe('The command, or with env the value of the variable. Needed with state present.'),
-  state: choice('present', 'absent').default('present').describe('Whether it is there.'),
-  user: optional(str).describe("Whose crontab, unset the remote user's; in a cron_file who runs the job."),
-  cron_file: optional(path).describe('A file instead of a crontab; relative to /etc/cron.d.'),
+  name: str.describe('Name of the job, stored in a `#Ansible: NAME` comment above it. With `env`, the name of the variable.'),
+  job: optional(str).describe('The command, or with `env` the value of the variable. Required with state present.'),
+  state: choice('present', 'absent').default('present').describe('Desired state.'),
+  user: optional(str).describe('Owner of the crontab; defaults to the remote user. With `cron_file`, the user that runs the job.'),
+  cron_file: optional(path).describe("File to edit instead of a user's crontab, relative to /etc/cron.d."),
   minute: when('Minute'),
   hour: when('Hour'),
   day: when('Day of the month'),
   month: when('Month'),
   weekday: when('Day of the week'),
-  special_time: optional(choice('reboot', 'yearly', 'annually', 'monthly', 'weekly', 'daily', 'hourly')).describe('Instead of the fields.'),
-  disabled: bool.default(false).describe('The job is a comment.'),
-  env: bool.default(false).describe('It is a variable, not a job. New ones go to the top.'),
-  insertafter: optional(str).describe('The variable goes below this one.'),
-  insertbefore: optional(str).describe('The variable goes above this one.'),
-  backup: bool.default(false).describe('Keep the old crontab in a temporary file.'),
+  special_time: optional(choice('reboot', 'yearly', 'annually', 'monthly', 'weekly', 'daily', 'hourly')).describe(
+    'Special schedule to use instead of the time fields.',
+  ),
+  disabled: bool.default(false).describe('Comment out the job.'),
+  env: bool.default(false).describe('Manage an environment variable instead of a job. New variables are added at the top.'),
+  insertafter: optional(str).describe('Insert the variable after this variable.'),
+  insertbefore: optional(str).describe('Insert the variable before this variable.'),
+  backup: bool.default(false).describe('Back up the previous crontab to a temporary file.'),
 })).superRefine((params, context) => {
   const { minute, hour, day, month, weekday, special_time, cron_file, user, job, name, env, insertafter, insertbefore } = params;
   if (insertafter !== undefined && insertbefore !== undefined)
@@ -127,7 +129,7 @@ tab ${user} -`,
 /** ansible.builtin.cron: jobs and variables of crontabs and of files like those in /etc/cron.d. */
 export const cron = defineModule<Seen, Plan>()({
   name: 'cron',
-  summary: 'Manage jobs and variables of crontabs.',
+  summary: 'Manage cron jobs and crontab variables.',
   args,
   aliases: { value: 'job', dom: 'day', dow: 'weekday' },
   reach: 'host',

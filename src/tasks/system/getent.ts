@@ -8,10 +8,10 @@ import { defineModule } from '../arguments/define.ts';
 
 const args = argsOf(() => ({
   database: str.describe('Name of the database: passwd, group, hosts, services …'),
-  key: optional(str).describe('Only this entry.'),
-  service: optional(str).describe('Ask only this source, such as `files`.'),
-  split: optional(str).describe('What separates fields. Unset: a colon in passwd, shadow, group and gshadow, else blanks.'),
-  fail_key: bool.default(true).describe('Fail where there is no such entry. If false, its value is null.'),
+  key: optional(str).describe('Return only this entry.'),
+  service: optional(str).describe('Query only this source, such as `files`.'),
+  split: optional(str).describe('Field separator. Unset: a colon for passwd, shadow, group and gshadow, otherwise whitespace.'),
+  fail_key: bool.default(true).describe('Fail if the key is not found. If false, its value is null.'),
 }));
 
 interface Answer {
@@ -30,7 +30,7 @@ const database: ProbeKind<Answer> = {
     const fields = stdout.toString().split('\0');
     return subjects.map((_, i) => {
       const [rc, text] = fields.slice(2 * i, 2 * i + 2);
-      return text === undefined ? new KplayError('E_PROBE', 'getent could not be asked') : { rc: Number(rc), text };
+      return text === undefined ? new KplayError('E_PROBE', 'cannot run getent') : { rc: Number(rc), text };
     });
   },
 };
@@ -40,7 +40,7 @@ const REASONS: Readonly<Record<number, string>> = {
   1: 'Missing arguments, or database unknown.',
   2: 'One or more supplied key could not be found in the database.',
   3: 'Enumeration not supported on this database.',
-  127: 'there is no getent on the host',
+  127: 'getent is not installed on the host',
 };
 
 /** Fields by the first one. An entry that comes several times has a list of them. */
@@ -53,7 +53,7 @@ const tableOf = (lines: readonly string[], by: string | undefined): Readonly<Rec
 /** ansible.builtin.getent. */
 export const getent = defineModule<Answer>()({
   name: 'getent',
-  summary: 'Make facts of entries of the databases that getent knows.',
+  summary: 'Query a database with getent and store the entries as facts.',
   args,
   reach: 'host',
   gathersFacts: true,

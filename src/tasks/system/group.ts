@@ -7,15 +7,15 @@ import { argsOf, bool, choice, int, optional, str } from '../arguments/args.ts';
 import { defineModule } from '../arguments/define.ts';
 
 const args = argsOf(() => ({
-  name: str.describe('The group.'),
-  gid: optional(int).describe('Its number.'),
-  state: choice('present', 'absent').default('present').describe('Whether it exists.'),
-  system: bool.default(false).describe('A new group gets a number of the range for the system.'),
-  force: bool.default(false).describe('Remove it though it is the primary group of a user.'),
-  local: bool.default(false).describe('Look only at /etc/group.'),
-  non_unique: bool.default(false).describe('The number may be that of another group.'),
-  gid_min: optional(int).describe('Least number of a new group.'),
-  gid_max: optional(int).describe('Greatest number of a new group.'),
+  name: str.describe('Name of the group.'),
+  gid: optional(int).describe('GID of the group.'),
+  state: choice('present', 'absent').default('present').describe('Desired state.'),
+  system: bool.default(false).describe('Create a new group as a system group.'),
+  force: bool.default(false).describe("Remove the group even if it is a user's primary group."),
+  local: bool.default(false).describe('Use only /etc/group.'),
+  non_unique: bool.default(false).describe('Allow a GID that another group already has.'),
+  gid_min: optional(int).describe('Minimum GID of a new group.'),
+  gid_max: optional(int).describe('Maximum GID of a new group.'),
 })).superRefine(({ force, local, non_unique, gid, gid_min, gid_max }, context) => {
   if (force && local) context.addIssue('force is not a valid option for local, force=True and local=True are mutually exclusive');
   if (non_unique && gid === undefined) context.addIssue('non_unique is True but all of the following are missing: gid');

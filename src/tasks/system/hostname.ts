@@ -10,9 +10,9 @@ import { writeTextFile } from '../files/atomic-write.ts';
 import { type Precondition, printsDigest, unchangedNode } from '../files/precondition.ts';
 
 const args = argsOf(() => ({
-  name: str.describe('The name.'),
+  name: str.describe('The hostname.'),
   use: optional(choice('alpine', 'debian', 'openrc', 'redhat', 'sles', 'systemd')).describe(
-    "How the name is kept. Unset: systemd's way where it runs, else the distribution's.",
+    "Strategy for setting the hostname. Unset: systemd if it is running, otherwise the distribution's method.",
   ),
 }));
 type Args = z.output<typeof args>;
@@ -70,7 +70,7 @@ const keeperOf = ({ use }: Args, seen: Names): NameKeeper => {
   const keeper = KEEPERS[use ?? (seen.systemd ? 'systemd' : '')] ?? BY_SYSTEM.find(([id]) => seen.system.some(name => id.test(name)))?.[1];
   if (keeper === undefined)
     throw new KplayError('E_STATE', `hostname module cannot be used on platform Linux (${seen.system[0] || 'unknown'})`, {
-      hint: 'say how the name is kept with `use`',
+      hint: 'select a hostname strategy with `use`',
     });
   return keeper;
 };
@@ -88,7 +88,7 @@ interface Plan {
 /** ansible.builtin.hostname: the machine's name, now and after the next boot. */
 export const hostname = defineModule<Seen, Plan>()({
   name: 'hostname',
-  summary: "Manage the machine's name.",
+  summary: 'Set the hostname.',
   args,
   reach: 'host',
   observe: () => ({ names: { kind: hostNames, subject: '' }, files: NAME_FILES.map(subject => ({ kind: stat, subject })) }),

@@ -7,8 +7,8 @@ import { defineModule } from '../arguments/define.ts';
 import { editOnly, type EditPlan, type EditSeen, editStep, observeEdit, planEdit } from '../edit/edit.ts';
 
 const args = argsOf(() => ({
-  name: list.describe('The locales: `de_DE.UTF-8`.'),
-  state: choice('present', 'absent').default('present').describe('Whether programs can use them.'),
+  name: list.describe('Locales, such as `de_DE.UTF-8`.'),
+  state: choice('present', 'absent').default('present').describe('Whether the locales should be available.'),
 }));
 type Args = z.output<typeof args>;
 const FILE = editOnly('/etc/locale.gen');
@@ -48,7 +48,7 @@ export const localeGen = defineModule<Seen, Plan>()({
     const unknown = params.name.filter((_, i) => found[i]?.charset === undefined && found[i]?.isGenerated !== true);
     if (unknown.length > 0)
       throw new KplayError('E_STATE', `The following locales you have entered are not available on your system: ${unknown.join(', ')}`, {
-        hint: '/usr/share/i18n/SUPPORTED lists those that are',
+        hint: '/usr/share/i18n/SUPPORTED lists the available locales',
       });
     const isWanted = params.state === 'present';
     const changes = params.name.flatMap((key, i): Change[] =>

@@ -11,12 +11,12 @@ import { stillHolds, unchangedDirectoryFile } from '../files/precondition.ts';
 
 const args = argsOf(() => ({
   name: str.describe('The kernel module.'),
-  state: choice('present', 'absent').default('present').describe('Whether it is to be loaded.'),
-  params: str.default('').describe('Parameters to load it with, and with `persistent` to keep: `name=value …`.'),
+  state: choice('present', 'absent').default('present').describe('Whether the module should be loaded.'),
+  params: str.default('').describe('Module parameters, as `name=value …`. `persistent` also saves them.'),
   persistent: choice('disabled', 'absent', 'present')
     .default('disabled')
     .describe(
-      'Whether systemd loads it when the host boots: /etc/modules-load.d and /etc/modprobe.d are changed. `disabled` leaves both alone.',
+      'Whether systemd loads the module at boot, through /etc/modules-load.d and /etc/modprobe.d. `disabled` changes neither directory.',
     ),
 }));
 type Args = z.output<typeof args>;

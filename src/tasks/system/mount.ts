@@ -15,17 +15,19 @@ const FSTAB = '/etc/fstab';
 const args = argsOf(() => ({
   path: path.describe('The mount point.'),
   state: choice('absent', 'absent_from_fstab', 'mounted', 'present', 'unmounted', 'remounted', 'ephemeral').describe(
-    '`mounted`: in fstab and mounted. `present`: in fstab. `ephemeral`: mounted. `unmounted`: not mounted, whatever fstab says. `absent`: taken out of fstab, unmounted, and the mount point removed. `absent_from_fstab`: only taken out. `remounted` and `ephemeral` always act.',
+    '`mounted`: in fstab and mounted. `present`: in fstab. `ephemeral`: mounted without fstab. `unmounted`: not mounted, with fstab unchanged. `absent`: removed from fstab and unmounted, with the mount point removed. `absent_from_fstab`: only removed from fstab. `remounted` and `ephemeral` always run mount.',
   ),
-  src: optional(str).describe('What to mount: a device, `LABEL=…`, `UUID=…`, an NFS volume, a folder to bind. Needed to mount.'),
-  fstype: optional(str).describe('Kind of file system. Needed to mount.'),
+  src: optional(str).describe(
+    'Source to mount: a device, `LABEL=…`, `UUID=…`, an NFS volume, or a directory to bind. Required for mounting.',
+  ),
+  fstype: optional(str).describe('File system type. Required for mounting.'),
   opts: optional(str).describe('Mount options; unset: defaults.'),
-  opts_no_log: bool.default(false).describe('Do not show the options.'),
-  dump: str.default('0').describe("fstab's fifth field."),
-  passno: str.default('0').describe("fstab's sixth field."),
-  fstab: optional(path).describe('A file instead of /etc/fstab.'),
-  boot: bool.default(true).describe('Mount it when the host boots; else `noauto` is added to the options.'),
-  backup: bool.default(false).describe('Keep the old fstab beside the new one, with a time in its name.'),
+  opts_no_log: bool.default(false).describe('Do not log the mount options.'),
+  dump: str.default('0').describe('The dump field of fstab.'),
+  passno: str.default('0').describe('The fsck pass number in fstab.'),
+  fstab: optional(path).describe('File to use instead of /etc/fstab.'),
+  boot: bool.default(true).describe('Mount at boot. If false, `noauto` is added to the options.'),
+  backup: bool.default(false).describe('Keep a timestamped backup next to fstab.'),
 })).superRefine(({ state, src, fstype }, context) => {
   const missing = [...(src === undefined ? ['src'] : []), ...(fstype === undefined ? ['fstype'] : [])];
   if (['mounted', 'present', 'ephemeral'].includes(state) && missing.length > 0)

@@ -34,14 +34,14 @@ const complaint = (item: string, value: string): string | undefined => {
 };
 
 const args = argsOf(() => ({
-  domain: str.describe('User, `@GROUP`, `*`, or whatever else limits.conf(5) knows.'),
-  limit_type: choice('soft', 'hard', '-').describe('Which limit; `-` is both.'),
-  limit_item: choice(...ITEMS).describe('What is limited.'),
-  value: str.describe('The limit. `unlimited`, `infinity` and -1: none.'),
-  use_max: bool.default(false).describe('Leave a greater value alone.'),
-  use_min: bool.default(false).describe('Leave a smaller value alone.'),
-  backup: bool.default(false).describe('Keep the old file beside the new one, with a time in its name.'),
-  dest: path.default('/etc/security/limits.conf').describe('The file.'),
+  domain: str.describe('User, `@GROUP`, `*`, or any other domain from limits.conf(5).'),
+  limit_type: choice('soft', 'hard', '-').describe('Limit type; `-` sets both the soft and the hard limit.'),
+  limit_item: choice(...ITEMS).describe('Resource to limit.'),
+  value: str.describe('Value of the limit. `unlimited`, `infinity` and -1 mean no limit.'),
+  use_max: bool.default(false).describe('Keep an existing value that is greater.'),
+  use_min: bool.default(false).describe('Keep an existing value that is smaller.'),
+  backup: bool.default(false).describe('Keep a timestamped backup next to the file.'),
+  dest: path.default('/etc/security/limits.conf').describe('Limits file to edit.'),
   comment: str.default('').describe('Comment at the end of the line.'),
 })).superRefine(({ use_max, use_min, limit_item, value }, context) => {
   if (use_max && use_min) context.addIssue('Cannot use use_min and use_max at the same time.');
@@ -87,14 +87,14 @@ const editArgs = ({ dest, backup }: Args) => editOnly(dest, backup);
 export const pamLimits = defineModule<EditSeen, EditPlan>()({
   name: 'pam_limits',
   collections: ['community.general'],
-  summary: 'Set limits that users get when they log in.',
+  summary: 'Manage PAM resource limits.',
   args,
   reach: 'host',
   observe: params => observeEdit(editArgs(params)),
   analyze(params, seen, mode) {
     const { at } = seen;
     if (at.target === undefined ? at.parent?.write !== true : !at.access.write)
-      throw new KplayError('E_STATE', `${at.path} is not writable`, { hint: 'become root for this task' });
+      throw new KplayError('E_STATE', `${at.path} is not writable`, { hint: 'set become: true for this task' });
     return planEdit(editArgs(params), seen, before => editing(params, latin1Text(before ?? ''), at.path), mode);
   },
   act: (params, seen, plan) => [editStep(editArgs(params), seen, plan)],

@@ -7,15 +7,17 @@ import { argsOf, int, list, optional, str } from '../arguments/args.ts';
 import { defineModule } from '../arguments/define.ts';
 
 const args = argsOf(() => ({
-  reboot_timeout: int.default(600).describe('Seconds to wait until the host is back and the test command succeeds.'),
-  connect_timeout: optional(int).describe("Seconds to wait for each connection; unset: the run's own."),
-  pre_reboot_delay: int.default(0).describe('Seconds between the warning and the reboot, in whole minutes.'),
-  post_reboot_delay: int.default(0).describe('Seconds to wait before the host is looked for.'),
-  msg: str.default('Reboot initiated by Ansible').describe('What users are told.'),
-  test_command: str.default('whoami').describe('Must succeed for the host to be back.'),
-  boot_time_command: optional(str).describe('Prints what is another after every boot; unset: the boot id, and the start of PID 1.'),
-  reboot_command: optional(str).describe('Command instead of shutdown(8).'),
-  search_paths: list.default(['/sbin', '/bin', '/usr/sbin', '/usr/bin', '/usr/local/sbin']).describe('Where shutdown is looked for.'),
+  reboot_timeout: int.default(600).describe('Seconds to wait for the host to return and the test command to succeed.'),
+  connect_timeout: optional(int).describe("Timeout of each connection attempt in seconds. Unset: the run's connection timeout."),
+  pre_reboot_delay: int.default(0).describe('Seconds between the warning and the reboot, rounded down to whole minutes.'),
+  post_reboot_delay: int.default(0).describe('Seconds to wait before the first connection attempt.'),
+  msg: str.default('Reboot initiated by Ansible').describe('Message shown to logged-in users.'),
+  test_command: str.default('whoami').describe('Command that must succeed after the reboot.'),
+  boot_time_command: optional(str).describe(
+    'Command whose output changes with every boot. Unset: the boot ID and the start time of PID 1.',
+  ),
+  reboot_command: optional(str).describe('Command to use instead of shutdown(8).'),
+  search_paths: list.default(['/sbin', '/bin', '/usr/sbin', '/usr/bin', '/usr/local/sbin']).describe('Directories to search for shutdown.'),
 }));
 type Args = z.output<typeof args>;
 
@@ -31,7 +33,7 @@ ${raw(reboot_command === undefined ? usual : sh`(${raw(EXEC_IN_SESSION)} sh -c $
 /** ansible.builtin.reboot: reboots the host and waits until it is back. */
 export const reboot = defineModule<string>()({
   name: 'reboot',
-  summary: 'Reboot the host, and wait until it is back.',
+  summary: 'Reboot the host and wait for it to return.',
   args,
   aliases: {
     reboot_timeout_sec: 'reboot_timeout',

@@ -11,11 +11,11 @@ import { missingService, systemdArgs, systemdSettings, type UnitSeen } from './s
 
 /** Of systemd's arguments, those that concern a single service; the others are for hosts without systemd. */
 const args = systemdArgs.safeExtend({
-  use: optional(str).describe('Taken and ignored: the host tells which service manager it has.'),
-  arguments: str.default('').describe('What an init script is told beside the verb. Not for systemd.'),
-  pattern: optional(str).describe('The service runs if a process shows this text. Not for systemd.'),
+  use: optional(str).describe('Accepted and ignored: the service manager is detected on the host.'),
+  arguments: str.default('').describe('Extra arguments for an init script. Not used with systemd.'),
+  pattern: optional(str).describe('Treat the service as running if a process matches this text. Not used with systemd.'),
   runlevel: str.default('default').describe("OpenRC's runlevel."),
-  sleep: optional(int).describe('Seconds between stop and start of a restart. Not for systemd.'),
+  sleep: optional(int).describe('Seconds between stop and start during a restart. Not used with systemd.'),
 });
 type Args = z.output<typeof args>;
 

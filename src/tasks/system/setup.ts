@@ -9,10 +9,10 @@ import { defineModule, type Definition } from '../arguments/define.ts';
 const args = argsOf(() => ({
   gather_subset: list
     .default(['all'])
-    .describe('What to gather: names of collectors, `all`, `min`, or with `!` what to leave out. `!all` leaves `min`.'),
-  gather_timeout: int.default(10).describe("Taken and ignored: the task's own timeout holds."),
-  filter: list.default([]).describe('Globs: only facts with such names are given.'),
-  fact_path: path.default('/etc/ansible/facts.d').describe("Folder on the host with the host's own facts, `*.fact`."),
+    .describe('Facts to gather: collector names, `all` or `min`. A leading `!` excludes a subset; `!all` still gathers `min`.'),
+  gather_timeout: int.default(10).describe("Accepted and ignored: the task's timeout applies."),
+  filter: list.default([]).describe('Return only facts whose names match these globs.'),
+  fact_path: path.default('/etc/ansible/facts.d').describe('Directory of local facts (`*.fact`) on the host.'),
 }));
 
 /** What Ansible gathers unless told `!min`. */
@@ -74,7 +74,7 @@ const passes = (name: string, filters: readonly string[]): boolean =>
   );
 
 const settings = {
-  summary: 'Gather facts of the host.',
+  summary: 'Gather facts about the host.',
   reach: 'host',
   gathersFacts: true,
   observe: ({ gather_subset, fact_path }) =>
@@ -107,5 +107,5 @@ export const gatherFacts = defineModule<readonly Fields[]>()({
     // By this `gathering: smart` knows that they were gathered.
     return { ...found, ansible_facts: { ...found.ansible_facts, _ansible_facts_gathered: true } };
   },
-  args: args.extend({ parallel: bool.optional().describe('Taken and ignored: there is one module of facts.') }),
+  args: args.extend({ parallel: bool.optional().describe('Accepted and ignored: there is only one facts module.') }),
 });

@@ -17,16 +17,16 @@ import {
 } from '../edit/edit.ts';
 
 const DEFAULT_FILE = '/etc/sysctl.conf';
-const NOT_AT_BOOT = `${DEFAULT_FILE} is not read at boot on this host, so the value is lost then. Set sysctl_file: /etc/sysctl.d/99-NAME.conf`;
+const NOT_AT_BOOT = `${DEFAULT_FILE} is not read at boot on this host, so the value will not survive a reboot. Set sysctl_file: /etc/sysctl.d/99-NAME.conf`;
 
 const args = argsOf(() => ({
-  name: str.describe('The kernel parameter, with dots.'),
-  value: optional(str).describe('Its value. Needed with state present; words that mean yes and no become 1 and 0.'),
-  state: choice('present', 'absent').default('present').describe('Whether the file is to set it.'),
-  sysctl_file: path.default(DEFAULT_FILE).describe('The file.'),
-  reload: bool.default(true).describe('Load the file when it or the present value was not as wanted.'),
-  sysctl_set: bool.default(false).describe('Set the present value itself.'),
-  ignoreerrors: bool.default(false).describe('Parameters that the kernel does not know are no error.'),
+  name: str.describe('Name of the kernel parameter, in dotted form.'),
+  value: optional(str).describe('Value of the parameter. Required with state present. Booleans become 1 and 0.'),
+  state: choice('present', 'absent').default('present').describe('Whether the parameter should be in the file.'),
+  sysctl_file: path.default(DEFAULT_FILE).describe('Limits file to edit.'),
+  reload: bool.default(true).describe('Reload the file if the file or the running value differed.'),
+  sysctl_set: bool.default(false).describe('Also set the running value.'),
+  ignoreerrors: bool.default(false).describe('Ignore unknown parameters.'),
 })).superRefine(({ name, value, state }, context) => {
   if (name === '') context.addIssue('name cannot be blank');
   if (state === 'present' && value === undefined) context.addIssue('state is present but all of the following are missing: value');

@@ -7,18 +7,18 @@ import { argsOf, bool, choice, optional, str } from '../arguments/args.ts';
 import { defineModule, type Definition } from '../arguments/define.ts';
 
 export const systemdArgs = argsOf(() => ({
-  name: optional(str).describe('The unit; `.service` is added where there is no suffix.'),
+  name: optional(str).describe('Name of the unit. `.service` is added if the name has no suffix.'),
   state: optional(choice('started', 'stopped', 'restarted', 'reloaded')).describe(
-    '`restarted` and `reloaded` always act; on a unit that does not run they start it.',
+    'Desired state. `restarted` and `reloaded` always run, and start a unit that is stopped.',
   ),
-  enabled: optional(bool).describe('Whether it starts on boot.'),
-  masked: optional(bool).describe('Whether it is masked, so that nothing can start it.'),
+  enabled: optional(bool).describe('Whether the unit starts at boot.'),
+  masked: optional(bool).describe('Whether the unit is masked, which prevents it from starting.'),
   force: optional(bool).describe('Overwrite existing symlinks.'),
-  daemon_reload: bool.default(false).describe('Make systemd read its unit files again first. Is no change by itself.'),
-  daemon_reexec: bool.default(false).describe('Make systemd execute itself again first. Is no change by itself.'),
+  daemon_reload: bool.default(false).describe('Run daemon-reload first. Does not count as a change.'),
+  daemon_reexec: bool.default(false).describe('Run daemon-reexec first. Does not count as a change.'),
   scope: choice(...SCOPES)
     .default('system')
-    .describe("The system's manager, the present user's, or the files of all users."),
+    .describe("Scope: the system manager, the current user's manager, or the unit files of all users."),
   no_block: bool.default(false).describe('Do not wait for the unit to be started or stopped.'),
 })).superRefine(({ name, state, enabled, masked }, context) => {
   for (const [key, value] of Object.entries({ state, enabled, masked }))
@@ -46,7 +46,7 @@ const verb = (state: NonNullable<Args['state']>, seen: Unit): string | undefined
 
 export const missingService = (name: string): KplayError =>
   new KplayError('E_STATE', `Could not find the requested service ${name}: host`, {
-    hint: 'check the name of the unit, and that its file was installed',
+    hint: "check the unit's name, and that its unit file is installed",
   });
 
 /** After a daemon-reload there may be a unit where there was none, and a good one where there was a bad one: then only the act can tell. */
@@ -60,12 +60,12 @@ const refuseUnfit = ({ name = '', state, enabled, daemon_reload }: Args, seen: U
   if (!seen.found && (check || !daemon_reload)) throw missingService(name);
   if (state !== undefined && ActiveState === undefined && seen.isOffline !== true)
     throw new KplayError('E_STATE', 'Service is in unknown state', {
-      hint: 'systemd does not run on the host, or this is a bare template',
+      hint: 'systemd is not running on the host, or the unit is a template without an instance name',
     });
 };
 
 export const systemdSettings = {
-  summary: "Manage systemd's units.",
+  summary: 'Manage systemd units.',
   args: systemdArgs,
   aliases: { service: 'name', unit: 'name', 'daemon-reload': 'daemon_reload', 'daemon-reexec': 'daemon_reexec' },
   disruptive: true,

@@ -6,8 +6,8 @@ import { argsOf, choice, optional, str } from '../arguments/args.ts';
 import { defineModule, differing } from '../arguments/define.ts';
 
 const args = argsOf(() => ({
-  name: optional(str).describe('The timezone: `Europe/Berlin`.'),
-  hwclock: optional(choice('UTC', 'local')).describe("What the hardware's clock tells. Only where systemd runs."),
+  name: optional(str).describe('The timezone, such as `Europe/Berlin`.'),
+  hwclock: optional(choice('UTC', 'local')).describe('Whether the hardware clock uses UTC or local time. Requires systemd.'),
 })).refine(({ name, hwclock }) => name !== undefined || hwclock !== undefined, {
   error: 'one of the following is required: hwclock, name',
 });
@@ -22,7 +22,7 @@ if command -v dpkg-reconfigure >/dev/null 2>&1; then dpkg-reconfigure --frontend
 export const timezone = defineModule<{ readonly clocks: Clocks }>()({
   name: 'timezone',
   collections: ['community.general'],
-  summary: "Set the machine's timezone.",
+  summary: 'Set the timezone.',
   args,
   aliases: { rtc: 'hwclock' },
   reach: 'host',
@@ -30,10 +30,10 @@ export const timezone = defineModule<{ readonly clocks: Clocks }>()({
   analyze({ name, hwclock }, { clocks: { zone, hardware, keeper, isZone } }) {
     if (name !== undefined && !isZone)
       throw new KplayError('E_STATE', `given timezone "${name}" is not available`, {
-        hint: 'zones are files below /usr/share/zoneinfo, which the package tzdata brings',
+        hint: 'timezones are files in /usr/share/zoneinfo, provided by the tzdata package',
       });
     if (hwclock !== undefined && keeper === 'files')
-      throw new KplayError('E_STATE', "the hardware's clock can only be set up where systemd runs");
+      throw new KplayError('E_STATE', 'hwclock can only be configured on hosts that run systemd');
     return differing({ name: zone, hwclock: hardware }, { name, hwclock });
   },
   act: (_params, { clocks: { keeper } }, changes) =>

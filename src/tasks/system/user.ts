@@ -34,7 +34,7 @@ const groupNamed = (name: string, table: readonly Group[]): Group => {
   const found =
     (/^\d+$/.test(name) ? table.find(({ gid }) => gid === Number(name)) : undefined) ?? table.find(group => group.name === name);
   if (found === undefined)
-    throw new KplayError('E_STATE', `Group ${name} does not exist`, { hint: 'make it first, with the group module' });
+    throw new KplayError('E_STATE', `Group ${name} does not exist`, { hint: 'create the group first, with the group module' });
   return found;
 };
 const namesOf = (names: readonly string[], table: readonly Group[]): readonly string[] =>
@@ -90,7 +90,7 @@ const homeAndKeyChanges = (wanted: UserArgs, seen: User | undefined, key: SshKey
 
 export const user = defineModule<Seen>()({
   name: 'user',
-  summary: 'Manage accounts.',
+  summary: 'Manage user accounts.',
   args: userArgs,
   aliases: { user: 'name', createhome: 'create_home' },
   reach: 'host',

@@ -24,21 +24,25 @@ tar.close()`,
 const unpacked = async (archive: Buffer): Promise<unknown> => refuseLinksOutside(await readArchive(archive, 'a.tar'), 'a.tar');
 
 test.each([
-  ['a path above it', "add('../x', b'1')", 'lies outside'],
-  ['a path from the root', "add('/etc/x', b'1')", 'lies outside'],
-  ['a path that goes up in its middle', "add('a/../../x', b'1')", 'lies outside'],
-  ['a link to the root', "add('x', type=tarfile.SYMTYPE, linkname='/etc/passwd')", 'link x leads out'],
-  ['a link above it', "add('a/x', type=tarfile.SYMTYPE, linkname='../../x')", 'link a/x leads out'],
+  ['a path above it', "add('../x', b'1')", 'is outside'],
+  ['a path from the root', "add('/etc/x', b'1')", 'is outside'],
+  ['a path that goes up in its middle', "add('a/../../x', b'1')", 'is outside'],
+  ['a link to the root', "add('x', type=tarfile.SYMTYPE, linkname='/etc/passwd')", 'link x points outside'],
+  ['a link above it', "add('a/x', type=tarfile.SYMTYPE, linkname='../../x')", 'link a/x points outside'],
   [
     'a link that leads out by way of another',
     "add('a/b/up', type=tarfile.SYMTYPE, linkname='../..')\nadd('x', type=tarfile.SYMTYPE, linkname='a/b/up/../y')",
-    'link x leads out',
+    'link x points outside',
   ],
-  ['links in a circle', "add('x', type=tarfile.SYMTYPE, linkname='y')\nadd('y', type=tarfile.SYMTYPE, linkname='x')", 'link x leads out'],
-  ['a file behind a link', "add('a', type=tarfile.SYMTYPE, linkname='b')\nadd('a/x', b'1')", 'lies in what is no folder'],
-  ['a second name of a file elsewhere', "add('x', type=tarfile.LNKTYPE, linkname='/etc/passwd')", 'neither a file'],
-  ['a device', "add('x', type=tarfile.CHRTYPE, devmajor=1, devminor=3)", 'neither a file'],
-  ['a pipe', "add('x', type=tarfile.FIFOTYPE)", 'neither a file'],
+  [
+    'links in a circle',
+    "add('x', type=tarfile.SYMTYPE, linkname='y')\nadd('y', type=tarfile.SYMTYPE, linkname='x')",
+    'link x points outside',
+  ],
+  ['a file behind a link', "add('a', type=tarfile.SYMTYPE, linkname='b')\nadd('a/x', b'1')", 'the parent of a/x is not a directory'],
+  ['a second name of a file elsewhere', "add('x', type=tarfile.LNKTYPE, linkname='/etc/passwd')", 'not a file, directory or link'],
+  ['a device', "add('x', type=tarfile.CHRTYPE, devmajor=1, devminor=3)", 'not a file, directory or link'],
+  ['a pipe', "add('x', type=tarfile.FIFOTYPE)", 'not a file, directory or link'],
 ])('an archive with %s is refused', async (_what, members, message) => {
   await expect(unpacked(made(members))).rejects.toMatchObject({ code: 'E_GALAXY', message: expect.stringContaining(message) });
 });
@@ -46,7 +50,7 @@ test.each([
 test('what is no archive, or half of one, is refused', async () => {
   await expect(unpacked(Buffer.from('<html>not found</html>'))).rejects.toMatchObject({
     code: 'E_GALAXY',
-    message: expect.stringContaining('no tar archive'),
+    message: expect.stringContaining('not a tar archive'),
   });
   const whole = packed(folderWith({ x: 'y'.repeat(100_000) }));
   await expect(unpacked(whole.subarray(0, whole.length / 2))).rejects.toMatchObject({ code: 'E_GALAXY' });

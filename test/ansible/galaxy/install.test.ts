@@ -33,7 +33,7 @@ describe('a role that is there', () => {
     appendFileSync(join(dir, 'roles/web/tasks/main.yml'), '# mine\n');
     expect(await install(dir, FILE)).toMatchObject({
       code: 0,
-      stdout: 'role web is there in version v1\n',
+      stdout: 'role web v1 is already installed\n',
       stderr: expect.stringContaining('--force'),
     });
     expect(told(dir, 'roles/web/tasks/main.yml')).toBe('# one\n# mine\n');
@@ -44,7 +44,7 @@ describe('a role that is there', () => {
     const { dir, repo } = await start();
     write(dir, { 'requirements.yml': `[{src: "git+file://${repo}", name: web, version: v2}]\n` });
     appendFileSync(join(dir, 'roles/web/tasks/main.yml'), '# mine\n');
-    expect(await install(dir, FILE)).toMatchObject({ code: 1, stderr: expect.stringMatching(/was changed[^]*--force/) });
+    expect(await install(dir, FILE)).toMatchObject({ code: 1, stderr: expect.stringMatching(/was modified[^]*--force/) });
     writeFileSync(join(dir, 'roles/web/tasks/main.yml'), '# one\n');
     expect(await install(dir, FILE)).toMatchObject({ code: 0 });
     expect(told(dir, 'roles/web/tasks/main.yml')).toBe('# two\n');
@@ -116,7 +116,7 @@ describe('the lock file', () => {
       .replaceAll('private_token=', '$&SECRET')
       .replaceAll(/"source": "http:\/\/(.*\/roles\/.*)",/g, '$& "url": "http://ci:SECRET@$1",');
     write(dir, { 'requirements.lock.json': earlier.replace(/("byurl"[^}]*"digest": ")[^"]*/, '$1other') });
-    expect((await install(dir, [...args, '--force'])).stderr).toContain('is not what the lock file says');
+    expect((await install(dir, [...args, '--force'])).stderr).toContain('does not match the lock file');
     write(dir, { 'requirements.lock.json': earlier });
     expect(await install(dir, [...args, '--force'])).toMatchObject({ code: 0 });
     expect(told(dir, 'requirements.lock.json')).toBe(lock);
@@ -143,7 +143,7 @@ describe('the lock file', () => {
     const dir = folderWith({ 'requirements.yml': `collections: [{name: "file://${repo}", type: git}]\n` });
     await install(dir, FILE);
     rmSync(repo, { recursive: true });
-    expect(await install(dir, FILE)).toEqual({ code: 0, stdout: 'collection acme.a is there in version 1.0.0\n', stderr: '' });
+    expect(await install(dir, FILE)).toEqual({ code: 0, stdout: 'collection acme.a 1.0.0 is already installed\n', stderr: '' });
     expect(await install(dir, [...FILE, '--force'])).toMatchObject({ code: 1, stderr: expect.stringContaining(repo) });
     expect(told(dir, 'collections/ansible_collections/acme/a/README.md')).toBe('acme.a 1.0.0\n');
   });
@@ -153,7 +153,7 @@ describe('the lock file', () => {
     expect(await install(dir, FILE)).toMatchObject({ code: 0 });
     rmSync(join(dir, 'collections'), { recursive: true });
     writeFileSync(join(dir, 'a.tar.gz'), published(source('acme.a', '1.0.0', {}, { 'plugins/x.py': 'other' })));
-    expect(await install(dir, FILE)).toMatchObject({ code: 1, stderr: expect.stringContaining('not what the lock file says') });
+    expect(await install(dir, FILE)).toMatchObject({ code: 1, stderr: expect.stringContaining('does not match the lock file') });
     expect(existsSync(join(dir, 'collections/ansible_collections/acme/a'))).toBe(false);
   });
   test('holds the versions of a server, of dependencies too', async () => {
@@ -177,7 +177,7 @@ describe('a collection that is there', () => {
     expect(await install(dir, ['acme.a:<1.1', '-s', server.url])).toMatchObject({ code: 0 });
     const file = 'collections/ansible_collections/acme/a/README.md';
     appendFileSync(join(dir, file), 'mine\n');
-    expect(await install(dir, ['acme.a:>=1.0.0'])).toMatchObject({ code: 0, stdout: 'collection acme.a is there in version 1.0.0\n' });
+    expect(await install(dir, ['acme.a:>=1.0.0'])).toMatchObject({ code: 0, stdout: 'collection acme.a 1.0.0 is already installed\n' });
     expect(told(dir, file)).toBe('acme.a 1.0.0\nmine\n');
     expect(await install(dir, ['acme.a:>1,!=2.0.0', '-s', server.url])).toMatchObject({ code: 0 });
     expect(told(dir, file)).toBe('acme.a 1.1.0\n');
@@ -204,7 +204,7 @@ describe('a collection that is there', () => {
       },
     });
     const { code, stderr } = await install(folderWith({}), ['acme.a:*', '-s', server.url]);
-    expect([code, stderr]).toEqual([1, expect.stringMatching(/acme\.b[^]*acme\.a 1\.0\.0 needs <2[^]*2\.0\.0/)]);
+    expect([code, stderr]).toEqual([1, expect.stringMatching(/acme\.b[^]*acme\.a 1\.0\.0 requires <2[^]*2\.0\.0/)]);
   });
 });
 

@@ -31,5 +31,5 @@ test.runIf(oracleBin)('ranges hold where ansible-galaxy says so', () => {
   expect(cases.map(([one, of]) => isInRange(one, of))).toEqual(askOracle(ASK, cases));
 });
 test('what is no range is refused', () => {
-  for (const text of ['main', '~1.0.0', '>=', '1.0.0 2.0.0']) expect(() => isInRange('1.0.0', text)).toThrow('no range');
+  for (const text of ['main', '~1.0.0', '>=', '1.0.0 2.0.0']) expect(() => isInRange('1.0.0', text)).toThrow('not a valid version range');
 });

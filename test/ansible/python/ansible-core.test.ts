@@ -135,7 +135,7 @@ describe.runIf(bin)('the user’s ansible-core', () => {
   });
   test('a plugin that ends the process is an error, no wait without end', () => {
     const other = new AnsibleCore({ env, installed: new InstalledAnsible(env) });
-    expect(failure(() => engineOf(other).resolve('{{ 3 | leave }}', scope)).message).toMatch(/has ended$/);
+    expect(failure(() => engineOf(other).resolve('{{ 3 | leave }}', scope)).message).toMatch(/exited unexpectedly$/);
     other.close();
   });
 });

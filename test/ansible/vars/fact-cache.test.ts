@@ -25,7 +25,7 @@ test('a fact with a secret is left out whole, and gathered facts that lack one d
   cache.write('h1', facts);
   cache.write('h2', new Map([...facts, ['ansible_env', new Map([['hush-hush', 1]])]]));
   expect(['h1', 'h2'].map(host => [...cache.read(host).keys()])).toEqual([['kept', 'module_setup'], ['kept']]);
-  expect(warnings).toEqual([expect.stringContaining('the fact join holds a secret'), expect.stringContaining('ansible_env')]);
+  expect(warnings).toEqual([expect.stringContaining('the fact join contains a secret'), expect.stringContaining('ansible_env')]);
 });
 
 test('any facts come back as they were', () => {
@@ -47,7 +47,7 @@ test.each(['', '{"a": 1', '[1]', 'null', '\u0000\u0000\u0000'])('a damaged file 
   const { cache, warnings } = cacheIn(folder);
   writeFileSync(join(folder, 'h1'), text);
   expect(cache.read('h1').size).toBe(0);
-  expect(warnings).toEqual([expect.stringMatching(/^the cached facts of h1 are passed over: .*h1 /)]);
+  expect(warnings).toEqual([expect.stringMatching(/^ignoring the cached facts of h1: .*h1 /)]);
   cache.write('h1', new Map([['a', 1]]));
   expect(cache.read('h1').get('a')).toBe(1);
 });

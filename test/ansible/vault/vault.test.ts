@@ -64,7 +64,7 @@ describe('which password', () => {
     expect(error).toMatchObject({
       code: 'E_VAULT',
       message: 'Decryption failed (no vault secrets were found that could decrypt) on site.yml:3:5',
-      hint: 'it bears the label dev; there are passwords of the label default',
+      hint: 'the data has the vault ID dev; passwords were given for default',
       at,
     });
     expect(JSON.stringify(error) + String(error)).not.toContain('hunter2');
@@ -76,7 +76,7 @@ test.for([
   ['an old version', '$ANSIBLE_VAULT;1.0;AES\n00\n', 'its version is 1.0, not 1.1 or 1.2'],
   ['another cipher', '$ANSIBLE_VAULT;1.1;ROT13\n00\n', 'its cipher is ROT13, not AES256'],
   ['a header alone', '$ANSIBLE_VAULT', 'its version is missing, not 1.1 or 1.2'],
-  ['an empty body', '$ANSIBLE_VAULT;1.1;AES256\n', 'it is not a salt, an HMAC and a ciphertext'],
+  ['an empty body', '$ANSIBLE_VAULT;1.1;AES256\n', 'expected a salt, an HMAC and a ciphertext'],
   ['no hex', '$ANSIBLE_VAULT;1.1;AES256\nxyz!\n', 'Vault format unhexlify error: Non-hexadecimal digit found'],
 ] as const)('%s is a format error', ([, text, detail]) => {
   expect(failure(() => new Vault([hunter]).decrypt(text, 'f'))).toMatchObject({
@@ -105,7 +105,7 @@ test('other line ends, blanks and marks around it do no harm', () => {
 test('of a password that begins with a mark of byte order it is told', () => {
   const vault = new Vault([secretOf('default', '\ufeffhunter2')]);
   expect(failure(() => vault.decrypt(encrypt(Buffer.from('x'), hunter), 'f'))).toMatchObject({
-    hint: expect.stringContaining('a mark of byte order'),
+    hint: expect.stringContaining('byte order mark'),
   });
 });
 

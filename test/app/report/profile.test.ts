@@ -43,10 +43,10 @@ test('wall, what was waited for, and the rest: of all, of tasks, and of hosts', 
       [9000, end(10_000)],
     ),
   ).toBe(`PROFILE, in seconds
-12.50 in all, 2.50 of it starting and ending; 1.25 of processor time here
-1 connection; 3 requests, 1 of them ahead (0.09)
+12.50 total, 2.50 for startup and shutdown; 1.25 of controller CPU time
+1 connection; 3 requests, 1 of them look-ahead (0.09)
 
-Slowest tasks; but for wall, the sum of their hosts
+Slowest tasks (summed over hosts, except wall)
      wall  connect     look      act     wait     rest
     10.00     0.90     0.55     0.45     5.00     1.31  all tasks
      5.01     0.00     0.00     0.00     5.00     0.01  Wait for it (1 host)

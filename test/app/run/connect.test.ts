@@ -56,7 +56,7 @@ describe.runIf(canRunSshd && canUnshare)('over ssh', () => {
     const config = `Host web1\n  HostName 127.0.0.1\n  Port ${sshd.port}\n  User ops\n  IdentityFile ${sshd.userKey}\n`;
     const home = folder({ '.ssh/config': config });
     const ask = (...flags: readonly string[]): Promise<Ran> => kplay(home, ['exec', 'all', '-i', 'web1,', '-a', 'id -un', ...flags]);
-    expect(await ask()).toMatchObject({ code: 4, stdout: expect.stringMatching(/is not known yet; it shows .* SHA256:.*--accept-new/s) });
+    expect(await ask()).toMatchObject({ code: 4, stdout: expect.stringMatching(/is unknown: .* SHA256:.*--accept-new/s) });
     expect(await ask('--accept-new')).toMatchObject(asked('ops'));
     // Debian hashes the name.
     const [[, ...key] = []] = readFileSync(join(home, '.ssh/known_hosts'), 'utf8')

@@ -118,7 +118,7 @@ describe('--profile', () => {
 
   test('says behind the usual lines where the time of tasks and hosts went', async () => {
     const [ran, { stdout }] = [await run('--profile'), await run()];
-    expect(ran).toMatchObject({ code: 0, stderr: '', stdout: expect.stringMatching(/\nPROFILE, in seconds\n\d+\.\d\d in all, /) });
+    expect(ran).toMatchObject({ code: 0, stderr: '', stdout: expect.stringMatching(/\nPROFILE, in seconds\n\d+\.\d\d total, /) });
     expect(ran.stdout.slice(0, ran.stdout.indexOf('PROFILE'))).toBe(stdout);
     expect(titles(ran.stdout).toSorted()).toEqual(['all tasks', ...ROWS].toSorted());
   });

@@ -34,13 +34,13 @@ describe('before anything is changed', () => {
   });
 
   test.for<readonly [string, string, string, string]>([
-    ['the content of a file', 'h/b/config', 'other', 'what is on the host is not what was there'],
-    ['the file of an unknown task', 'h/b/late', 'other', 'what is on the host is not what was there'],
-    ['a template', 't.j2', '{{ n }}!', 'wants something else'],
-    ['the template of an unknown task', 'late.j2', '{{ said.stdout }}!', 'wants something else'],
-    ['a variable', 'group_vars/all', 'n: 2\nm: 1', 'wants something else'],
-    ['a variable of an unknown task', 'group_vars/all', 'n: 1\nm: 2', 'wants something else'],
-    ['a task', 'site.yml', playbook(TASKS).replace('echo 1', 'echo 2'), 'written otherwise'],
+    ['the content of a file', 'h/b/config', 'other', 'the host has changed since the plan was made'],
+    ['the file of an unknown task', 'h/b/late', 'other', 'the host has changed since the plan was made'],
+    ['a template', 't.j2', '{{ n }}!', 'desired state has changed'],
+    ['the template of an unknown task', 'late.j2', '{{ said.stdout }}!', 'desired state has changed'],
+    ['a variable', 'group_vars/all', 'n: 2\nm: 1', 'desired state has changed'],
+    ['a variable of an unknown task', 'group_vars/all', 'n: 1\nm: 2', 'desired state has changed'],
+    ['a task', 'site.yml', playbook(TASKS).replace('echo 1', 'echo 2'), 'definition has changed'],
     ['one task more', 'site.yml', playbook([...TASKS, { command: 'true' }]), 'planned: no such task'],
     ['one task less', 'site.yml', playbook(TASKS.slice(0, -1)), 'now:     no such task'],
   ])('%s', async ([, name, text, said]) => {

@@ -48,7 +48,7 @@ describe.each(shells)("users' programs on $name", ({ argv }) => {
     expect(parseProgramOutput(whole).stdout).toHaveLength(900_000);
     const cut = await run(2_700_000);
     expect(cut.rc).toBe(0);
-    expect(() => parseProgramOutput(cut)).toThrow(`${place} on the host is full: what the program printed is not all there`);
+    expect(() => parseProgramOutput(cut)).toThrow(`${place} on the host is full: the command's output is incomplete`);
     await connection.close();
   });
 });

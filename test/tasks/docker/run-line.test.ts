@@ -27,12 +27,12 @@ test.for([
 
 test.for([
   ['docker ps', /must begin with "docker run"/],
-  ['docker run', /names no image/],
-  ['docker run -d', /names no image/],
+  ['docker run', /has no image/],
+  ['docker run -d', /has no image/],
   ['docker run --volum /a:/b i', /no option --volum/],
   ['docker run -z i', /no option -z/],
   ['docker run i --name', undefined],
-  ['docker run --name', /needs a value/],
+  ['docker run --name', /requires a value/],
   ['docker run --rm=perhaps i', /true or false/],
   ['docker run -a stdout i', /cannot be used here/],
   ['docker run "i', /No closing quotation/],

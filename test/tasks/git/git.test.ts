@@ -82,7 +82,7 @@ test('what cannot be had fails with git’s reason, and leaves nothing', async (
     message: "cannot read file:///no/such: fatal: '/no/such' does not appear to be a git repository",
     fields: { rc: 128 },
   });
-  await expect(runOnce(git, { repo: '/no/such', dest, executable: '/no/git' })).rejects.toThrow('there is no git on the host');
+  await expect(runOnce(git, { repo: '/no/such', dest, executable: '/no/git' })).rejects.toThrow('git is not installed on the host');
   expect(existsSync(dest)).toBe(false);
 });
 

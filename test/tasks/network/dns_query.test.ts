@@ -49,7 +49,7 @@ test('gives the addresses behind a CNAME', async () => {
 
 test.for([
   ['missing.test', 'NXDOMAIN'],
-  ['silent.test', 'no answer within 1 s'],
+  ['silent.test', 'no response within 1 s'],
   ['closed.test', 'the connection was closed'],
 ])('fails for %s: %s', async ([name = '', why]) => {
   expect(await query(name)).toContain(`127.0.0.1 does not resolve ${name} for localhost: ${why}`);

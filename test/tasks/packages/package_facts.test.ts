@@ -11,7 +11,7 @@ describe.runIf(process.getuid?.() === 0)('what is installed', () => {
 
   test('is asked of apt and apk only', async () => {
     replaceProgram(shell, 'dnf', ':');
-    await expect(packages()).rejects.toThrow(/no apt on the host, but the package manager dnf/);
+    await expect(packages()).rejects.toThrow(/apt is not installed on the host, which has the package manager dnf/);
     await expect(runOnce(packageFacts, { manager: 'rpm' }, { shell })).rejects.toThrow(/^Could not detect a supported package manager/);
   });
 

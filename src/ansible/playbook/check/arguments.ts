@@ -23,13 +23,14 @@ export const checkArguments = (visit: Visit, compilation: Compilation): void => 
   if (definition) return checkAgainst(definition, visit, compilation);
   if (isMissing(visit, compilation) && compilation.options.runsNothing === true) return;
   const name = task.actionAsWritten;
-  if (task.isAnsibles) return report(visit, compilation, 'E_SYNTAX', task.at, `Ansible's module '${name}' is not on this machine`, INSTALL);
+  if (task.isAnsibles)
+    return report(visit, compilation, 'E_SYNTAX', task.at, `the Ansible module '${name}' is not installed on the controller`, INSTALL);
   const meant = didYouMean(name, knownNames(catalog));
   if (isMissing(visit, compilation)) report(visit, compilation, 'E_SYNTAX', task.at, `kplay has no module '${name}'`, meant ?? INSTALL);
   else report(visit, compilation, 'E_SYNTAX', task.at, unresolvedMessage(name), meant);
 };
 
-const INSTALL = 'install Ansible and the collection that has it on this machine: kplay runs their modules and action plugins';
+const INSTALL = "install Ansible and the module's collection on the controller: kplay runs their modules and action plugins";
 
 /** Ansible may know it. */
 const isMissing = ({ task: { actionAsWritten } }: Visit, compilation: Compilation): boolean => compilation.isAnsibleOnly(actionAsWritten);

@@ -63,7 +63,15 @@ export const checkLoop = (visit: Visit, compilation: Compilation): void => {
   const { loop, when } = visit.task;
   if (loop?.style !== 'loop' || Array.isArray(loop.items.value) || isTemplate(loop.items.value)) return;
   const message = `Invalid data passed to 'loop', it requires a list, got this instead: ${scalarText(loop.items.value)}.`;
-  report(visit, compilation, 'E_SYNTAX', loop.items.at, message, 'put it in [ ]', visit.certainlyReached && when.length === 0);
+  report(
+    visit,
+    compilation,
+    'E_SYNTAX',
+    loop.items.at,
+    message,
+    'enclose the value in [ ] to make it a list',
+    visit.certainlyReached && when.length === 0,
+  );
 };
 /** Those of a play Ansible looks at before it looks for hosts. */
 export const checkPlayKeywords = (play: Play, { diagnostics }: Compilation): void => {

@@ -49,7 +49,7 @@ const checked = (input: Value, alias: string): Value => {
 const versionOption = (value: Value): Version | undefined => {
   if (!isTruthy(value)) return undefined;
   const version = integerOption(value);
-  if (version !== 4 && version !== 6) throw evaluationError(`there is no IP version ${version}`);
+  if (version !== 4 && version !== 6) throw evaluationError(`unknown IP version ${version}`);
   return version;
 };
 const ofVersion = (version: Version): Filter =>
@@ -209,7 +209,7 @@ const addressArgument = (input: Value): { version: Version; value: bigint } => {
 };
 const fourHex: Filter = defineFilter(['delimiter'], (input, [delimiter]) => {
   const { version, value } = addressArgument(input);
-  if (version === 6) throw evaluationError('ip4_hex wants an IPv4 address');
+  if (version === 6) throw evaluationError('ip4_hex expects an IPv4 address');
   return wordsOf(value, 4, 8)
     .map(octet => octet.toString(16).padStart(2, '0'))
     .join(textOption(delimiter));
@@ -234,7 +234,7 @@ const sixForm: Filter = defineFilter(['format'], (input, [format]) => {
       return version === 4 ? showAddress({ version, value }) : showHextets(value);
     case 'x509':
       if (version === 6) return words.join(':');
-      throw evaluationError('x509 is a form of IPv6 addresses');
+      throw evaluationError('x509 requires an IPv6 address');
     default:
       return null;
   }

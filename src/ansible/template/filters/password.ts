@@ -53,7 +53,7 @@ export const passwordFilters: Filters = {
         ALGORITHMS.get(name) ?? name,
         textOf(secret),
         { salt: given, saltSize: integerOption(saltSize), rounds: integerOption(rounds), ident: textOption(ident) },
-        given === undefined ? randomBelow(null, 'a hash with a salt of its own', context) : () => 0,
+        given === undefined ? randomBelow(null, 'a hash with a random salt', context) : () => 0,
       );
     },
   ),

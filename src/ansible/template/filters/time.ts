@@ -29,7 +29,7 @@ const DECIMALS = 12;
 const unitsWith = (named: ReadonlyMap<string, Value>): Readonly<Record<string, number>> => {
   const days = (name: string, otherwise: number): number => {
     const value = named.get(name) ?? otherwise;
-    if (!isNumber(value)) throw evaluationError(`a ${name} has a number of days, not ${str(value)}`);
+    if (!isNumber(value)) throw evaluationError(`the length of a ${name} must be a number of days, not ${str(value)}`);
     return toNumber(value);
   };
   for (const name of named.keys())

@@ -31,7 +31,7 @@ export const vaultFilters: Filters = {
   vault: defineFilter(
     ['secret', 'salt', 'vault_id', 'wrap_object', 'vaultid'],
     (input, [secret, salt, label = LABEL, wrap = false, oldLabel], context) => {
-      if (salt === undefined || salt === null) context.rejectIfSpeculative('the vault filter, which makes up a salt,');
+      if (salt === undefined || salt === null) context.rejectIfSpeculative('the vault filter with a random salt');
       const plaintext = bytesOf(input, 'Can only vault strings, instead we got');
       if (isVaulted(plaintext)) throw evaluationError('Unable to encrypt: input is already encrypted');
       const sealed = { label: str(label === LABEL ? (oldLabel ?? label) : label), password: passwordOf(secret) };

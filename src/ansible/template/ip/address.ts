@@ -39,7 +39,7 @@ export const parseAddress = (text: string, version?: Version): Address | undefin
 
 /** E_TEMPLATE for a number that is no address of the version. */
 export const addressOf = (version: Version, value: bigint): Address => {
-  if (value < 0n || value > maxOf(version)) throw evaluationError(`${value} is no IPv${version} address`);
+  if (value < 0n || value > maxOf(version)) throw evaluationError(`${value} is not an IPv${version} address`);
   return { version, value };
 };
 /** An address by its number alone: IPv4 as long as it can be. */

@@ -56,7 +56,7 @@ const keyOf =
   (key: Expression, kinds: readonly Kind[]): Expression =>
   item => {
     const value = key(item);
-    if (!kinds.includes(kindOf(value))) throw evaluationError(`${str(value)} is no ${kinds.join(' or ')} to sort by`);
+    if (!kinds.includes(kindOf(value))) throw evaluationError(`cannot sort by ${str(value)}: expected ${kinds.join(' or ')}`);
     return value;
   };
 const ORDERED: readonly Kind[] = ['number', 'string'];

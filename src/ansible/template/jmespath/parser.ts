@@ -252,7 +252,7 @@ class Parser {
   #reference(): Node {
     const reference = this.#evaluator(0);
     const evaluate = (): never => {
-      throw evaluationError(`an expression after & is for functions, in "${this.#source}"`);
+      throw evaluationError(`an expression reference (&) is only valid as a function argument, in "${this.#source}"`);
     };
     return { evaluate, reference };
   }

@@ -45,7 +45,7 @@ class IniReader {
   #goOn(value: string): void {
     const before = this.#option === undefined ? undefined : this.#section?.get(this.#option);
     if (this.#option !== undefined && typeof before === 'string') this.#section?.set(this.#option, `${before}\n${value}`);
-    else if (value !== '') fail(`nothing that "${value}" could go on with`);
+    else if (value !== '') fail(`the continuation line "${value}" does not follow an option`);
   }
   #begin(name: string): void {
     if (name !== DEFAULT_SECTION && this.sections.has(name)) fail(`section '${name}' already exists`);

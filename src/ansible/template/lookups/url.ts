@@ -18,7 +18,7 @@ const requestOf = (url: string, named: ReadonlyMap<string, Value>): WebRequest =
   const option = (name: string): Value | undefined => named.get(name) ?? undefined;
   const headers = new Map([['user-agent', str(option('http_agent') ?? 'ansible-httpget')]]);
   const given = option('headers');
-  if (given !== undefined && !isMapping(given)) throw evaluationError('the url lookup wants a dictionary of headers');
+  if (given !== undefined && !isMapping(given)) throw evaluationError('the url lookup expects a dictionary of headers');
   for (const [name, value] of given ? pairsOf(given) : []) headers.set(str(name).toLowerCase(), str(value));
   if (flag(option('force'), false)) headers.set('cache-control', 'no-cache');
   const user = option('username');
@@ -27,7 +27,7 @@ const requestOf = (url: string, named: ReadonlyMap<string, Value>): WebRequest =
     headers.set('authorization', `Basic ${secret}`);
   }
   const redirects = REDIRECTS[str(option('follow_redirects') ?? 'urllib2')];
-  if (!redirects) throw evaluationError(`the url lookup knows no redirects "${str(option('follow_redirects') ?? null)}"`);
+  if (!redirects) throw evaluationError(`the url lookup does not support follow_redirects "${str(option('follow_redirects') ?? null)}"`);
   const authority = option('ca_path');
   return {
     url,

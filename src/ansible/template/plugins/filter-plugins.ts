@@ -25,7 +25,7 @@ const toFilter =
       throw evaluationError(`the filter ${name} failed: ${messageOf(error)}`);
     }
     if (isRecord(result) && typeof result['then'] === 'function')
-      throw evaluationError(`the filter ${name} gave a promise: a template cannot wait`);
+      throw evaluationError(`the filter ${name} returned a promise: filters must be synchronous`);
     return fromPlain(result);
   };
 
@@ -65,9 +65,9 @@ export class FilterPlugins {
     } catch (error) {
       throw new KplayError('E_FILE', `cannot load ${path}: ${messageOf(error)}`, { cause: error });
     }
-    if (!isRecord(filters)) throw new KplayError('E_FILE', `${path} has no default export of filters by their names`);
+    if (!isRecord(filters)) throw new KplayError('E_FILE', `${path} must have a default export that maps names to filters`);
     for (const [name, filter] of Object.entries(filters)) {
-      if (typeof filter !== 'function') throw new KplayError('E_FILE', `${path}: "${name}" is no function`);
+      if (typeof filter !== 'function') throw new KplayError('E_FILE', `${path}: "${name}" is not a function`);
       // What it takes and gives is the user's promise.
       this.#filters.set(name, toFilter(name, filter as PlainFilter));
     }

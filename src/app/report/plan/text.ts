@@ -10,14 +10,14 @@ import { painter, type Tone } from '../paint.ts';
 export interface PlanView {
   readonly color: boolean;
   readonly columns?: number | undefined;
-  /** Places are told from here. */
+  /** Paths are shown relative to this directory. */
   readonly cwd: string;
   /** Nothing is left out: no host, no variant, no task that does nothing. */
   readonly showsAll: boolean;
 }
 
-const MOST_VARIANTS = 4;
-const MOST_LINES = 8;
+const MAX_VARIANTS = 4;
+const MAX_LINES = 8;
 const MARKS: Readonly<Record<Prediction['state'], readonly [string, Tone]>> = {
   unreachable: ['!', 'unreachable'],
   fails: ['!', 'failed'],
@@ -29,7 +29,7 @@ const MARKS: Readonly<Record<Prediction['state'], readonly [string, Tone]>> = {
 /** A plan for people: the tasks that do anything, each with its hosts, and the sum. */
 export const planText = (plan: Plan, view: PlanView): string => {
   const paint = painter(view.color);
-  const shown = plan.tasks.filter(({ prospects }) => view.showsAll || prospects.some(isWorthTelling));
+  const shown = plan.tasks.filter(({ prospects }) => view.showsAll || prospects.some(isWorthShowing));
   const blocks = shown.map(task => ({ task, play: task.id.split(' ')[0], ...taskLines(task, plan.hosts.length, view) }));
   const tasks = blocks.flatMap(({ task, play, heading, body }, index) => {
     const next = blocks[index + 1];
@@ -39,12 +39,12 @@ export const planText = (plan: Plan, view: PlanView): string => {
   });
   return [...tasks, ...sumLines(plan, view), ''].join('\n');
 };
-const isWorthTelling = ({ state, changes }: Prediction): boolean => state !== 'nothing' || changes.length > 0;
+const isWorthShowing = ({ state, changes }: Prediction): boolean => state !== 'nothing' || changes.length > 0;
 
 const taskLines = (task: PlannedTask, all: number, view: PlanView): { readonly heading: string; readonly body: string } => {
   const paint = painter(view.color);
   const states = Object.keys(MARKS);
-  const variants = folded(task.prospects.filter(one => view.showsAll || isWorthTelling(one))).toSorted(
+  const variants = folded(task.prospects.filter(one => view.showsAll || isWorthShowing(one))).toSorted(
     (a, b) => states.indexOf(a.state) - states.indexOf(b.state) || b.hosts.length - a.hosts.length,
   );
   const [mark, tone] = MARKS[variants[0]!.state];
@@ -53,8 +53,8 @@ const taskLines = (task: PlannedTask, all: number, view: PlanView): { readonly h
   const room = lineWidth(view.columns) - title.at(-1)!.length - at.length;
   const heading = title.map(line => paint(tone, line)).join('\n') + (room >= 2 ? ' '.repeat(room) + paint('faint', at) : '');
   const body = [...Map.groupBy(variants, ({ state, guard }) => `${state} ${guard?.permits}`).values()].flatMap(same => {
-    const rest = view.showsAll || same.length <= MOST_VARIANTS ? [] : same.slice(MOST_VARIANTS - 1);
-    const others = `${count(rest.flatMap(({ hosts }) => hosts).length, 'more host')} in ${rest.length} other ways (-v shows them)`;
+    const rest = view.showsAll || same.length <= MAX_VARIANTS ? [] : same.slice(MAX_VARIANTS - 1);
+    const others = `${count(rest.flatMap(({ hosts }) => hosts).length, 'more host')} with ${rest.length} other results (use -v to show them)`;
     return [
       ...same.slice(0, same.length - rest.length).flatMap(one => variantLines(one, all, view)),
       ...(rest.length > 0 ? fit(others, view, 4) : []),
@@ -68,7 +68,7 @@ const variantLines = (prospect: Prediction, all: number, view: PlanView): readon
   const { hosts, guard, changes } = prospect;
   const lines = prospectLines(prospect, view);
   const cut =
-    view.showsAll || lines.length <= MOST_LINES ? lines : [...lines.slice(0, MOST_LINES - 1), `and ${lines.length - MOST_LINES + 1} more`];
+    view.showsAll || lines.length <= MAX_LINES ? lines : [...lines.slice(0, MAX_LINES - 1), `and ${lines.length - MAX_LINES + 1} more`];
   const verdict = guard && (guard.permits ? `guard permits: ${guard.says}` : `guard refuses: ${guard.says}`);
   const diffs = changes.flatMap(({ path, key, diff }) =>
     diff ? diffText([{ key, ...diff, ...(path !== undefined && { path }) }], {}) : [],
@@ -101,20 +101,20 @@ const folded = (prospects: readonly Prediction[]): readonly Prediction[] => {
 const prospectLines = ({ state, changes, until, opens, message }: Prediction, view: Pick<PlanView, 'cwd'>): readonly string[] => {
   if (state === 'fails' || state === 'unreachable') return [message === undefined ? state : `${state}: ${message}`];
   const lines = [...new Set([...Map.groupBy(changes, ({ path, key }) => path ?? key).values()].flatMap(changeLines))];
-  const open = opens ? [`tasks may follow that this plan cannot see${opens === 'all' ? ', on any host' : ''}`] : [];
-  if (until) return [untilText(until, view), ...lines.map(line => `as things are: ${line}`), ...open];
+  const open = opens ? [`more tasks may follow that this plan cannot predict${opens === 'all' ? ', on any host' : ''}`] : [];
+  if (until) return [untilText(until, view), ...lines.map(line => `based on the current state: ${line}`), ...open];
   return [...(lines.length === 0 ? ['nothing'] : lines), ...open];
 };
 const untilText = (until: Until, view: Pick<PlanView, 'cwd'>): string =>
   'task' in until
     ? `unknown until "${until.task}" (${placeOf(until.at, view)}) has run`
-    : `unknown until the run: ${until.because} may differ each time`;
+    : `unknown until the run: ${until.because} may differ between runs`;
 
-const VERBS: Readonly<Record<string, string>> = { command: 'runs', script: 'runs', request: 'asks', wait: 'waits for' };
+const VERBS: Readonly<Record<string, string>> = { command: 'runs', script: 'runs', request: 'requests', wait: 'waits for' };
 /** One line for an object, and one for each command. */
 const changeLines = (changes: readonly PlannedChange[]): readonly string[] => {
   const [{ path, key }] = changes as [PlannedChange];
-  if (key === 'no_log') return ['changes that no_log hides'];
+  if (key === 'no_log') return ['changes hidden by no_log'];
   if (Object.hasOwn(VERBS, key)) return changes.map(({ after, diff }) => `${VERBS[key]}: ${firstLine(String(diff?.after ?? after))}`);
   const isNew = changes.some(change => change.key === 'state' && change.before === 'absent');
   const parts = changes.filter(change => !isNew || change.key !== 'content').map(changeText);
@@ -140,11 +140,11 @@ const hostsText = (hosts: readonly string[], all: number, view: Pick<PlanView, '
 
 const sumLines = ({ hosts, tasks }: Plan, view: PlanView): readonly string[] => {
   const paint = painter(view.color);
-  const told = new Set<string>();
+  const listed = new Set<string>();
   const line = (word: string, tone: Tone, holds: (prospect: Prediction) => boolean): readonly string[] => {
     const some = tasks.map(({ prospects }) => prospects.filter(holds).flatMap(one => one.hosts)).filter(({ length }) => length > 0);
     const where = new Set(some.flat());
-    for (const host of where) told.add(host);
+    for (const host of where) listed.add(host);
     return some.length === 0 ? [] : [paint(tone, `  ${word.padEnd(13)}${count(some.length, 'task')} on ${count(where.size, 'host')}`)];
   };
   const lines = [
@@ -152,7 +152,7 @@ const sumLines = ({ hosts, tasks }: Plan, view: PlanView): readonly string[] => 
     ...line('refused', 'failed', isRefused),
   ];
   if (lines.length === 0) return [paint('ok', `Nothing to do on ${count(hosts.length, 'host')}.`)];
-  const quiet = hosts.filter(host => !told.has(host)).length;
+  const quiet = hosts.filter(host => !listed.has(host)).length;
   const rest = quiet === 0 ? [] : [paint('ok', `  ${'nothing'.padEnd(13)}${count(quiet, 'host')}`)];
   return [paint('strong', `Plan of ${count(tasks.length, 'task')} for ${count(hosts.length, 'host')}:`), ...lines, ...rest];
 };
@@ -160,19 +160,19 @@ const sumLines = ({ hosts, tasks }: Plan, view: PlanView): readonly string[] => 
 export const isRefused = ({ state, guard }: Prediction): boolean => state === 'changes' && guard?.permits === false;
 
 const REASONS: Readonly<Record<Deviation['of'], string>> = {
-  playbook: 'the task is written otherwise now',
+  playbook: "the task's definition has changed",
   hosts: 'the playbook, the inventory or a variable has changed',
-  wanted: 'the task wants something else now: a template, a file, a variable or the inventory has changed',
-  there: 'what is on the host is not what was there',
+  wanted: "the task's desired state has changed: a template, a file, a variable or the inventory differs",
+  there: 'the host has changed since the plan was made',
   state: '',
 };
 /** What was planned and what is there, in lines that are not wrapped. */
 export const deviationLines = ({ task, hosts, of, planned, found }: Deviation, cwd: string): readonly string[] => {
   const side = (word: string, prospect: Prediction | undefined): readonly string[] => {
     if (!prospect)
-      return of === 'hosts' && (planned ?? found ?? word === 'planned') ? [`  ${`${word}:`.padEnd(9)}no such task for it`] : [];
+      return of === 'hosts' && (planned ?? found ?? word === 'planned') ? [`  ${`${word}:`.padEnd(9)}no such task for this host`] : [];
     return prospectLines(prospect, { cwd })
-      .slice(0, MOST_LINES)
+      .slice(0, MAX_LINES)
       .map((line, index) => `  ${(index === 0 ? `${word}:` : '').padEnd(9)}${line}`);
   };
   const who = hosts.length === 0 ? '' : `${hostsText(hosts, 0, { showsAll: false })}: `;
@@ -182,11 +182,11 @@ export const deviationLines = ({ task, hosts, of, planned, found }: Deviation, c
   );
 };
 
-const MOST_PLACE_CHARS = 40;
+const MAX_PLACE_CHARS = 40;
 /** Of a long path, the end: enough to tell a role's file. */
 const placeOf = ({ file, line }: Source, { cwd }: Pick<PlanView, 'cwd'>): string => {
   const path = file.startsWith(`${cwd}/`) ? relative(cwd, file) : file;
-  return `${path.length > MOST_PLACE_CHARS ? path.split('/').slice(-3).join('/') : path}:${line}`;
+  return `${path.length > MAX_PLACE_CHARS ? path.split('/').slice(-3).join('/') : path}:${line}`;
 };
 const count = (many: number, noun: string): string => `${many.toLocaleString('en')} ${noun}${many === 1 ? '' : 's'}`;
 /** Names of files and messages come from hosts, and must not steer the terminal. */

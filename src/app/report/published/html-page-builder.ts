@@ -47,10 +47,10 @@ const factsOf = ({ start, end, stopped, recap, plays }: RunRecord): Page['facts'
   return given({
     Started: utc(start.time),
     Ended: end && utc(end.time),
-    Took: end && durationText(end.durationMs),
+    Duration: end && durationText(end.durationMs),
     Hosts: String(Object.keys(recap).length),
     Tasks: String([...plays.values()].reduce((sum, { tasks }) => sum + tasks.length, 0)),
-    Mode: start.check ? 'check: nothing was changed' : undefined,
+    Mode: start.check ? 'check mode: nothing was changed' : undefined,
     By: start.origin && `${start.origin.user} on ${start.origin.controller}`,
     kplay: start.version,
   });

@@ -1,5 +1,5 @@
-/** Parts that stand in several places. */
-const MACROS = `{% macro said(output, isOpen) %}
+/** Fragments that the page uses in several places. */
+const MACROS = `{% macro details(output, isOpen) %}
 {% if output.message %}<p class="message">{{ output.message }}</p>{% endif %}
 {% if output.hint %}<p class="hint">{{ output.hint }}</p>{% endif %}
 {% if output.stderr %}<h4>stderr</h4><pre class="stream"><span>{{ output.stderr }}</span></pre>{% endif %}
@@ -8,16 +8,16 @@ const MACROS = `{% macro said(output, isOpen) %}
 {% endmacro %}
 {% macro body(result) %}
 {% if result.output %}
-{{ said(result.output, not result.isFailure and not result.output.stdout) }}
+{{ details(result.output, not result.isFailure and not result.output.stdout) }}
 {% else %}
-<p class="where">Their output is left out: a page has room for only so much.</p>
+<p class="where">Output omitted to limit the size of the report.</p>
 {% endif %}
 {% for item in result.items %}
-<details class="loop"{{ ' open' if item.isFailure }}><summary><span class="badge {{ item.status }}">{{ item.status }}</span> <span class="item">item={{ item.label }}</span>{% if item.delegate %} on {{ item.delegate }}{% endif %}</summary>{{ said(item.output, not item.isFailure) }}</details>
+<details class="loop"{{ ' open' if item.isFailure }}><summary><span class="badge {{ item.status }}">{{ item.status }}</span> <span class="item">item={{ item.label }}</span>{% if item.delegate %} on {{ item.delegate }}{% endif %}</summary>{{ details(item.output, not item.isFailure) }}</details>
 {% endfor %}
-{% if result.itemsLeftOut %}<p class="where">{{ result.itemsLeftOut }} more items are left out.</p>{% endif %}
+{% if result.itemsLeftOut %}<p class="where">{{ result.itemsLeftOut }} more items omitted.</p>{% endif %}
 {% if result.change %}<p class="where"><a href="#{{ result.change }}">What changed</a></p>{% endif %}
-<details><summary>times{% if result.turns.length < result.count %} of {{ result.turns.length }} of them{% endif %}</summary><table class="turns"><tr><th>Host<th>Started (UTC)<th>Ended<th>Took
+<details><summary>timing{% if result.turns.length < result.count %} of {{ result.turns.length }} hosts{% endif %}</summary><table class="turns"><tr><th>Host<th>Started (UTC)<th>Ended<th>Duration
 {% for turn in result.turns %}<tr>{% for text in turn %}<td>{{ text }}{% endfor %}{% endfor %}</table></details>
 {% endmacro %}
 {% macro failureList(title, results) %}
@@ -28,7 +28,7 @@ const MACROS = `{% macro said(output, isOpen) %}
   <article class="failure {{ result.status }}" id="{{ result.id }}">
     <h3>{{ result.hosts if result.count == 1 else result.count ~ ' hosts' }} <span class="badge {{ result.status }}">{{ result.status }}</span></h3>
     <p class="where">{{ result.task }} <code>{{ result.at }}</code></p>
-    {% if result.speaker and result.output %}<h4>as {{ result.speaker }} has it</h4>{% endif %}
+    {% if result.speaker and result.output %}<h4>output of {{ result.speaker }}</h4>{% endif %}
     {{ body(result) }}
     {% if result.count > 1 %}<p class="names">{% for name in result.hosts.split(' ') %}<span>{{ name }}</span> {% endfor %}</p>{% endif %}
   </article>
@@ -96,7 +96,7 @@ export const TEMPLATE = `${MACROS}<!doctype html>
   {% if play.tasks.length %}
   <div class="scroll">
   <table class="grid{{ ' counted' if play.isCounted }}">
-    <thead><tr><th scope="col">Task</th><th scope="col" class="took">Took</th>{% for column in play.columns %}<th scope="col" class="name" title="{{ column }}"><span>{{ column }}</span></th>{% endfor %}<th class="rest"></th></tr></thead>
+    <thead><tr><th scope="col">Task</th><th scope="col" class="took">Duration</th>{% for column in play.columns %}<th scope="col" class="name" title="{{ column }}"><span>{{ column }}</span></th>{% endfor %}<th class="rest"></th></tr></thead>
     <tbody>
     {% for task in play.tasks %}
     <tr><th scope="row" title="{{ task.at }}">{% if task.handler %}<span class="note">handler</span> {% endif %}<a href="#{{ task.id }}">{{ task.title }}</a></th><td class="took"><i style="width:{{ task.percent }}%"></i><span>{{ task.duration }}</span></td>

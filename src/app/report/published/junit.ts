@@ -77,7 +77,7 @@ const casesOf = (play: PlayRecord, { info }: TaskRecord, result: Result, showsDi
   const text = [`${status}: ${info.action} at ${info.at.file}:${info.at.line}`, ...(said ? saidLines(said, showsDiffs) : [])].join('\n');
   if (play.hosts.length <= LISTED_HOSTS && turns.length === hosts.length) {
     // Else one text would be there for each host, and the file fifty times what the record may hold.
-    const again = text.length > 1000 ? `${clipped(text, 1000)}\nall of it is with ${hosts[0]}` : text;
+    const again = text.length > 1000 ? `${clipped(text, 1000)}\nsee the test case of ${hosts[0]} for the full output` : text;
     return turns.map(({ host, delegate, durationMs }, index) => ({
       ...shared,
       name: `${taskTitle(info)} [${host}]`,

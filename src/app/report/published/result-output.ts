@@ -28,7 +28,7 @@ export const clipped = (text: string, most = MAX_TEXT): string => {
   if (text.length <= most) return text;
   const [head, tail] = [text.slice(0, most / 2), text.slice(-most / 2)];
   // By way of bytes, as a slice would keep the whole text in memory.
-  return Buffer.from(`${head}\n… ${text.length - most} characters are left out …\n${tail}`).toString();
+  return Buffer.from(`${head}\n… ${text.length - most} characters omitted …\n${tail}`).toString();
 };
 
 /** A text as a report has it. */
@@ -78,7 +78,7 @@ const otherFields = ({ result, task, message }: Outcome, isLoop: boolean): Field
     !(key === 'cmd' && message === undefined);
   return {
     ...Object.fromEntries(Object.entries(result).filter(([key]) => isShown(key))),
-    ...(isFields(facts) && { ansible_facts: gathersFacts(task.action) ? 'see the host' : Object.keys(facts) }),
+    ...(isFields(facts) && { ansible_facts: gathersFacts(task.action) ? 'see the recap' : Object.keys(facts) }),
     ...(content !== undefined && shortName(task.action) === 'slurp' && { content: HIDDEN }),
   };
 };

@@ -58,7 +58,7 @@ export class RunRecord {
         return this.#outcome(event.outcome, atMs);
       case 'unknown-outcome': {
         const { task, host } = event;
-        const message = 'it was interrupted, and nobody saw how it ended';
+        const message = 'the task was interrupted and its result is unknown';
         this.#play(task.play).end({ task, host, message, status: 'failed', result: {}, changes: [], durationMs: 0 }, atMs, 'unknown');
       }
     }
@@ -70,7 +70,7 @@ export class RunRecord {
   }
 
   #warn(text: string): void {
-    this.warnings.add(this.warnings.size < MAX_WARNINGS ? published(text, 2000) : 'More warnings are left out.');
+    this.warnings.add(this.warnings.size < MAX_WARNINGS ? published(text, 2000) : 'More warnings were omitted.');
   }
 
   #outcome(outcome: Outcome, atMs: number): void {

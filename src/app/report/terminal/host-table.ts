@@ -160,7 +160,7 @@ export class HostTable {
     const elsewhere = task.id === this.#task?.id ? '' : `${firstLine(taskTitle(task))}  `;
     return waitsFor === undefined
       ? `${elsewhere}${this.#paint('faint', elapsed)}`
-      : `${elsewhere}${elapsed}  ${this.#paint('warning', `waits for ${firstLine(waitsFor)}`)}`;
+      : `${elsewhere}${elapsed}  ${this.#paint('warning', `waiting for ${firstLine(waitsFor)}`)}`;
   }
 }
 

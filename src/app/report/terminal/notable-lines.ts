@@ -118,11 +118,11 @@ export class NotableLines {
     for (const kind of kinds) {
       for (const event of kind.example) this.#lines.handle(event);
       const rest = kind.hosts.filter(host => host !== outcomeOf(kind).host);
-      if (rest.length > 0) this.#names(`likewise on ${counted(rest.length, 'more host')}`, rest, outcomeOf(kind));
+      if (rest.length > 0) this.#names(`same on ${counted(rest.length, 'more host')}`, rest, outcomeOf(kind));
     }
     for (const [status, group] of Map.groupBy(others, other => other.status)) {
       const hosts = group.map(({ host }) => host);
-      this.#names(`${status} in other ways, which -v prints, on ${counted(hosts.length, 'more host')}`, hosts, { status });
+      this.#names(`${status} with other results (use -v to show them) on ${counted(hosts.length, 'more host')}`, hosts, { status });
     }
   }
 

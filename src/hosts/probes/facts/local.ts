@@ -50,7 +50,7 @@ done
 
 const notRun = (path: string): KplayError =>
   new KplayError('E_PROBE', `[Errno 8] Exec format error: b'${path}'`, {
-    hint: 'the file is executable, but no program: take its x away, or let its first line name an interpreter',
+    hint: 'the file is executable but cannot be run: remove its execute permission, or add a shebang line',
   });
 
 const read = (text: string, path: string): Plain => {

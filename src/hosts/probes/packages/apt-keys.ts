@@ -26,7 +26,7 @@ ${raw(subjects.map(subject => `${listKeysScript(subject)}\nprintf '%s\\0' "$?"`)
     return subjects.map((_, i) => {
       if (missing !== undefined)
         return new KplayError('E_PROBE', `Failed to find required executable "${missing}"`, {
-          hint: 'newer systems have no apt-key: say the key with `signed_by` of deb822_repository, or install gnupg',
+          hint: 'newer systems have no apt-key: use deb822_repository with `signed_by`, or install gnupg',
         });
       const told = parts[i] ?? '';
       return /(?:^|\n)0$/.test(told) ? keyIdsIn(told) : new KplayError('E_PROBE', 'Unable to list public keys', { detail: told });

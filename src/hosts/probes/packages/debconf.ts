@@ -17,7 +17,7 @@ done`,
     const told = stdout.toString().split('\0');
     return subjects.map((_, i) => {
       const text = told[i] || (told[0] ?? '');
-      if (!text.startsWith('+')) return new KplayError('E_PROBE', text || 'debconf does not answer');
+      if (!text.startsWith('+')) return new KplayError('E_PROBE', text || 'cannot query debconf');
       return new Map(
         [...text.slice(1).matchAll(/^[* ]*([^:\n]+):[^\S\n]*(.*?)\s*$/gm)].map(([, question = '', answer = '']) => [question, answer]),
       );

@@ -51,7 +51,7 @@ export const installedPackages: ProbeKind<readonly InstalledPackage[]> = {
 
 const read = (text: string): readonly InstalledPackage[] | KplayError => {
   const [native = '', rows = '', sections = '', lists] = text.split('\0');
-  if (lists === undefined) return new KplayError('E_PROBE', 'what is installed could not be looked at', { detail: text });
+  if (lists === undefined) return new KplayError('E_PROBE', 'cannot list the installed packages', { detail: text });
   const [sectionOf, originOf] = [byName(sections), byName(lists)];
   return rows.split('\n').flatMap(row => {
     const [bare = '', arch = '', version = '', category = ''] = row.split('\t');

@@ -4,7 +4,7 @@ import { sh } from '../../shell/sh.ts';
 
 /** What dpkg is told to do with a package: `install`, `hold` …; undefined where it knows no such package. */
 export const selection: ProbeKind<string | undefined> = {
-  name: 'selection of dpkg',
+  name: 'dpkg selection',
   looksAt: 'host',
   script: subjects => sh`command -v dpkg >/dev/null 2>&1 || { printf none; exit 0; }
 for name in ${subjects}; do
@@ -14,7 +14,7 @@ done`,
     const text = stdout.toString();
     const found = text.split('\0');
     return subjects.map((_, i) =>
-      text === 'none' ? new KplayError('E_PROBE', 'there is no dpkg on the host') : found[i] === '' ? undefined : found[i],
+      text === 'none' ? new KplayError('E_PROBE', 'dpkg is not installed on the host') : found[i] === '' ? undefined : found[i],
     );
   },
 };

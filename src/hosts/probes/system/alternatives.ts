@@ -33,7 +33,7 @@ for name in ${subjects}; do printf '%s\0' "$(LC_ALL=C update-alternatives --disp
     const text = stdout.toString();
     const told = text.split('\0');
     return subjects.map((_, i) =>
-      text === 'none' ? new KplayError('E_PROBE', 'there is no update-alternatives on the host') : read(told[i] ?? ''),
+      text === 'none' ? new KplayError('E_PROBE', 'update-alternatives is not installed on the host') : read(told[i] ?? ''),
     );
   },
 };

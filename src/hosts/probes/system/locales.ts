@@ -23,7 +23,7 @@ done`,
     const all = new Set(generated.split('\n').map(plain));
     return subjects.map((name, i) => {
       const charset = charsets[i];
-      if (charset === undefined) return new KplayError('E_PROBE', 'the locales could not be looked at');
+      if (charset === undefined) return new KplayError('E_PROBE', 'cannot list the locales');
       return { isGenerated: all.has(plain(name)), charset: charset || undefined };
     });
   },

@@ -41,7 +41,7 @@ export const services: ProbeKind<readonly Service[]> = {
   script: () => SCRIPT,
   parse(stdout, subjects) {
     const parts = stdout.toString().split('\0').map(linesOf);
-    const found = parts.length === 8 ? read(parts) : new KplayError('E_PROBE', 'services could not be looked at');
+    const found = parts.length === 8 ? read(parts) : new KplayError('E_PROBE', 'cannot list the services');
     return subjects.map(() => found);
   },
 };

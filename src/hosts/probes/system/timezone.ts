@@ -28,7 +28,7 @@ done`,
     const fields = stdout.toString().split('\0');
     return subjects.map((_, i): Clocks | Error => {
       const [told, file = '', link = '', there] = fields.slice(4 * i, 4 * i + 4);
-      if (told === undefined || there === undefined) return new KplayError('E_PROBE', 'the timezone could not be looked at');
+      if (told === undefined || there === undefined) return new KplayError('E_PROBE', 'cannot read the timezone');
       const isZone = there !== '';
       const zone = /^\s*Time ?zone\s*:\s*(\S+)/m.exec(told)?.[1];
       const isLocal = /^\s*RTC in local TZ\s*:\s*yes/m.test(told);

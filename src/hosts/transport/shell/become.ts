@@ -44,17 +44,17 @@ export const becomeFailure = (
   if (isPasswordRefused || (password !== undefined && NO_ATTEMPT_LEFT.test(output)))
     return {
       message: `The become password for ${user} was not accepted.`,
-      hint: 'Check what -K, --become-password-file or ansible_become_password gives.',
+      hint: 'Check the password from -K, --become-password-file or ansible_become_password.',
     };
   if (method === 'su' && /terminal/i.test(output))
     return { message: `This host's su asks for passwords only on a terminal.`, hint: 'Use become_method: sudo, or log in as root.' };
   if (password === undefined && PASSWORD_NEEDED.test(output))
-    return { message: `${method} to ${user} needs a password.`, hint: 'Give it with -K or ansible_become_password.' };
+    return { message: `${method} to ${user} requires a password.`, hint: 'Provide the password with -K or ansible_become_password.' };
   const message = `${method} to ${user} failed: ${failureReason(output)}`;
   if (/I'm afraid I can't do that/.test(output))
     return { message, hint: `The host's sudoers must let the login user run commands as ${user}.` };
   // Both translate their messages, so a request for a password may not have been recognized.
   if (password === undefined && /^sudo(?:-rs)?: /m.test(output))
-    return { message, hint: 'If sudo needs a password, give it with -K or ansible_become_password.' };
+    return { message, hint: 'If sudo requires a password, provide it with -K or ansible_become_password.' };
   return { message };
 };

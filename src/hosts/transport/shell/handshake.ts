@@ -26,7 +26,7 @@ export const startShell = async (
   try {
     const ready = await waitUntilReady(launcher, channel, become, { marker, prompt });
     if (ready.missing.length === 0) return { channel, ready };
-    const message = `${launcher.host} lacks what kplay's shell needs: ${ready.missing.join(', ')}.`;
+    const message = `${launcher.host} lacks programs that kplay requires: ${ready.missing.join(', ')}.`;
     throw new KplayError('E_CONNECT', message, { hint: 'Install coreutils and util-linux, or busybox.' });
   } catch (error) {
     channel.close();
@@ -59,7 +59,7 @@ const waitUntilReady = async (
     const ready = stream === 'out' ? findReady(output.out, marker) : undefined;
     if (ready) return resolve(ready);
     if (become?.password === undefined || !asksPassword(become, prompt, output[stream].toString('utf8', answeredAt[stream]))) return;
-    if (isAnswered) return fail('it asked again', true);
+    if (isAnswered) return fail('the password was requested again', true);
     isAnswered = true;
     answeredAt[stream] = output[stream].length;
     channel.stdin.write(`${become.password}\n`);
@@ -72,7 +72,7 @@ const waitUntilReady = async (
   channel.stdin.on('error', onError);
   void channel.closed.then(reason => fail(reason));
   clock.wait(timeoutMs, stop.signal).then(
-    () => fail(`no answer within ${timeoutMs / 1000} s`),
+    () => fail(`no response within ${timeoutMs / 1000} s`),
     () => undefined,
   );
   try {
@@ -90,7 +90,7 @@ const waitUntilReady = async (
 const startError = (host: string, become: Become | undefined, output: string, reason: string, isPasswordRefused: boolean): KplayError => {
   if (!become) {
     const hint = 'The login user needs a POSIX shell at /bin/sh and a login shell that runs commands.';
-    return new KplayError('E_CONNECT', `Logged in to ${host}, but no shell came up (${reason}).`, { detail: output, hint });
+    return new KplayError('E_CONNECT', `Logged in to ${host}, but the shell did not start (${reason}).`, { detail: output, hint });
   }
   const { message, hint } = becomeFailure(become, output || reason, isPasswordRefused);
   return new KplayError('E_BECOME', message, { detail: output || reason, ...(hint === undefined ? {} : { hint }) });

@@ -7,8 +7,8 @@ import { KplayError } from '../../../model/errors.ts';
 export class LinkLost extends KplayError {
   readonly started: boolean;
   constructor(host: string, reason: string, started: boolean) {
-    const outcome = started ? 'what was running has an unknown outcome' : 'this request had not been sent';
-    super('E_LINK_LOST', `The connection to ${host} broke (${reason}); ${outcome}.`, { detail: reason });
+    const outcome = started ? 'the result of the running command is unknown' : 'this request had not been sent';
+    super('E_LINK_LOST', `The connection to ${host} was lost (${reason}); ${outcome}.`, { detail: reason });
     this.started = started;
   }
 }

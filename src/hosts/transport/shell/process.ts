@@ -8,7 +8,7 @@ export const spawnChannel = (argv: readonly string[]): Promise<Channel> => {
   const child = spawn(file, args, { stdio: ['pipe', 'pipe', 'pipe'], detached: true });
   const closed = new Promise<string>(resolve => {
     child.once('error', error => resolve(error.message));
-    child.once('close', (code, signal) => resolve(signal ? `ended by ${signal}` : `exit status ${code}`));
+    child.once('close', (code, signal) => resolve(signal ? `killed by ${signal}` : `exit status ${code}`));
   });
   const close = (): void => {
     child.stdin.end();

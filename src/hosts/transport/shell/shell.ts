@@ -103,7 +103,7 @@ export class Shell {
       request.isSent = true;
     } catch (cause) {
       if (this.#lostReason !== undefined) return;
-      const message = `What was to be sent to ${host} broke off: ${(cause as Error).message}.`;
+      const message = `Cannot read the data to send to ${host}: ${(cause as Error).message}.`;
       this.#stop(request, new KplayError('E_FILE', message, { cause }));
       await request.response.catch(() => undefined);
     }
@@ -113,7 +113,7 @@ export class Shell {
   #write(bytes: Uint8Array): Promise<void> {
     return new Promise((resolve, reject) => {
       const lost = this.#lost.signal;
-      const onLost = (): void => reject(new Error('the shell is gone'));
+      const onLost = (): void => reject(new Error('the shell has exited'));
       if (lost.aborted) return onLost();
       lost.addEventListener('abort', onLost, { once: true });
       this.#options.channel.stdin.write(bytes, error => {
@@ -129,7 +129,7 @@ export class Shell {
     const request = this.#inFlight.find(each => each.id === id);
     const limit = request?.quiet ? 'transfer' : 'output';
     if (sizeBytes <= LIMITS[limit].max) return true;
-    if (request) this.#stop(request, limitError('E_LIMIT', limit, `The command was ended on ${this.#options.host}: its output`));
+    if (request) this.#stop(request, limitError('E_LIMIT', limit, `The command was killed on ${this.#options.host}: its output`));
     return false;
   }
 
@@ -173,13 +173,13 @@ export class Shell {
     const { ready, runInNewShell } = this.#options;
     const lost = new Promise<void>(resolve => this.#lost.signal.addEventListener('abort', () => resolve()));
     request.isBeingKilled = true;
-    this.#after(KILL_TIMEOUT_MS, request, () => this.#endKill(request, 'it could not be ended'));
+    this.#after(KILL_TIMEOUT_MS, request, () => this.#endKill(request, 'the command could not be killed'));
     const pid = await Promise.race([request.pid.promise, lost]);
     if (pid === undefined) return this.#endKill(request, '');
     const areAllStopped = (): boolean => this.#inFlight.length > 1 && [...this.#inFlight, ...this.#queued].every(each => each.stopReason);
     const survivors = await runInNewShell(() => killScript(ready.pid, pid, areAllStopped())).catch((error: Error) => error.message);
     // If not all input was sent, the remote shell would wait for the rest of it, however much that is.
-    this.#endKill(request, survivors.trim() || (request.isSent ? '' : 'its input broke off'));
+    this.#endKill(request, survivors.trim() || (request.isSent ? '' : "the command's input was interrupted"));
   }
 
   /** Everything was tried to end a request. If it still blocks the shell, which `problem` tells, the shell is given up. */
@@ -210,4 +210,4 @@ export class Shell {
 export const interrupted = (host: string): KplayError => new KplayError('E_INTERRUPTED', `The run on ${host} was stopped.`);
 
 const timedOut = (host: string, timeoutMs: number): KplayError =>
-  new KplayError('E_TIMEOUT', `It ran longer than ${timeoutMs / 1000} s on ${host} and was ended.`);
+  new KplayError('E_TIMEOUT', `The command timed out after ${timeoutMs / 1000} s on ${host} and was killed.`);

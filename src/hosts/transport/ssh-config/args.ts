@@ -35,11 +35,13 @@ const parseWords = (words: readonly string[], earlier: readonly ConfigLine[] = [
     lines.push(...[...flags].flatMap(flag => optionSetting(flag, '')));
     if (letter === undefined) continue;
     const value = attached || left.shift();
-    if (value === undefined) throw configError(`ssh's option -${letter} needs a value`, undefined);
+    if (value === undefined) throw configError(`the ssh option -${letter} requires a value`, undefined);
     if (letter === 'J' && [...earlier, ...lines].some(({ keyword }) => /^proxy(jump|command)$/.test(keyword)))
-      throw configError(`-J ${value} comes after another way there`, undefined, { hint: 'Several hosts have commas: -J first,second.' });
+      throw configError(`-J ${value} conflicts with an earlier ProxyJump or ProxyCommand`, undefined, {
+        hint: 'Separate several jump hosts with commas: -J first,second.',
+      });
     if (letter === 'F') file = value;
-    else if (letter === 'p' && !isPort(value)) throw configError(`no port: ${value}`, undefined);
+    else if (letter === 'p' && !isPort(value)) throw configError(`invalid port: ${value}`, undefined);
     else lines.push(...(letter === 'o' ? parseOptionO(value) : optionSetting(letter, value)));
   }
   return { lines, ...(file !== undefined && { file }) };
@@ -58,7 +60,7 @@ export const parseSshArgs = ({
   const after = parseWords(sshArgs?.after ?? [], before.lines);
   const ofAddress = Object.entries({ port, user, connecttimeout: timeoutMs && timeoutMs / 1000 });
   const lines = ofAddress.flatMap(([keyword, value]) => (value === undefined ? [] : [{ keyword, words: [String(value)] }]));
-  if (port !== undefined && !isPort(String(port))) throw configError(`no port: ${port}`, undefined);
+  if (port !== undefined && !isPort(String(port))) throw configError(`invalid port: ${port}`, undefined);
   const file = after.file ?? before.file;
   return {
     host,
@@ -74,11 +76,11 @@ const optionSetting = (letter: string, given: string): readonly ConfigLine[] => 
 
 const parseOptionO = (text: string): readonly ConfigLine[] => {
   const line = parseLine(text);
-  if (line && ['host', 'match', 'include'].includes(line.keyword)) throw configError(`-o takes no '${text}'`, undefined);
+  if (line && ['host', 'match', 'include'].includes(line.keyword)) throw configError(`invalid value for -o: '${text}'`, undefined);
   return line ? [line] : [];
 };
 
 const unexpectedWord = (word: string): KplayError =>
-  configError(`'${word}' has no place among ssh's arguments`, undefined, {
-    hint: 'A value with blanks has quotes: -o ProxyCommand="ssh -W %h:%p gateway".',
+  configError(`unexpected ssh argument '${word}'`, undefined, {
+    hint: 'Quote a value that contains spaces: -o ProxyCommand="ssh -W %h:%p gateway".',
   });

@@ -27,7 +27,7 @@ export const sshConfig = (user: LocalUser, file?: string): ((host: string, args:
     if (only === undefined) return readHostConfig(host, args.lines, defaults, context);
     if (only === 'none') return readHostConfig(host, args.lines, [], context);
     const path = only.replace(/^~(?=\/)/, user.home);
-    if (!existsSync(path)) throw configError(`there is no file ${path}`, undefined);
+    if (!existsSync(path)) throw configError(`${path} does not exist`, undefined);
     return readHostConfig(host, args.lines, [{ file: path, base: userDirectory }], context);
   };
 };
@@ -35,8 +35,8 @@ export const sshConfig = (user: LocalUser, file?: string): ((host: string, args:
 /** The names become part of the user's own commands, where nothing quotes them (`%h`, `%r`). ssh refuses such names too. */
 const refuseUnsafeNames = (host: string, { lines }: ParsedSshArgs): void => {
   const user = lines.find(({ keyword }) => keyword === 'user')?.words[0] ?? '';
-  if (/^-|[\s'`"$\\;&<>|(){},\p{Cc}]/u.test(host)) throw configError(`no host has the name '${host}'`, undefined);
-  if (/^-|['`";&<>|(){}\p{Cc}]|\s-|\\$/u.test(user)) throw configError(`no user has the name '${user}'`, undefined);
+  if (/^-|[\s'`"$\\;&<>|(){},\p{Cc}]/u.test(host)) throw configError(`invalid host name '${host}'`, undefined);
+  if (/^-|['`";&<>|(){}\p{Cc}]|\s-|\\$/u.test(user)) throw configError(`invalid user name '${user}'`, undefined);
 };
 
 /** A file, and the directory that relative names in its Include lines start from. */
@@ -96,7 +96,7 @@ class HostConfigReader {
       } else if (keyword === 'match') {
         applies = (await matchesCriteria(words, this.#matchContext(), at)) && blockApplies;
       } else if (keyword === 'include') {
-        if (depth === MAX_INCLUDE_DEPTH) throw configError('files include each other without end', at);
+        if (depth === MAX_INCLUDE_DEPTH) throw configError('Include directives are nested too deeply', at);
         const names = words.flatMap(word => this.#context.files.glob(expandPath(word, this.#destination(), this.#context), base));
         for (const name of names) await this.read({ file: name, base }, applies, depth + 1);
       } else {

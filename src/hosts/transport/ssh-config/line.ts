@@ -32,10 +32,10 @@ export const parseLine = (text: string, at?: LinePosition): ConfigLine | undefin
   if (written === '' || written.startsWith('#')) return undefined;
   const keyword = ALIASES[written] ?? written;
   const words = REST_OF_LINE.has(keyword) ? [rest.replace(/^[\s=]+/, '')] : splitWords(rest, at);
-  if ((words[0] ?? '') === '') throw configError(`${keyword} needs a value`, at);
+  if ((words[0] ?? '') === '') throw configError(`${keyword} requires a value`, at);
   if (words.length > 1 && SINGLE_VALUE.has(keyword))
-    throw configError(`${keyword} takes one value, not '${rest}'`, at, { hint: 'One with blanks has quotes.' });
-  if (keyword === 'port' && !isPort(words[0]!)) throw configError(`no port: ${words[0]}`, at);
+    throw configError(`${keyword} takes one value, not '${rest}'`, at, { hint: 'Quote a value that contains spaces.' });
+  if (keyword === 'port' && !isPort(words[0]!)) throw configError(`invalid port: ${words[0]}`, at);
   return { keyword, words, ...(at && { at }) };
 };
 
@@ -64,7 +64,7 @@ const splitWords = (text: string, at: LinePosition | undefined): readonly string
       word = (word ?? '') + char;
     }
   }
-  if (quote !== '') throw configError(`a quote is opened and not closed: ${text}`, at);
+  if (quote !== '') throw configError(`a quote is not closed: ${text}`, at);
   return word === undefined ? words : [...words, word];
 };
 

@@ -41,11 +41,11 @@ export const matchesCriteria = async (words: readonly string[], context: MatchCo
   for (let word = left.shift(); word !== undefined; word = left.shift()) {
     const [, not, written = '', attached] = /^(!?)([^=]*)(?:=(.*))?$/s.exec(word) ?? [];
     const name = written.toLowerCase();
-    if (name === 'all' && left.length > 0) throw configError('Match all stands alone', at);
+    if (name === 'all' && left.length > 0) throw configError('Match all cannot be combined with other criteria', at);
     const criterion = CRITERIA[name];
     const wanted = criterion && (attached ?? left.shift());
-    if (criterion && !wanted && (wanted === undefined || !MAY_BE_EMPTY.has(name))) throw configError(`Match ${name} needs a value`, at);
-    if (!criterion && !WITHOUT_VALUE.has(name)) throw configError(`Match ${name} is not known`, at);
+    if (criterion && !wanted && (wanted === undefined || !MAY_BE_EMPTY.has(name))) throw configError(`Match ${name} requires a value`, at);
+    if (!criterion && !WITHOUT_VALUE.has(name)) throw configError(`Match ${name} is not supported`, at);
     if (name === 'final') context.requestSecondPass();
     if (!allHold) continue;
     const isMet = criterion ? await criterion(wanted as string, context) : name === 'all' || context.isFinal;

@@ -52,8 +52,8 @@ const runSshG = (settings: HostConfig, host: string, at?: LinePosition): Promise
     execFile('ssh', ['-G', '-F', 'none', ...options, '--', host], { timeout: TIMEOUT_MS }, (cause, stdout, detail) => {
       if (!cause) return resolve(stdout);
       const isMissing = cause.code === 'ENOENT';
-      const message = isMissing ? `only ssh itself knows what ${names} means, and it is not installed` : `ssh refuses ${names}`;
-      const hint = isMissing ? 'Install openssh-client.' : 'If it is no slip, IgnoreUnknown may name the keyword.';
+      const message = isMissing ? `evaluating ${names} requires the ssh program, which is not installed` : `ssh rejects ${names}`;
+      const hint = isMissing ? 'Install openssh-client.' : 'If the keyword is not a typo, add it to IgnoreUnknown.';
       reject(configError(message, at, { detail, hint, cause }));
     });
   });
@@ -66,5 +66,5 @@ const succeeds = (command: string): Promise<boolean> =>
     const fail = (why: string, cause?: unknown): void => reject(configError(`Match exec "${command}" ${why}`, undefined, { cause }));
     spawn(userShell(), ['-c', command], { stdio: 'ignore', timeout: TIMEOUT_MS })
       .once('error', error => fail('cannot be run', error))
-      .once('close', (code, signal) => (code === null ? fail(`was ended by ${signal}`) : resolve(code === 0)));
+      .once('close', (code, signal) => (code === null ? fail(`was killed by ${signal}`) : resolve(code === 0)));
   });

@@ -56,7 +56,8 @@ export const expandTokens = (text: string, destination: Destination, user: Local
 const replaceTokens = (text: string, tokens: Readonly<Record<string, string>>): string =>
   text.replaceAll(/%(.?)/gs, (whole, letter: string) => {
     const value = tokens[letter];
-    if (value === undefined) throw configError(`no token ${whole} is known: ${text}`, undefined, { hint: 'A percent sign is written %%.' });
+    if (value === undefined)
+      throw configError(`unknown token ${whole}: ${text}`, undefined, { hint: 'Write a literal percent sign as %%.' });
     return value;
   });
 
@@ -86,7 +87,7 @@ const tokensOf = (
 export const expandPath = (text: string, destination: Destination, user: LocalUser): string => {
   const withEnv = text.replaceAll(/\$\{([^}]*)\}/g, (whole, name: string) => {
     const value = user.env[name];
-    if (value === undefined) throw configError(`the environment has no ${whole}: ${text}`, undefined);
+    if (value === undefined) throw configError(`the environment variable ${whole} is not set: ${text}`, undefined);
     return escapePercent(value);
   });
   return expandTokens(withEnv.replace(/^~(?=\/|$)/, escapePercent(user.home)), destination, user);

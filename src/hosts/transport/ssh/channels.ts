@@ -26,8 +26,10 @@ export const startProgram = ({ client, lostReason }: Login, { identity }: Hop, c
     if (lost !== undefined) return reject(new LinkLost(identity.inventoryName, lost, false));
     client.exec(command, { env }, (error, channel) => {
       if (error) {
-        const hint = 'sshd allows MaxSessions (10) channels in a connection; each identity takes one.';
-        return reject(new KplayError('E_CONNECT', `${identity.inventoryName} opens no further channel: ${error.message}.`, { hint }));
+        const hint = 'sshd allows MaxSessions (10) channels per connection, and each become user needs one.';
+        return reject(
+          new KplayError('E_CONNECT', `${identity.inventoryName} refused to open another SSH channel: ${error.message}.`, { hint }),
+        );
       }
       resolve(channelOf(channel, lostReason));
     });
@@ -37,7 +39,7 @@ export const startProgram = ({ client, lostReason }: Login, { identity }: Hop, c
 const channelOf = (channel: ClientChannel, lostReason: Login['lostReason']): Channel => {
   const closed = new Promise<string>(done => {
     channel.once('close', (code?: number | null, signal?: string) => {
-      done(lostReason() ?? (code === undefined ? 'the channel was closed' : signal ? `ended by ${signal}` : `exit status ${code}`));
+      done(lostReason() ?? (code === undefined ? 'the channel was closed' : signal ? `killed by ${signal}` : `exit status ${code}`));
     });
   });
   const close = (): void => {

@@ -43,16 +43,16 @@ export class KeyRing {
     }
     const key = this.#parse(text, passphrase);
     if (!(key instanceof Error)) return key.isPrivateKey() ? key : 'not a private key';
-    if (!/encrypted/i.test(key.message)) return passphrase === undefined ? key.message : 'the passphrase does not open it';
+    if (!/encrypted/i.test(key.message)) return passphrase === undefined ? key.message : 'wrong passphrase';
     const answer = await this.#ask?.(file);
-    if (answer === undefined) return 'its passphrase is not known';
+    if (answer === undefined) return 'passphrase required';
     const decrypted = this.#parse(text, answer);
-    return decrypted instanceof Error ? 'the passphrase does not open it' : decrypted;
+    return decrypted instanceof Error ? 'wrong passphrase' : decrypted;
   }
 
   #parse(text: Buffer, passphrase: string | undefined): ParsedKey | Error {
     const key: ParsedKey | Error | ParsedKey[] = this.#ssh2.utils.parseKey(text, passphrase);
-    return Array.isArray(key) ? (key[0] ?? new Error('no key in it')) : key;
+    return Array.isArray(key) ? (key[0] ?? new Error('no key in the file')) : key;
   }
 }
 

@@ -92,7 +92,7 @@ const sourceOf = (config: HostConfig, host: string): { localAddress: string | un
   const localAddress =
     config.get('bindaddress')?.[0] ?? (device && networkInterfaces()[device]?.find(each => each.family === kind)?.address);
   if (localAddress === undefined ? device !== undefined : isIP(localAddress) === 0)
-    throw configError(`this machine has no ${kind} address ${localAddress ?? `on ${device}`} to connect from`, undefined);
+    throw configError(`the controller has no ${kind} address ${localAddress ?? `on ${device}`} to connect from`, undefined);
   return { localAddress, family };
 };
 

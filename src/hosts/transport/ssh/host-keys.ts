@@ -148,31 +148,31 @@ const shortType = (key: Buffer): string => keyType(key).replace(/^ssh-/, '');
 const positionOf = ({ file, line }: KnownHost): Pick<ErrorFacts, 'at'> => ({ at: { file, line, col: 1 } });
 
 const unknownKey = (identity: HostIdentity, key: Buffer): KplayError =>
-  new KplayError(
-    'E_HOST_KEY',
-    `The host key of ${describeHost(identity)} is not known yet; it shows ${shortType(key)} ${fingerprint(key)}.`,
-    {
-      hint:
-        `Compare it with what \`ssh-keygen -lf /etc/ssh/ssh_host_${shortType(key).replace(/-.*/, '')}_key.pub\` prints on the host, then run again ` +
-        `with --accept-new, which records the keys of new hosts (and never replaces one).`,
-    },
-  );
+  new KplayError('E_HOST_KEY', `The host key of ${describeHost(identity)} is unknown: ${shortType(key)} ${fingerprint(key)}.`, {
+    hint:
+      `Compare the fingerprint with the output of \`ssh-keygen -lf /etc/ssh/ssh_host_${shortType(key).replace(/-.*/, '')}_key.pub\` on the host, then run again ` +
+      `with --accept-new, which records the keys of new hosts (and never replaces one).`,
+  });
 
 const changedKey = (identity: HostIdentity, key: Buffer, entry: KnownHost): KplayError =>
-  new KplayError('E_HOST_KEY', `${describeHost(identity)} shows another host key than the one on record. Someone may be in between.`, {
+  new KplayError('E_HOST_KEY', `The host key of ${describeHost(identity)} has changed. This could be a man-in-the-middle attack.`, {
     ...positionOf(entry),
-    detail: `on record: ${entry.type} ${fingerprint(entry.key)}\nshown:     ${keyType(key)} ${fingerprint(key)}`,
+    detail: `recorded:  ${entry.type} ${fingerprint(entry.key)}\npresented: ${keyType(key)} ${fingerprint(key)}`,
     hint: `If the host was reinstalled: ${sh`ssh-keygen -f ${entry.file} -R ${nameOf(identity)}`}, then run again with --accept-new.`,
   });
 
 const revokedKey = (identity: HostIdentity, key: Buffer, entry: KnownHost): KplayError =>
-  new KplayError('E_HOST_KEY', `${describeHost(identity)} shows a revoked host key: ${keyType(key)} ${fingerprint(key)}.`, {
+  new KplayError('E_HOST_KEY', `${describeHost(identity)} presented a revoked host key: ${keyType(key)} ${fingerprint(key)}.`, {
     ...positionOf(entry),
-    hint: `Give the host a new key; do not connect before that is done. The line is in ${quote(entry.file)}.`,
+    hint: `Do not connect until the host has a new key. The revocation is in ${quote(entry.file)}.`,
   });
 
 const certificateOnly = (identity: HostIdentity, entry: KnownHost): KplayError =>
-  new KplayError('E_HOST_KEY', `${describeHost(identity)} is vouched for by a certificate authority only, which ssh2 cannot check.`, {
-    ...positionOf(entry),
-    hint: "Set ansible_connection=openssh for it: that runs the system's ssh.",
-  });
+  new KplayError(
+    'E_HOST_KEY',
+    `${describeHost(identity)} is trusted only through an SSH CA (@cert-authority), which the built-in SSH client cannot verify.`,
+    {
+      ...positionOf(entry),
+      hint: "Set ansible_connection=openssh for this host to use the system's ssh.",
+    },
+  );

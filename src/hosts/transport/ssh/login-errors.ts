@@ -16,41 +16,41 @@ export const connectError = (hop: Hop, error: ClientError, tried: readonly strin
   if (level === 'client-authentication' || /authentication failures/i.test(message)) return authError(hop, tried);
   const text = message || String(code);
   if (tried.length === 0 && (code === 'ECONNRESET' || code === 'EPIPE' || /before handshake/.test(message)))
-    return new ConnectionDropped('E_CONNECT', `${host} hung up: ${text}.`, {
-      hint: 'sshd drops connections beyond its MaxStartups; --forks opens fewer at once.',
+    return new ConnectionDropped('E_CONNECT', `${host} closed the connection: ${text}.`, {
+      hint: 'sshd drops connections beyond MaxStartups; lower --forks to open fewer at once.',
     });
   const reason = typeof code === 'string' ? REASONS[code] : undefined;
   return new KplayError('E_CONNECT', `${host} cannot be reached: ${reason ?? text}.`, { cause: error, ...connectHint(code) });
 };
 
 export const timeoutError = ({ identity, timeoutMs }: Hop): KplayError => {
-  const hint = 'Is the host up, and is a firewall in between? --timeout allows more time.';
-  return new KplayError('E_CONNECT', `${describeHost(identity)} did not answer within ${timeoutMs / 1000} s.`, { hint });
+  const hint = 'Check that the host is up and that no firewall blocks SSH, or raise --timeout.';
+  return new KplayError('E_CONNECT', `${describeHost(identity)} did not respond within ${timeoutMs / 1000} s.`, { hint });
 };
 
 const connectHint = (code: unknown): { hint?: string } => {
-  if (code === 'ECONNREFUSED') return { hint: 'Is sshd running, and is ansible_port right?' };
-  return code === 'ENOTFOUND' ? { hint: 'Give its address in ansible_host.' } : {};
+  if (code === 'ECONNREFUSED') return { hint: 'Check that sshd is running and that ansible_port is correct.' };
+  return code === 'ENOTFOUND' ? { hint: "Set ansible_host to the host's IP address." } : {};
 };
 
 const REASONS: Readonly<Record<string, string>> = {
-  ECONNREFUSED: 'nothing listens there (connection refused)',
-  ENOTFOUND: 'its name does not resolve',
-  EAI_AGAIN: 'its name does not resolve at the moment',
-  EHOSTUNREACH: 'no route to it',
-  ENETUNREACH: 'its network is unreachable',
-  ETIMEDOUT: 'it did not answer',
+  ECONNREFUSED: 'connection refused',
+  ENOTFOUND: 'the host name does not resolve',
+  EAI_AGAIN: 'temporary failure in name resolution',
+  EHOSTUNREACH: 'no route to host',
+  ENETUNREACH: 'network is unreachable',
+  ETIMEDOUT: 'connection timed out',
 };
 
 export const authError = ({ identity, user }: Hop, tried: readonly string[]): KplayError =>
-  new KplayError('E_AUTH', `${describeHost(identity)} refused every way to log in as ${user}.`, {
-    detail: tried.length === 0 ? 'There was nothing to try: no key, no agent, no password.' : `Tried: ${tried.join(', ')}.`,
+  new KplayError('E_AUTH', `SSH authentication to ${describeHost(identity)} as ${user} failed.`, {
+    detail: tried.length === 0 ? 'No key, agent or password was available.' : `Tried: ${tried.join(', ')}.`,
     hint: authHint(tried),
   });
 
 const authHint = (tried: readonly string[]): string => {
   const locked = tried.map(label => /^key (.*) \(its passphrase is not known\)$/.exec(label)?.[1]).find(file => file !== undefined);
   return locked === undefined
-    ? 'Name a key (--private-key), load it into an agent, or give a password (-k).'
-    : `Open the key first: ${sh`ssh-add ${locked}`}`;
+    ? 'Specify a key (--private-key), add one to ssh-agent, or use a password (-k).'
+    : `Unlock the key first: ${sh`ssh-add ${locked}`}`;
 };

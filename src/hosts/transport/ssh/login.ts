@@ -123,9 +123,9 @@ const startDialogue = (hop: Hop, { ssh2, hostKeys, keyRing, clock }: LoginContex
   });
   client.on('close', () => {
     lostReason ??= 'closed by the host';
-    reject(connectError(hop, Object.assign(new Error('it hung up'), { code: 'ECONNRESET' }), tried));
+    reject(connectError(hop, Object.assign(new Error('connection closed by the host'), { code: 'ECONNRESET' }), tried));
   });
-  client.on('change password', () => reject(authError(hop, [...tried, 'password (expired: it has to be changed first)'])));
+  client.on('change password', () => reject(authError(hop, [...tried, 'password (expired: change it first)'])));
 
   const hostVerifier = (key: Buffer, verify: (trusted: boolean) => void): void => {
     // ssh2 asks again at each rekeying. It must be answered at once: what ssh2 sends while it waits for an answer is garbled.
@@ -165,7 +165,7 @@ const nextMethod = async (
     if (done) return undefined;
     const { label, method } = value;
     const isRefused = method && accepted && !accepted.includes(method.type === 'agent' ? 'publickey' : method.type);
-    tried.push(isRefused ? `${label} (the host takes ${accepted.join(', ')} only)` : label);
+    tried.push(isRefused ? `${label} (the host accepts only ${accepted.join(', ')})` : label);
     if (method && !isRefused) return method;
   }
 };

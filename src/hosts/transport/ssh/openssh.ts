@@ -83,14 +83,14 @@ const explainError = ({ name, host, password }: Address, error: KplayError): Kpl
   const output = error.detail ?? '';
   const facts = { detail: output, cause: error };
   if (/host key|HOST IDENTIFICATION/i.test(output)) {
-    const hint = 'If nobody knows the host yet, --accept-new records its key; a changed or uncertified one has to be looked into.';
+    const hint = 'For a new host, --accept-new records the key. Investigate a changed or uncertified key before you connect.';
     return new KplayError('E_HOST_KEY', `ssh does not trust the host key of ${name} (${host}).`, { ...facts, hint });
   }
   if (/Permission denied|Too many authentication/i.test(output)) {
     const hint =
       password === undefined
-        ? 'Name a key (--private-key) or load it into an agent.'
-        : 'The openssh connection types no passwords: use a key.';
+        ? 'Specify a key (--private-key) or add one to ssh-agent.'
+        : 'The openssh connection does not support passwords: use a key.';
     return new KplayError('E_AUTH', `ssh could not log in to ${name} (${host}).`, { ...facts, hint });
   }
   return new KplayError('E_CONNECT', `ssh cannot reach ${name} (${host}): ${failureReason(output) || error.message}`, facts);

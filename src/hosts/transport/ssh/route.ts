@@ -63,7 +63,7 @@ const findJumps = async (
   const destination = destinationOf(original, config, options);
   const name = nameOf(destination);
   const path = [...visited, name];
-  if (visited.includes(name) || path.length > MAX_JUMPS) throw configError(`ProxyJump goes in a circle: ${path.join(' → ')}`, undefined);
+  if (visited.includes(name) || path.length > MAX_JUMPS) throw configError(`ProxyJump has a cycle: ${path.join(' → ')}`, undefined);
   const { proxyjump = NONE, proxycommand = NONE } = Object.fromEntries(config);
   if (isNone(proxyjump)) {
     return isNone(proxycommand) ? { jumps: [] } : { jumps: [], proxyCommand: expandTokens(proxycommand[0]!, destination, options) };
@@ -87,6 +87,6 @@ const nameOf = ({ user, original, port }: Destination): string => `${user}@${ori
 const parseJump = (spec: string): { readonly host: string; readonly lines: ParsedSshArgs['lines'] } => {
   const [, user, bracketed, plain, port] = /^(?:ssh:\/\/)?(?:(.+)@)?(?:\[([^\]]+)\]|([^:@/]+))(?::(\d+))?\/?$/.exec(spec) ?? [];
   const host = bracketed ?? plain;
-  if (host === undefined) throw configError(`ProxyJump wants [user@]host[:port], not '${spec}'`, undefined);
+  if (host === undefined) throw configError(`ProxyJump expects [user@]host[:port], not '${spec}'`, undefined);
   return { host, lines: parseSshArgs({ ...(user !== undefined && { user }), ...(port !== undefined && { port: Number(port) }) }).lines };
 };

@@ -48,6 +48,6 @@ describe('filters of the user’s own', () => {
     expect(failure(() => withPlugins(broken)).message).toContain(join(broken, 'filter_plugins', 'broken.js'));
     const empty = scratch();
     write(empty, 'empty.js', 'export default { x: 1 };');
-    expect(failure(() => withPlugins(empty)).message).toContain('"x" is no function');
+    expect(failure(() => withPlugins(empty)).message).toContain('"x" is not a function');
   });
 });

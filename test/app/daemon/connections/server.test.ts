@@ -206,7 +206,7 @@ describe.runIf(canRunSshd)('a kept connection', () => {
     const user = await startUser();
     await expect(connect(user, {}, addressOf(sshd, { port: 1 }))).rejects.toMatchObject({
       code: 'E_CONNECT',
-      hint: expect.stringContaining('Is sshd running'),
+      hint: expect.stringContaining('Check that sshd is running'),
     });
     const aborted = AbortSignal.abort(new Error('stop'));
     await expect(connectorTo([sshd], daemonOptions(user)).connect(addressOf(sshd), aborted)).rejects.toMatchObject({

@@ -46,7 +46,7 @@ test('5,000 hosts take a few lines', () => {
           /etc/f: mode 0600 -> 0600
         node-0002.example.org
           /etc/f: mode 0601 -> 0600
-        8 more hosts in 8 other ways (-v shows them)
+        8 more hosts with 8 other results (use -v to show them)
 
     ? one                                                                site.yml:4
     ? two                                                                site.yml:5

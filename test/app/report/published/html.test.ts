@@ -93,7 +93,7 @@ test('what an interruption left unknown is marked', async () => {
   const t1 = task(1);
   const page = await pageOf([run, play('p', ['a']), started(t1, 'a'), { type: 'unknown-outcome', task: t1, host: 'a' }, end(130)]);
   expect(page).toContain('<td class="unknown" title="a: unknown">');
-  expect(page).toMatch(/<h2>Failures[^]*nobody saw how it ended/);
+  expect(page).toMatch(/<h2>Failures[^]*its result is unknown/);
 });
 
 test('the same difference on several hosts is shown once', async () => {
@@ -189,6 +189,6 @@ test('5,000 hosts that all say much make a page of some megabytes, on which a la
   const failure = ended(task(9), hosts[7]!, 'failed', { result: { stderr: `${'x'.repeat(5_000_000)}last words` } });
   const page = await pageOf([run, play('p', hosts), ...chatter, failure, end(2)]);
   expect(page.length).toBeLessThan(5_000_000);
-  for (const part of ['last words', 'characters are left out', 'title="ok on 5000 hosts"', 'output is left out'])
+  for (const part of ['last words', 'characters omitted', 'title="ok on 5000 hosts"', 'Output omitted'])
     expect(page.includes(part), part).toBe(true);
 });

@@ -17,7 +17,7 @@ test('the first of the hosts that say the same stands for them, and failures com
     .toReversed()
     .map((host, i) => (i < 3 ? ended(t1, host, 'unreachable', { message: `${host} at 10.0.0.${i} is down` }) : ended(t1, host, 'changed')));
   expect(printed([play('p', twelve), started(t1, ...twelve), ...outcomes, started(t2, 'h1')]).text()).toMatch(
-    /\nchanged: \[h1\]\n {2}likewise on 8 more hosts: h\[2:9\]\nfatal: \[h10\].*\n {2}h10: h10 at 10.0.0.2 is down\n[^]*\n {2}likewise on 2 more hosts: h11, h12\n$/,
+    /\nchanged: \[h1\]\n {2}same on 8 more hosts: h\[2:9\]\nfatal: \[h10\].*\n {2}h10: h10 at 10.0.0.2 is down\n[^]*\n {2}same on 2 more hosts: h11, h12\n$/,
   );
 });
 
@@ -34,7 +34,7 @@ test('other messages, differences, items and exit codes are not the same', () =>
     ]),
   ]);
   lines.endPlay();
-  expect(text()).not.toContain('likewise');
+  expect(text()).not.toContain('same on');
   for (const part of ['I am h2', '+1', '(item=i1)', '"rc": 2']) expect(text()).toContain(part);
 });
 
@@ -81,5 +81,5 @@ test('of 5,000 different messages fifty are printed, a failure behind them too, 
   const text = printed([play('p', hosts), started(say, ...hosts), ...said, started(t2)], 200).text();
   expect(text.match(/^ok: /gm)).toHaveLength(50);
   expect(text).toContain('m4999');
-  expect(text).toContain('ok in other ways, which -v prints, on 4949 more hosts: worker-[0051:4999].fra1.example.net');
+  expect(text).toContain('ok with other results (use -v to show them) on 4949 more hosts: worker-[0051:4999].fra1.example.net');
 });

@@ -69,10 +69,10 @@ describe.runIf(canRunSshd && canUnshare)('becoming', () => {
 
   test.each<[string, keyof typeof PASSWORDS, Become, RegExp, RegExp]>([
     ['a wrong sudo password', 'ops', { method: 'sudo', user: 'root', password: 'wrong' }, /not accepted/, /-K/],
-    ['no sudo password', 'ops', { method: 'sudo', user: 'root' }, /needs a password/, /-K/],
+    ['no sudo password', 'ops', { method: 'sudo', user: 'root' }, /requires a password/, /-K/],
     ['a user who may not sudo', 'app', { method: 'sudo', user: 'root', password: PASSWORDS.app }, /app/, /./],
     ['a wrong su password', 'ops', { method: 'su', user: 'app', password: 'wrong' }, /not accepted/, /-K/],
-    ['no su password', 'ops', { method: 'su', user: 'app' }, /needs a password/, /-K/],
+    ['no su password', 'ops', { method: 'su', user: 'app' }, /requires a password/, /-K/],
     ['a user that does not exist', 'free', { method: 'sudo', user: 'nemo' }, /nemo/, /./],
   ])('says so for %s', async (_what, user, become, message, hint) => {
     const connection = await as(user);

@@ -96,7 +96,7 @@ describe.each(Object.entries(SUDOS))('become through %s', (_name, sudo) => {
 
   test('reports a missing password with the option that gives it', async () => {
     await expect(through(sudo, ROOT)).rejects.toMatchObject({
-      message: 'sudo to root needs a password.',
+      message: 'sudo to root requires a password.',
       hint: expect.stringContaining('-K'),
     });
   });

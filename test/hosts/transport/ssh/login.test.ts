@@ -70,8 +70,8 @@ describe.runIf(canRunSshd)('logging in', () => {
   });
 
   test.each([
-    ['without the passphrase', {}, /locked \(its passphrase is not known\)/],
-    ['with a wrong passphrase', { passphrase: 'guess' }, /locked \(the passphrase does not open it\)/],
+    ['without the passphrase', {}, /locked \(passphrase required\)/],
+    ['with a wrong passphrase', { passphrase: 'guess' }, /locked \(wrong passphrase\)/],
   ])('%s says so', async (_how, more, detail) => {
     await expect(enter({ privateKeyFile: locked, ...more })).rejects.toMatchObject({
       code: 'E_AUTH',
@@ -82,7 +82,7 @@ describe.runIf(canRunSshd)('logging in', () => {
   test('that fails lists everything that was tried', async () => {
     const key = stranger('stranger');
     const failed = enter({ privateKeyFile: key, password: 'guess' }, { agentSocket: agent.socket });
-    const tried = `Tried: key ${key}, agent ${agent.socket}, password (the host takes publickey only)`;
+    const tried = `Tried: key ${key}, agent ${agent.socket}, password (the host accepts only publickey)`;
     await expect(failed).rejects.toMatchObject({ code: 'E_AUTH', detail: expect.stringContaining(tried) });
     const missing = enter({ privateKeyFile: join(sshd.dir, 'nowhere') });
     await expect(missing).rejects.toMatchObject({ code: 'E_AUTH', detail: expect.stringContaining('no such file') });
