@@ -121,3 +121,12 @@ test('a task that fails can be mended and run once more', async () => {
   });
   expect([code, screen]).toEqual([0, expect.stringMatching(/'1 == 2a'[^]*went on/)]);
 });
+
+test("kplay's own runbooks are shown as phases, and as Ansible's lines with -v", async () => {
+  const dir = folder({ hosts: FILES.hosts.replace(/^/, '[nodes]\n') });
+  const run = ['run', 'machine-roles.yaml', '-i', 'hosts'];
+  const [phases, lines] = await Promise.all([onTerminal(dir, run), onTerminal(dir, [...run, '--check', '-v'])]);
+  expect([phases.code, phases.screen]).toEqual([0, expect.stringMatching(/machine-roles.yaml completed in .*: 2 hosts, no changes/)]);
+  expect(phases.screen).not.toContain('PLAY');
+  expect(lines.screen).toContain('PLAY RECAP');
+});

@@ -1,3 +1,4 @@
+import { dirname, relative, resolve } from 'node:path';
 import type { Diagnostic } from '../../model/errors.ts';
 import type { Emit, Event } from '../../model/event.ts';
 import { escapeControls } from '../../model/text/controls.ts';
@@ -5,7 +6,7 @@ import { terminalWriter } from '../report/paint.ts';
 import type { PlainOptions } from '../report/plain.ts';
 import type { Report, Write } from '../report/report.ts';
 import type { Io } from '../io.ts';
-import type { Settings } from '../settings/settings.ts';
+import type { RunSettings, Settings } from '../settings/settings.ts';
 import { listenForInterruption } from '../signals.ts';
 import type { System } from '../system.ts';
 import type { PluginUse } from './callbacks.ts';
@@ -53,6 +54,7 @@ export const withReports = async (
     return await work({ emit, resultsUnread, signal, diagnose, write, terminal, version, ...(daemon && { daemon }) }, shared);
   } catch (error) {
     shared?.failed(error);
+    for (const report of reports) report.failed?.(error);
     throw error;
   } finally {
     dispose();
@@ -97,7 +99,8 @@ const openReports = async (
 const printsAsRun = ({ loadsCallbacks, stdoutCallback }: Settings, style: OutputStyle): boolean =>
   style === 'results' && loadsCallbacks && stdoutCallback !== 'default';
 
-const openMainReport = async (settings: Settings, style: OutputStyle, { env, stdout, stderr }: System): Promise<Report | undefined> => {
+const openMainReport = async (settings: Settings, style: OutputStyle, system: System): Promise<Report | undefined> => {
+  const { env, stdout, stderr } = system;
   const { json, verbosity, diff, color, customStats, stdoutCallback } = settings;
   const write: Write = stdoutCallback === 'null' && style === 'lines' && !json ? () => undefined : terminalWriter(stdout, color && !json);
   const warn = terminalWriter(stderr, color);
@@ -124,9 +127,17 @@ const openMainReport = async (settings: Settings, style: OutputStyle, { env, std
   const redraws = stdout.isTTY === true && stdout.columns > 0 && stdout.rows > 0 && env['TERM'] !== 'dumb';
   const live =
     redraws && (env['CI'] ?? '') === '' && verbosity === 0 && stdoutCallback !== 'null' && settings.callbacksEnabled.length === 0;
+  if (live && stdoutCallback === 'default' && runsShippedRunbooks(settings, system)) {
+    const inventory = settings.inventory.map(source => (source.startsWith(`${system.cwd}/`) ? relative(system.cwd, source) : source));
+    return new (await import('../report/terminal/phases-report.ts')).PhasesReport(stdout, { ...options, inventory });
+  }
   if (live) return (await import('../report/terminal/host-table-report.ts')).hostTableReport(stdout, options);
   return (await import('../report/plain.ts')).plainReport(write, options);
 };
+
+/** Only kplay's own runbooks name their plays as phases. */
+const runsShippedRunbooks = ({ playbooks }: Settings & Partial<RunSettings>, { home }: System): boolean =>
+  playbooks?.every(file => dirname(file) === resolve(home, 'playbooks')) === true;
 
 const openChangesReport = async (write: Write, options: PlainOptions): Promise<Report> => {
   const [{ changesOnly }, { plainReport }] = await Promise.all([import('../report/changes-only.ts'), import('../report/plain.ts')]);

@@ -3,8 +3,8 @@ import type { Event, Status } from '../../model/event.ts';
 const REPORTED: ReadonlySet<Status> = new Set(['changed', 'failed', 'unreachable']);
 
 /**
- * Passes on only events about changes and failures: such outcomes and items with their plays and tasks, warnings, and the recap of the hosts concerned. Of a run
- * without any, nothing is passed on.
+ * Passes on only changes and failures with their plays and tasks, warnings, and the recap of the affected hosts. A run without
+ * any of these produces no events.
  */
 export const changesOnly = (pass: (event: Event) => void): ((event: Event) => void) => {
   /** The current play and task, as long as they have not been passed on. */

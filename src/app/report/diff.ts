@@ -7,7 +7,7 @@ import type { Paint, Tone } from './paint.ts';
 /** Two versions of a text, or of all other fields of a change as one JSON text. */
 interface Comparison {
   readonly label: string | undefined;
-  /** There was nothing before, whose name could be told. */
+  /** The path did not exist, so the "before" header has no name. */
   readonly isNew?: boolean;
   readonly before: string;
   readonly after: string;
@@ -34,14 +34,14 @@ export const paintDiff = (text: string, paint: Paint): string =>
     .map(line => paint(toneOfDiffLine(line), line))
     .join('\n');
 
-/** The colour of a line of a unified diff. */
+/** The color of a line of a unified diff. */
 export const toneOfDiffLine = (line: string): Tone => {
   if (line.startsWith('+')) return 'ok';
   if (line.startsWith('-')) return 'failed';
   return line.startsWith('@@') ? 'skipped' : 'faint';
 };
 
-/** What modules that edit a file say of their diffs in Ansible: of the text, and of its attributes if those are told. */
+/** The suffixes of Ansible's diff headers for modules that edit a file: for the content, and for the attributes if they are shown. */
 const EDITS: ReadonlyMap<string, readonly [text: string, attributes?: string]> = new Map([
   ['lineinfile', [' (content)', ' (file attributes)']],
   ['blockinfile', [' (content)', ' (file attributes)']],
@@ -49,8 +49,8 @@ const EDITS: ReadonlyMap<string, readonly [text: string, attributes?: string]> =
   ['replace', ['']],
 ]);
 
-/** Modules whose diffs in Ansible tell either the content or the attributes, and of what is new or gone no attributes. */
-const TELLS_ONE_THING: ReadonlySet<string> = new Set(['copy', 'template', 'file']);
+/** Modules whose diffs in Ansible show either content or attributes, and no attributes for created or removed files. */
+const CONTENT_OR_ATTRIBUTES: ReadonlySet<string> = new Set(['copy', 'template', 'file']);
 
 const comparisons = (changes: Changes, result: Fields, action: string): Comparison[] => {
   const own = [result['dest'], result['path']].find(value => typeof value === 'string');
@@ -60,12 +60,12 @@ const comparisons = (changes: Changes, result: Fields, action: string): Comparis
     const fields = group.filter(change => !isText(change));
     const edit = EDITS.get(action);
     if (edit) return ofEdit(edit, label, texts, fields);
-    if (TELLS_ONE_THING.has(action) && !fields.some(({ key }) => key === 'sha256')) {
+    if (CONTENT_OR_ATTRIBUTES.has(action) && !fields.some(({ key }) => key === 'sha256')) {
       const states = fields.filter(({ key }) => key === 'state');
       if (texts.length > 0)
         return texts.map(({ before, after }) => ({ label, isNew: states.length > 0, before: text(before), after: text(after) }));
-      const told = [{ key: 'path', before: label ?? null, after: label ?? null }, ...(states.length > 0 ? states : fields)];
-      return [{ label: undefined, before: fieldsOf(told, 'before'), after: fieldsOf(told, 'after') }];
+      const listed = [{ key: 'path', before: label ?? null, after: label ?? null }, ...(states.length > 0 ? states : fields)];
+      return [{ label: undefined, before: fieldsOf(listed, 'before'), after: fieldsOf(listed, 'after') }];
     }
     const others = fields.length === 0 ? [] : [{ label, before: fieldsOf(fields, 'before'), after: fieldsOf(fields, 'after') }];
     return [...texts.map(({ before, after }) => ({ label, before: text(before), after: text(after) })), ...others];
@@ -80,14 +80,14 @@ const ofEdit = (
   fields: Changes,
 ): Comparison[] => {
   const label = (what: string): string | undefined => path && path + what;
-  const told = ofAttributes === undefined ? [] : fields.filter(({ before }) => before !== null);
+  const listed = ofAttributes === undefined ? [] : fields.filter(({ before }) => before !== null);
   return [
     ...texts.map(({ before, after }) => ({ label: label(ofText), before: text(before), after: text(after) })),
-    ...(told.length === 0 ? [] : [{ label: label(ofAttributes!), before: fieldsOf(told, 'before'), after: fieldsOf(told, 'after') }]),
+    ...(listed.length === 0 ? [] : [{ label: label(ofAttributes!), before: fieldsOf(listed, 'before'), after: fieldsOf(listed, 'after') }]),
   ];
 };
 
-/** Changes that say what was done, not how something was before and after. */
+/** Changes that describe an action and have no before and after. */
 const WITHOUT_DIFFERENCE: ReadonlySet<string> = new Set(['command', 'script', 'fetch']);
 const isText = ({ key, before, after }: Change): boolean =>
   key === 'content' && [before, after].every(side => side === null || typeof side === 'string');

@@ -4,7 +4,7 @@ import { taskTitle } from './failure.ts';
 
 export const hasFailed = ({ status }: Pick<Outcome, 'status'>): boolean => status === 'failed' || status === 'unreachable';
 
-/** Tells one task on one host from all others. */
+/** Identifies one task on one host. */
 export const taskHostKey = ({ task, host }: Pick<Outcome, 'task' | 'host'>): string => `${task.id} ${host}`;
 
 export const warningText = ({ message, at }: Pick<Extract<Event, { type: 'warning' }>, 'message' | 'at'>): string =>

@@ -1,4 +1,4 @@
-/** Up to so many hosts, each has its own lines. Of more, those that say the same are told together. */
+/** Up to this many hosts, each gets its own lines. Above it, hosts with the same result are grouped. */
 export const FEW_HOSTS = 10;
 /** How many characters of their names a terminal shows. */
 export const NAMES_WIDTH = { failed: 350, other: 110 } as const;
@@ -53,6 +53,6 @@ export const hostNames = (names: readonly string[], width: number): string => {
 };
 const rest = (count: number): string => (count === 0 ? '' : ` and ${count} more`);
 
-/** A text without what tells its host from others that failed alike: its name, and addresses. */
+/** Masks the host name and IPv4 addresses, so that the same failure on different hosts compares equal. */
 export const withoutHost = (text: string, host: string): string =>
   text.replaceAll(/\w(?:[\w.-]*\w)?/g, word => (word === host || /^\d+(\.\d+){3}$/.test(word) ? '\0' : word));

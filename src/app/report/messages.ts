@@ -13,7 +13,7 @@ export const messagesReport = (write: Write, options: PlainOptions): Report => {
   const warnings = new Warnings(warn, options);
   const paint = painter(color);
   const handle = (event: Event): void => {
-    if (event.type === 'warning') warnings.tell(event.message);
+    if (event.type === 'warning') warnings.print(event.message);
     if (event.type !== 'outcome') return;
     const { status, task, result } = event.outcome;
     const said = result['msg'];

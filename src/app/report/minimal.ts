@@ -23,7 +23,7 @@ export const minimalReport = (write: Write, options: ResultOptions): Report => {
   const order = new InventoryOrder(lines => write(`${lines.join('\n')}\n`));
   const handle = (event: Event): void => {
     if (event.type === 'task-start') order.start(event.hosts);
-    if (event.type === 'outcome') warnings.tellResult(event.outcome.result);
+    if (event.type === 'outcome') warnings.printFromResult(event.outcome.result);
     if (event.type === 'outcome')
       order.add(
         event.outcome.host,
@@ -31,7 +31,7 @@ export const minimalReport = (write: Write, options: ResultOptions): Report => {
         true,
       );
     if (event.type === 'host-wait') warn(paint('faint', `waiting: ${event.host}: ${event.reason}\n`));
-    if (event.type === 'warning') warnings.tell(warningText(event));
+    if (event.type === 'warning') warnings.print(warningText(event));
   };
   const close = (): Promise<void> => {
     order.flush();

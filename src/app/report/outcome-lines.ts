@@ -48,7 +48,7 @@ export const itemLine = (outcome: Outcome, item: string, options: LineOptions): 
   return [...exceptionLines(outcome, options), line].join('\n');
 };
 
-/** What Ansible says before the failure of something in Python. */
+/** The lines that Ansible prints before a failure with a Python exception. */
 const exceptionLines = ({ result: { exception } }: Outcome, { paint, verbosity }: LineOptions): string[] => {
   if (typeof exception !== 'string') return [];
   const lead = 'An exception occurred during task execution. To see the full traceback, use -vvv. The error was: ';

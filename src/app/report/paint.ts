@@ -1,7 +1,7 @@
 import { escapeControls } from '../../model/text/controls.ts';
 import type { Write } from './report.ts';
 
-/** SGR codes, as Ansible's default colours (docs.ansible.com, DEFAULT_COLOR_*). */
+/** SGR codes, as Ansible's default colors (docs.ansible.com, DEFAULT_COLOR_*). */
 const CODES = {
   ok: '0;32',
   changed: '0;33',
@@ -14,7 +14,7 @@ const CODES = {
 } as const;
 export type Tone = keyof typeof CODES;
 
-/** Colours each line apart, so that no colour leaks over a line end. */
+/** Colors each line apart, so that no color leaks over a line end. */
 export type Paint = (tone: Tone, text: string) => string;
 
 export const painter = (color: boolean): Paint =>
@@ -24,7 +24,7 @@ export const painter = (color: boolean): Paint =>
 
 const PAINTED = new RegExp(`(\u001b\\[(?:${Object.values(CODES).join('|')})m)([^\u001b\n]*)(\u001b\\[0m)`);
 
-/** Escapes all control characters but those of `painter`, whose colours end within their line. */
+/** Escapes all control characters but those of `painter`, whose colors end within their line. */
 export const forTerminal = (text: string, color: boolean): string =>
   color
     ? text

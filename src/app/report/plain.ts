@@ -14,11 +14,11 @@ import { Warnings } from './warnings.ts';
 import { fileName, hasFailed, interruptedText, taskHostKey, warningText } from './event-text.ts';
 
 export interface PlainOptions {
-  /** How many -v: 1 prints results, 2 also where tasks stand, 3 results on several lines. */
+  /** The number of -v: 1 prints results, 2 adds task paths, 3 prints results on several lines. */
   readonly verbosity: number;
   readonly diff: boolean;
   readonly color: boolean;
-  /** Whether what set_stats said follows the recap. */
+  /** Whether the set_stats values follow the recap. */
   readonly customStats?: boolean;
   /** Terminal width; banners are filled up to it, to 80 without a terminal. */
   readonly columns?: number;
@@ -31,9 +31,9 @@ export interface PlainOptions {
   readonly hidesHeadings?: boolean;
   /** Failures go where warnings do. */
   readonly failuresApart?: boolean;
-  /** Above a failure stands where its task is written, as -vv has it anyway. */
+  /** Prints the task path above a failure, as -vv does for every task. */
   readonly showsFailedPath?: boolean;
-  /** Headings say where nothing is changed but only checked. */
+  /** Marks headings in check mode. */
   readonly marksChecks?: boolean;
   /** Another recap than Ansible's. */
   readonly recap?: (hosts: Readonly<Record<string, Counts>>, paint: Paint, columns?: number) => string[];
@@ -113,7 +113,7 @@ class PlainLines {
       case 'meta':
         return this.#meta(event);
       case 'warning':
-        return this.#warnings.tell(warningText(event), event.at !== undefined);
+        return this.#warnings.print(warningText(event), event.at !== undefined);
       case 'playbook-end':
         return this.#recap(event.hosts);
       case 'recap':
@@ -200,7 +200,7 @@ class PlainLines {
 
   #outcome(outcome: Outcome): void {
     const key = taskHostKey(outcome);
-    this.#warnings.tellResult(outcome.result);
+    this.#warnings.printFromResult(outcome.result);
     const looped = this.#items.has(key) && Array.isArray(outcome.result['results']);
     const lines = looped ? loopLines(outcome, this.#detail) : [...this.#diff(outcome), ...outcomeLines(outcome, this.#detail)];
     if (lines.some(line => line.includes('fatal: [')) && this.#options.showsFailedPath === true && this.#options.verbosity < 2)

@@ -16,7 +16,7 @@ const COLUMNS: readonly (readonly [keyof Counts, Tone])[] = [
   ['ignored', 'warning'],
 ];
 
-/** Ansible's recap lines, hosts by name. Widths count what is seen, not the colour codes. */
+/** Ansible's recap lines, hosts by name. Widths count what is seen, not the color codes. */
 export const recapLines = (hosts: Readonly<Record<string, Counts>>, paint: Paint): string[] =>
   Object.entries(hosts)
     .toSorted(([a], [b]) => (a < b ? -1 : 1))
@@ -28,7 +28,7 @@ export const recapLines = (hosts: Readonly<Record<string, Counts>>, paint: Paint
       return `${paint(hostTone(counts), host.padEnd(26))} : ${columns.join(' ')}`;
     });
 
-/** For a terminal. Where Ansible's lines are too long, counters that are 0 for all are left out; many hosts are summed up by how they fared. */
+/** For a terminal: omits all-zero counters if Ansible's lines are too long, and groups many hosts by their result. */
 export const fittedRecapLines = (hosts: Readonly<Record<string, Counts>>, paint: Paint, columns = Infinity): string[] => {
   const all = Object.entries(hosts);
   if (all.length > FEW_HOSTS) return summedLines(all, paint, columns);
@@ -76,7 +76,7 @@ const hostTone = ({ failed, unreachable, changed }: Counts): Tone => {
   return changed > 0 ? 'changed' : 'ok';
 };
 
-/** What set_stats said, as Ansible's default callback prints it: hosts by name, then the run. */
+/** The set_stats values as Ansible's default callback prints them: hosts by name, then the run. */
 export const customStatsLines = ({ _run: run, ...hosts }: Readonly<Record<string, Fields>>): string[] => [
   ...Object.keys(hosts)
     .toSorted()

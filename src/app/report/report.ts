@@ -8,6 +8,8 @@ export interface Report {
   handle(event: Event): void;
   /** Resolves once everything that was handled is written. */
   close(): Promise<void>;
+  /** Called before `close` if the command ends with an error, which no event reports. */
+  failed?(error: unknown): void;
   /** Leaves the screen to a question, for a report that redraws it. */
   aside?<T>(ask: () => Promise<T>): Promise<T>;
 }

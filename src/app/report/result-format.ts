@@ -4,7 +4,7 @@ import { pythonJson } from './python-json.ts';
 /** Writes the result of a task behind its `=>`; `isLong`: on several lines, where that is a matter of taste. */
 export type ResultFormat = (fields: Fields, isLong: boolean) => string;
 
-/** Writes YAML whose texts of several lines are blocks, `readable` ones without what would keep them from it; others are folded behind `width` columns. */
+/** Writes YAML with multiline strings as blocks; `readable` strips characters that prevent that. Other strings fold at `width`. */
 export type WriteYaml = (
   value: Plain,
   layout: { readonly indent: number; readonly width: number; readonly blocks: 'exact' | 'readable' },
@@ -16,7 +16,7 @@ export const asJson =
   (fields, isLong) =>
     pythonJson(fields, (isPretty ?? isLong) ? 4 : undefined);
 
-/** Ansible's `callback_result_format=yaml` (CallbackBase._dump_results). Texts lose what YAML could not write as a block, unless it must not be pretty. */
+/** Ansible's `callback_result_format=yaml` (CallbackBase._dump_results). Pretty output strips what YAML cannot write as a block. */
 export const asYaml =
   (writeYaml: WriteYaml, isPretty = true): ResultFormat =>
   fields => {
@@ -42,7 +42,7 @@ export const asHeadedYaml =
   };
 
 const STREAMS = ['stdout', 'stderr', 'msg', 'module_stdout', 'module_stderr'] as const;
-/** The callback ansible.posix.debug: what programs have said stands below, as it is. `textOf`: Python's str. */
+/** The ansible.posix.debug callback: command output follows the result verbatim. `textOf` is Python's str. */
 export const withOutputStreams =
   (textOf: (value: Plain) => string): ResultFormat =>
   fields => {

@@ -9,7 +9,7 @@ export interface WarningOptions {
   readonly color: boolean;
   /** Terminal width; left out where there is none. */
   readonly columns?: number;
-  /** Whether what is deprecated is told; so it is unless it is said. */
+  /** Whether deprecation warnings are printed; true by default. */
   readonly deprecations?: boolean;
 }
 
@@ -17,28 +17,28 @@ export interface WarningOptions {
 export class Warnings {
   readonly #write: Write;
   readonly #options: WarningOptions;
-  readonly #told = new Set<string>();
+  readonly #printed = new Set<string>();
 
   constructor(write: Write, options: WarningOptions) {
     this.#write = write;
     this.#options = options;
   }
 
-  /** What names a place stays `whole`: an editor finds that on one line only. */
-  tell(message: string, whole = false): void {
-    this.#tell(`[WARNING]: ${message}`, whole);
+  /** A `whole` message is not wrapped, so that editors recognize the file:line in it. */
+  print(message: string, whole = false): void {
+    this.#printOnce(`[WARNING]: ${message}`, whole);
   }
 
-  /** What a module returned of them; they are left out of its result. */
-  tellResult({ warnings, deprecations }: Fields): void {
-    if (Array.isArray(warnings)) for (const message of warnings) this.tell(String(message));
+  /** Prints the warnings and deprecations in a module's result. */
+  printFromResult({ warnings, deprecations }: Fields): void {
+    if (Array.isArray(warnings)) for (const message of warnings) this.print(String(message));
     if (this.#options.deprecations === false || !Array.isArray(deprecations)) return;
-    for (const one of deprecations) if (isFields(one)) this.#tell(`[DEPRECATION WARNING]: ${deprecationText(one)}`);
+    for (const one of deprecations) if (isFields(one)) this.#printOnce(`[DEPRECATION WARNING]: ${deprecationText(one)}`);
   }
 
-  #tell(text: string, whole = false): void {
-    if (this.#told.has(text)) return;
-    this.#told.add(text);
+  #printOnce(text: string, whole = false): void {
+    if (this.#printed.has(text)) return;
+    this.#printed.add(text);
     const lines = whole ? [text] : wrapText(text, lineWidth(this.#options.columns));
     this.#write(`${painter(this.#options.color)('warning', lines.join('\n'))}\n`);
   }
@@ -49,7 +49,7 @@ export const warningsReport = (write: Write, options: WarningOptions): Report =>
   const warnings = new Warnings(write, options);
   return {
     handle: event => {
-      if (event.type === 'warning') warnings.tell(warningText(event));
+      if (event.type === 'warning') warnings.print(warningText(event));
     },
     close: () => Promise.resolve(),
   };

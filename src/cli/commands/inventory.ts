@@ -24,7 +24,7 @@ export const printInventory = async (group: string | undefined, flags: Inventory
   system.stdout.write(openingText('inventory', settings.verbosity, config, system));
   const text = inventoryText(settings, view, formatOf(flags), {
     cwd: system.cwd,
-    warn: message => warnings.tell(message),
+    warn: message => warnings.print(message),
     write: line => void system.stdout.write(line),
   });
   // As in Ansible, an empty text is a failure: no host is left that TOML could tell of.

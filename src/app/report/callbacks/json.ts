@@ -7,7 +7,7 @@ import { pythonJson } from '../python-json.ts';
 import type { Report, Write } from '../report.ts';
 import { Warnings } from '../warnings.ts';
 
-/** What the callback ansible.posix.json says of a play or a task. */
+/** A play or a task in the format of the ansible.posix.json callback. */
 interface Head {
   readonly name: string;
   readonly id: string;
@@ -46,7 +46,7 @@ export const callbackJsonReport = (write: Write, warn: Write): Report => {
       plays.at(-1)?.tasks.push(entry);
     }
     if (event.type === 'outcome') finish(event.outcome, time);
-    if (event.type === 'warning') warnings.tell(warningText(event));
+    if (event.type === 'warning') warnings.print(warningText(event));
     if (event.type !== 'recap') return;
     const stats = Object.fromEntries(Object.entries(event.hosts).map(([host, counts]) => [host, statsOf(counts)]));
     const whole = { plays, stats, custom_stats: {}, global_custom_stats: {} };

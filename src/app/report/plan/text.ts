@@ -156,7 +156,7 @@ const sumLines = ({ hosts, tasks }: Plan, view: PlanView): readonly string[] => 
   const rest = quiet === 0 ? [] : [paint('ok', `  ${'nothing'.padEnd(13)}${count(quiet, 'host')}`)];
   return [paint('strong', `Plan of ${count(tasks.length, 'task')} for ${count(hosts.length, 'host')}:`), ...lines, ...rest];
 };
-/** What a guard says of a task that is unknown may be otherwise by then. */
+/** A guard's verdict on a task with an unknown result may change before the task runs. */
 export const isRefused = ({ state, guard }: Prediction): boolean => state === 'changes' && guard?.permits === false;
 
 const REASONS: Readonly<Record<Deviation['of'], string>> = {
@@ -183,7 +183,7 @@ export const deviationLines = ({ task, hosts, of, planned, found }: Deviation, c
 };
 
 const MAX_PLACE_CHARS = 40;
-/** Of a long path, the end: enough to tell a role's file. */
+/** Shortens a long path to its end, which still identifies a role's file. */
 const placeOf = ({ file, line }: Source, { cwd }: Pick<PlanView, 'cwd'>): string => {
   const path = file.startsWith(`${cwd}/`) ? relative(cwd, file) : file;
   return `${path.length > MAX_PLACE_CHARS ? path.split('/').slice(-3).join('/') : path}:${line}`;

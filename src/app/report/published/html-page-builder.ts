@@ -7,7 +7,7 @@ import { LISTED_HOSTS } from './play-record.ts';
 import { clipped } from './result-output.ts';
 import type { RunRecord } from './run-record.ts';
 
-/** Undefined if no run was started, and nothing says why. */
+/** Undefined if no run started and no error was reported. */
 export const pageOf = (record: RunRecord): Page | undefined => {
   const { start, stopped, recap, warnings } = record;
   if (start === undefined && stopped === undefined) return undefined;
@@ -15,7 +15,7 @@ export const pageOf = (record: RunRecord): Page | undefined => {
   const parts = [...record.plays].map(([number, play]) => playOnPage(play, `p${number}`, longestMs));
   const plays = parts.map(({ play }) => play);
   const failures = plays.flatMap(({ tasks }) => tasks.flatMap(({ results }) => results.filter(({ isFailure }) => isFailure)));
-  const isForgiven = ({ status }: (typeof failures)[number]): boolean => status === 'ignored' || status === 'rescued';
+  const isTolerated = ({ status }: (typeof failures)[number]): boolean => status === 'ignored' || status === 'rescued';
   return {
     title: start?.playbooks.map(fileName).join(', ') ?? 'kplay',
     verdict: verdictOf(record),
@@ -23,8 +23,8 @@ export const pageOf = (record: RunRecord): Page | undefined => {
     arguments: argumentsOf(record),
     totals: COUNTERS.map(name => ({ name, count: Object.values(recap).reduce((sum, counts) => sum + counts[name], 0) })),
     ...(stopped && { stopped: { message: clipped(stopped.message), lines: clipped(stoppedLines(stopped).join('\n')) } }),
-    failures: failures.filter(result => !isForgiven(result)),
-    forgiven: failures.filter(isForgiven),
+    failures: failures.filter(result => !isTolerated(result)),
+    tolerated: failures.filter(isTolerated),
     plays,
     changes: parts.flatMap(({ changes }) => changes),
     recap: hostsOf(record),

@@ -14,7 +14,7 @@ export interface Page {
   readonly stopped?: { readonly message: string; readonly lines: string };
   readonly failures: readonly PageResult[];
   /** Failures that were ignored or rescued. */
-  readonly forgiven: readonly PageResult[];
+  readonly tolerated: readonly PageResult[];
   readonly plays: readonly PagePlay[];
   readonly changes: readonly PageChange[];
   readonly recap: readonly PageHost[];
@@ -50,7 +50,7 @@ export interface Cell {
   readonly status: Result['status'];
   readonly glyph: string;
   readonly title: string;
-  /** Where on the page more is said. */
+  /** The anchor of the details. */
   readonly link: string;
 }
 export interface PageResult {
@@ -63,8 +63,8 @@ export interface PageResult {
   readonly hosts: string;
   /** Host, start, end and duration; of the first hosts only. */
   readonly turns: readonly (readonly string[])[];
-  /** Whose words these are, where others said nearly the same. */
-  readonly speaker: string;
+  /** The host whose output is shown for a group with nearly identical output. */
+  readonly exampleHost: string;
   readonly output?: Output;
   readonly items: readonly (Item & { readonly isFailure: boolean })[];
   readonly itemsLeftOut: number;

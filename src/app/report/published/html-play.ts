@@ -72,7 +72,7 @@ const taskOnPage = (
       isFailure: isFailure(result),
       count: hosts.length,
       hosts: hosts.length === 1 ? turnLabel(turns[0]!) : names(hosts, isFailure(result) ? 20_000 : 300),
-      speaker: hosts.length > 1 && play.hosts.length > FEW_HOSTS ? hosts[0]! : '',
+      exampleHost: hosts.length > 1 && play.hosts.length > FEW_HOSTS ? hosts[0]! : '',
       turns: inOrder(turns, ({ host }) => host)
         .slice(0, hosts.length > LISTED_HOSTS ? 5 : undefined)
         .map(turnRow),

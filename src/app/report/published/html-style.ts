@@ -1,4 +1,4 @@
-/** Colours are stated once for light and once for dark; statuses also differ by glyph, for those who see no colours. */
+/** Colors are stated once for light and once for dark; statuses also differ by glyph, for those who see no colors. */
 export const STYLE = `
 :root {
   color-scheme: light dark;

@@ -28,7 +28,7 @@ const MACROS = `{% macro details(output, isOpen) %}
   <article class="failure {{ result.status }}" id="{{ result.id }}">
     <h3>{{ result.hosts if result.count == 1 else result.count ~ ' hosts' }} <span class="badge {{ result.status }}">{{ result.status }}</span></h3>
     <p class="where">{{ result.task }} <code>{{ result.at }}</code></p>
-    {% if result.speaker and result.output %}<h4>output of {{ result.speaker }}</h4>{% endif %}
+    {% if result.exampleHost and result.output %}<h4>output of {{ result.exampleHost }}</h4>{% endif %}
     {{ body(result) }}
     {% if result.count > 1 %}<p class="names">{% for name in result.hosts.split(' ') %}<span>{{ name }}</span> {% endfor %}</p>{% endif %}
   </article>
@@ -112,7 +112,7 @@ export const TEMPLATE = `${MACROS}<!doctype html>
   {% endif %}
 </section>
 {% endif %}
-{{ failureList('Ignored and rescued', forgiven) }}
+{{ failureList('Ignored and rescued', tolerated) }}
 {% if changes.length %}
 <section>
   <h2>Changes <small>{{ changes.length }}</small></h2>

@@ -57,7 +57,7 @@ const xmlOf = (record: RunRecord): string => {
   ].join('\n');
 };
 
-/** A run that did not come to its end must not look green for want of a task that failed. */
+/** An incomplete run must fail in CI even if no task failed. */
 const earlyEnd = ({ start, end, stopped }: RunRecord): readonly Suite[] => {
   if (!stopped && (!start || (end && end.exitCode !== 130))) return [];
   const message = stopped?.message ?? 'the run was interrupted';

@@ -17,7 +17,7 @@ export interface TaskRecord {
 export interface Result {
   readonly status: Status | 'unknown';
   readonly hosts: string[];
-  /** Of the first `LISTED_HOSTS` of them. */
+  /** Only for the first `LISTED_HOSTS` hosts. */
   readonly turns: HostTiming[];
   /** The first host's. There is none where a limit was reached. */
   readonly said?: ResultDetails;

@@ -8,9 +8,9 @@ import { pythonJson } from '../python-json.ts';
 import { HIDDEN } from '../../../model/secrets.ts';
 import { withoutKeysAndPasswords, withoutNamedSecrets } from './secrets.ts';
 
-/** What a task, or an item of its loop, said on a host. Each text may be empty, and has a limit. */
+/** The output of a task or a loop item on a host. Each text may be empty, and is limited in length. */
 export interface Output {
-  /** Why it failed or was skipped, or what the module says of it. */
+  /** The reason for a failure or a skip, or the module's message. */
   readonly message: string;
   readonly hint: string;
   readonly stdout: string;
@@ -23,7 +23,7 @@ export interface Output {
 const MAX_TEXT = 16_000;
 const MAX_MESSAGE = 2000;
 
-/** A text that is too long loses its middle: a command says at its end why it failed. */
+/** Cuts the middle of a long text, because commands print the cause of a failure last. */
 export const clipped = (text: string, most = MAX_TEXT): string => {
   if (text.length <= most) return text;
   const [head, tail] = [text.slice(0, most / 2), text.slice(-most / 2)];
@@ -34,7 +34,7 @@ export const clipped = (text: string, most = MAX_TEXT): string => {
 /** A text as a report has it. */
 export const published = (text: string, most?: number): string => clipped(withoutKeysAndPasswords(text), most);
 
-/** Told otherwise, said twice, or different on each host for no reason. `invocation` has the module's arguments, passwords among them. */
+/** Fields that are shown elsewhere, duplicated, or vary between hosts. `invocation` may contain passwords. */
 const LEFT_OUT: ReadonlySet<string> = new Set(
   'changed failed skipped msg stdout stderr module_stdout module_stderr stdout_lines stderr_lines diff invocation ansible_loop_var ansible_loop start end delta'.split(
     ' ',
@@ -65,8 +65,8 @@ export const fieldsText = (fields: Fields): string =>
   Object.keys(fields).length === 0 ? '' : published(pythonJson(withoutNamedSecrets(fields), 2));
 
 /**
- * Without what may hold secrets and no terminal shows: the values of variables, a file that was read, the words of a command that did not fail, an item that
- * has a label to stand for it.
+ * Omits what may contain secrets and is not shown in a terminal either: variable values, slurped files, the arguments of a command
+ * that succeeded, and loop items that have a label.
  */
 const otherFields = ({ result, task, message }: Outcome, isLoop: boolean): Fields => {
   const { ansible_facts: facts, ansible_loop_var: item, content } = result;

@@ -3,7 +3,7 @@ import type { Fields, Plain } from '../../../model/module.ts';
 import { HIDDEN } from '../../../model/secrets.ts';
 import { mayNameSecret } from '../../../model/secrets/patterns.ts';
 
-/** Without what is a secret by its looks: private keys, and passwords in URLs. */
+/** Redacts secrets that are recognizable by their format: private keys, and passwords in URLs. */
 export const withoutKeysAndPasswords = (text: string): string =>
   text
     .replaceAll(/(-----BEGIN [A-Z ]*PRIVATE KEY-----)[^]*?(-----END [A-Z ]*PRIVATE KEY-----|$)/g, `$1${HIDDEN}$2`)

@@ -1,10 +1,11 @@
 import { stripVTControlCharacters } from 'node:util';
 import type { Event, Outcome, Status, TaskInfo } from '../../../model/event.ts';
-import { showInvisible } from '../../../model/text/invisible.ts';
 import { durationText } from '../duration.ts';
 import { taskTitle } from '../failure.ts';
 import type { Paint, Tone } from '../paint.ts';
 import { counted, hasFailed } from '../event-text.ts';
+import { firstLine, fittedNames, truncate } from './fit-text.ts';
+import type { Size } from './screen.ts';
 
 /** What one host has done, does, and waits for. */
 interface LiveHost {
@@ -15,11 +16,6 @@ interface LiveHost {
   started: boolean;
   waitsFor?: string;
   failed?: string;
-}
-
-export interface Size {
-  readonly rows: number;
-  readonly columns: number;
 }
 
 const GLYPHS: Readonly<Record<Status, readonly [glyph: string, tone: Tone]>> = {
@@ -160,7 +156,7 @@ export class HostTable {
     const elsewhere = task.id === this.#task?.id ? '' : `${firstLine(taskTitle(task))}  `;
     return waitsFor === undefined
       ? `${elsewhere}${this.#paint('faint', elapsed)}`
-      : `${elsewhere}${elapsed}  ${this.#paint('warning', `waiting for ${firstLine(waitsFor)}`)}`;
+      : `${elsewhere}${elapsed}  ${this.#paint('warning', firstLine(waitsFor))}`;
   }
 }
 
@@ -187,17 +183,3 @@ const hiddenHostsLine = (hidden: readonly LiveHost[]): string => {
   ] as const;
   return `… ${hidden.length} more: ${parts.flatMap(([count, word]) => (count === 0 ? [] : [`${count} ${word}`])).join(', ')}`;
 };
-
-/** Names that are too long lose their domains, if that leaves them different, and then their middles: fleets count at either end. */
-const fittedNames = (names: readonly string[], width: number): readonly string[] => {
-  if (names.every(name => name.length <= width)) return names;
-  const bare = names.map(name => (/^[\d.]+$/.test(name) ? name : name.replace(/\..*/, '')));
-  const head = Math.floor(width / 3);
-  return (new Set(bare).size === names.length ? bare : names).map(name =>
-    name.length <= width ? name : `${name.slice(0, head)}…${name.slice(head + 1 - width)}`,
-  );
-};
-
-const truncate = (text: string, width: number): string => (text.length <= width ? text : `${text.slice(0, Math.max(1, width - 1))}…`);
-/** A host's control characters would move the cursor, and the next drawing would not cover this one. */
-const firstLine = (text: string): string => showInvisible(stripVTControlCharacters(text.split(/[\r\n]/, 1)[0] ?? '').replaceAll('\t', ' '));

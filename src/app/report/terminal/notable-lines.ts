@@ -12,7 +12,7 @@ import type { Report, Write } from '../report.ts';
 
 type ResultEvent = Extract<Event, { type: 'item' | 'outcome' }>;
 
-/** Hosts of which a task has the same to say. */
+/** Hosts with the same result for a task. */
 interface HostGroup {
   readonly hosts: string[];
   /** What is printed: the items and the outcome of the one that is first in the inventory. */
@@ -27,13 +27,13 @@ interface HeldTask {
 
 /** How many different things are printed of one task; of failures twice as many. */
 const MAX_KINDS = 50;
-/** A host that hangs does not keep what the others said off the screen for longer. */
+/** A host that hangs does not keep the results of the others off the screen for longer. */
 const MAX_HELD_MS = 10_000;
 const PASSED_ON: readonly Event['type'][] = ['no-hosts', 'playbook-end', 'recap', 'warning', 'unknown-outcome', 'stopped'];
 
 /**
- * The lines that stay above the live view: Ansible's, of what changed or failed, differences, debug messages, and the recap. In a play of many hosts a task's
- * lines are held until it is over; then those of one host stand for all that say the same.
+ * The lines that stay above the host table, in Ansible's format: changes, failures, diffs, debug messages and the recap. In a play
+ * with many hosts, a task's lines are held until it ends, and one host's lines represent all hosts with the same result.
  */
 export class NotableLines {
   readonly #write: Write;
@@ -41,7 +41,7 @@ export class NotableLines {
   readonly #lines: Report;
   /** The play's hosts, with their places in the inventory. */
   #places = new Map<string, number>();
-  /** Its hosts do not wait for each other, so no task's start says that another is over. */
+  /** The play's hosts do not wait for each other, so the start of a task does not imply the end of another. */
   #isFree = false;
   /** Items worth reading, of loops that are not over. */
   readonly #items = new Map<string, ResultEvent[]>();
@@ -54,7 +54,7 @@ export class NotableLines {
   }
 
   handle(event: Event): void {
-    if (event.type === 'item' || event.type === 'outcome') return this.#told(event);
+    if (event.type === 'item' || event.type === 'outcome') return this.#result(event);
     if (event.type === 'task-start' && !this.#isFree) this.release();
     if (event.type === 'play-start') {
       this.#places = new Map(event.hosts.map((host, index) => [host, index]));
@@ -79,7 +79,7 @@ export class NotableLines {
     return this.#places.size > FEW_HOSTS;
   }
 
-  #told(event: ResultEvent): void {
+  #result(event: ResultEvent): void {
     const { outcome } = event;
     const key = taskHostKey(outcome);
     const items = this.#items.get(key) ?? [];
@@ -93,17 +93,17 @@ export class NotableLines {
     if (event.type === 'outcome') this.#items.delete(key);
   }
 
-  #hold(told: readonly ResultEvent[]): void {
-    const { outcome, time } = told.at(-1)!;
+  #hold(events: readonly ResultEvent[]): void {
+    const { outcome, time } = events.at(-1)!;
     const { task, host, status } = outcome;
     const held = this.#held.get(task.id) ?? { alike: new Map<string, HostGroup>(), others: [], sinceMs: Date.parse(time) };
     this.#held.set(task.id, held);
-    const kind = told.map(event => kindOf(event, this.#options.diff)).join('\n');
+    const kind = events.map(event => kindOf(event, this.#options.diff)).join('\n');
     const alike = held.alike.get(kind);
     if (alike) {
       alike.hosts.push(host);
-      if (this.#byPlace(host, alike.example[0]!.outcome.host) < 0) alike.example = told;
-    } else if (held.alike.size < MAX_KINDS * (hasFailed(outcome) ? 2 : 1)) held.alike.set(kind, { hosts: [host], example: told });
+      if (this.#byPlace(host, alike.example[0]!.outcome.host) < 0) alike.example = events;
+    } else if (held.alike.size < MAX_KINDS * (hasFailed(outcome) ? 2 : 1)) held.alike.set(kind, { hosts: [host], example: events });
     else held.others.push({ host, status });
   }
 
@@ -145,7 +145,7 @@ const isDebug = ({ task }: Outcome): boolean => shortName(task.action) === 'debu
 const isNotable = (outcome: Outcome, diff: boolean): boolean =>
   outcome.status === 'changed' || hasFailed(outcome) || (isDebug(outcome) && outcome.status === 'ok') || shownDiff(outcome, diff) !== '';
 
-/** What a reader learns of an event. Times and other fields of a failure differ from host to host, and tell nothing new. */
+/** The key by which results are grouped. It omits times and other fields that differ between hosts. */
 const kindOf = (event: ResultEvent, diff: boolean): string => {
   const { outcome } = event;
   const head = [outcome.status, event.type === 'item' ? event.item : ''];

@@ -29,7 +29,7 @@ test('a row a host: past tasks, what it does, for how long, what it waits for', 
     'PLAY [p]  TASK [web : conf]  2/3 hosts, 1 failed  2.5 s',
     'a   ●',
     'bb  ✖  no space',
-    'c      2.5 s  waits for permit etcd_quorum',
+    'c      2.5 s  permit etcd_quorum',
   ]);
 });
 
