@@ -2,15 +2,17 @@ import { type Command, Option as CommanderOption } from 'commander';
 import { KplayError } from '../model/errors.ts';
 import type { Option, OptionGroup } from '../app/settings/option.ts';
 
-/** Gives a command these options. What commander then hands to it goes by the names of the definitions. */
+/** Adds the options to a command. Its action receives their values under the keys of the definitions. */
 export const addOptions = (command: Command, cwd: string, groups: readonly OptionGroup[]): Command => {
-  for (const { heading, options } of groups) {
-    if (heading !== undefined) command.optionsGroup(heading);
+  for (const { heading = 'Options:', options } of groups) {
+    command.optionsGroup(heading);
     for (const [name, option] of Object.entries(options)) {
       if (option.flag !== undefined) command.addOption(commanderOption(name, option.flag, option, cwd));
       if (option.alias !== undefined) command.addOption(commanderOption(name, option.alias, { ...option, isHidden: true }, cwd));
     }
   }
+  // For --help itself.
+  command.optionsGroup('Options:');
   return command.hook('preAction', () => refuse(command.opts(), groups));
 };
 

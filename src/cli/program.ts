@@ -2,19 +2,21 @@ import { Command, CommanderError, Option } from 'commander';
 import { escapeControls } from '../model/text/controls.ts';
 import { COMMANDS, nameOf } from './command-tree/index.ts';
 import type { CommandDefinition } from './command.ts';
-import { EXAMPLES, EXIT_CODES, PURPOSE } from './docs/about.ts';
+import { descriptionOf, EXAMPLES, EXIT_CODES, PURPOSE } from './docs/about.ts';
 import { EXIT } from '../app/exit-codes.ts';
 import { addOptions } from './command-line.ts';
 import type { System } from '../app/system.ts';
 
-/** What word processors and web pages make of an option. */
+/** An option whose hyphens a word processor or web page has turned into dashes. */
 const DASHED = /^[\u2010-\u2015\u2212]+[A-Za-z]/;
+
+const HELP_COMMAND = ['help [command]', 'print help for a command'] as const;
 
 /** Runs one command line and gives its exit code. Errors that kplay does not know are bugs and are thrown. */
 export const runCli = async (argv: readonly string[], system: System): Promise<number> => {
-  // What the scripts of `kplay completion` ask. No command: a line that is half typed is not for commander to read.
+  // Called by the scripts of `kplay completion`. It bypasses commander, which would reject an incomplete command line.
   if (argv[0] === '__complete') return await (await import('./editors/completion/answer.ts')).printAnswer(argv.slice(1), COMMANDS, system);
-  // What a pod of --shards runs. Nobody types it.
+  // The entry point of a pod of --shards.
   if (argv[0] === '__shard') return await (await import('../app/shards/worker.ts')).serveAsShard(system);
   let exitCode = 0;
   const program = programOf(argv, system, async command => {
@@ -34,13 +36,16 @@ export const runCli = async (argv: readonly string[], system: System): Promise<n
     ]);
     const known = asKplayError(error);
     const dashed = argv.find(word => DASHED.test(word));
-    const told = dashed === undefined ? known : extendError(known, { hint: `${dashed} begins with a dash: options begin with hyphens` });
-    system.stderr.write(escapeControls(errorText(told, readSource)));
+    const shown =
+      dashed === undefined
+        ? known
+        : extendError(known, { hint: `${dashed} starts with a typographic dash: retype the option with hyphens (-)` });
+    system.stderr.write(escapeControls(errorText(shown, readSource)));
     return exitCodeOf(known);
   }
 };
 
-/** `--version` behind a command's name: it answers whatever else is missing there. */
+/** `--version` after a command's name, which works even if required arguments are missing. */
 class VersionAsked extends Error {
   readonly command: string;
   constructor(command: string) {
@@ -52,7 +57,7 @@ class VersionAsked extends Error {
 /** Runs the command that was typed and keeps its exit code. */
 type Run = (command: () => Promise<number>) => Promise<void>;
 
-/** Start-up is felt: where one command was typed, the others are not even defined. */
+/** To start faster, it defines only the command that was typed. */
 const programOf = (argv: readonly string[], system: System, run: Run): Command => {
   const program = new Command('kplay')
     .enablePositionalOptions()
@@ -63,23 +68,26 @@ const programOf = (argv: readonly string[], system: System, run: Run): Command =
       writeErr: text => system.stderr.write(text),
       getOutHelpWidth: () => system.stdout.columns,
     })
-    // The second of two long spellings is the one to show.
-    .configureHelp({ optionTerm: ({ flags }) => flags.replace(/^--[\w-]+, (?=--)/, '') })
-    .showHelpAfterError('(--help lists what there is)')
+    .configureHelp({
+      // Of two long spellings, only the second is shown.
+      optionTerm: ({ flags }) => flags.replace(/^--[\w-]+, (?=--)/, ''),
+      subcommandTerm: command => command.name(),
+    })
+    .helpOption('-h, --help', 'print help')
+    .showHelpAfterError('(run with --help for usage)')
     .exitOverride()
-    .addHelpText('after', AFTERWORD);
+    .addHelpText('after', EPILOG);
   const named = COMMANDS.filter(command => nameOf(command) === argv[0]);
   for (const command of named.length > 0 ? named : COMMANDS) define(program, command, system, run);
+  program.commandsGroup('Tools:').helpCommand(...HELP_COMMAND);
   return program;
 };
 
 const define = (parent: Command, definition: CommandDefinition, system: System, run: Run): void => {
-  const { usage, summary, argument, options = [], commands = [], passesOptionsOn = false } = definition;
-  const command = parent
-    .command(usage)
-    .summary(summary)
-    .description(`${summary[0]?.toUpperCase()}${summary.slice(1)}.`)
-    .passThroughOptions(passesOptionsOn);
+  const { usage, summary, section, examples, argument, options = [], commands = [], passesOptionsOn = false } = definition;
+  const command = parent.command(usage).summary(summary).description(descriptionOf(definition)).passThroughOptions(passesOptionsOn);
+  if (section !== undefined) command.helpGroup(section);
+  if (examples) command.addHelpText('after', `\nExamples:\n${examples.map(line => `  ${line}`).join('\n')}`);
   if (argument) command.addArgument(argument);
   command.addOption(new Option('--version').hideHelp()).on('option:version', () => {
     throw new VersionAsked(command.name());
@@ -87,12 +95,14 @@ const define = (parent: Command, definition: CommandDefinition, system: System, 
   addOptions(command, system.cwd, options);
   for (const one of commands) define(command, one, system, run);
   if (definition.run) command.action((...typed) => run(() => definition.run!(system, ...(typed as never[]))));
+  else command.helpCommand(...HELP_COMMAND);
 };
 
-const exitCodes = EXIT_CODES.map(([code, meaning]) => `${code} ${meaning}`);
-const AFTERWORD = `
+const EPILOG = `
 Examples:
-${EXAMPLES.map(([line, meaning]) => `  ${line.padEnd(43)}    ${meaning}`).join('\n')}
+${EXAMPLES.map(([line, meaning]) => `  # ${meaning}\n  ${line}`).join('\n')}
 
-Exit codes: ${exitCodes.slice(0, 4).join(', ')},
-${exitCodes.slice(4).join(', ')}.`;
+Exit codes:
+${EXIT_CODES.map(([code, meaning]) => `  ${String(code).padEnd(5)}${meaning}`).join('\n')}
+
+Run kplay COMMAND --help for the options of a command.`;

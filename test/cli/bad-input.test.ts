@@ -34,7 +34,7 @@ describe('what is asked for', () => {
       'an unknown option',
       ['run', 'site.yml', '-i', 'hosts', '--frks', '3'],
       2,
-      "error: unknown option '--frks'\n(Did you mean --forks?)\n(--help lists what there is)\n",
+      "error: unknown option '--frks'\n(Did you mean --forks?)\n(run with --help for usage)\n",
     ],
     [
       'an option that a web page has spoilt',
@@ -42,7 +42,7 @@ describe('what is asked for', () => {
       1,
       expect.stringMatching(/\n {2}hint: \u2013limit begins with a dash: options begin with hyphens\n$/),
     ],
-    ['an unknown command', ['rnu', 'site.yml'], 2, "error: unknown command 'rnu'\n(Did you mean run?)\n(--help lists what there is)\n"],
+    ['an unknown command', ['rnu', 'site.yml'], 2, "error: unknown command 'rnu'\n(Did you mean run?)\n(run with --help for usage)\n"],
     [
       'extra variables that do not parse',
       ['run', 'site.yml', '-i', 'hosts', '-e', '{a: '],

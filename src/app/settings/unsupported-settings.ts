@@ -1,10 +1,10 @@
-/** A setting of Ansible that would change what a run does, and that kplay has not. */
+/** An Ansible setting that would change a run's behavior and that kplay does not support. */
 export interface Unsupported {
   /** Section and name in ansible.cfg, and the variable of the environment. */
   readonly ansible: readonly [section: string, name: string, variable: string];
   /** Values that change nothing, in lower case; of a list with commas, each must be one. */
   readonly harmless: readonly string[];
-  /** It would do something else than was asked for: nothing is done at all. Otherwise it is told, and has no effect. */
+  /** kplay refuses to run, because it would not do what the setting asks for. Otherwise it warns and ignores the setting. */
   readonly refused: boolean;
   readonly docs: string;
 }
@@ -14,7 +14,13 @@ type Row = readonly [section: string, name: string, variable: string, harmless: 
 
 const REFUSED: readonly Row[] = [
   ['defaults', 'precedence', 'ANSIBLE_PRECEDENCE', [], 'the precedence of group variables is fixed'],
-  ['defaults', 'jinja2_extensions', 'ANSIBLE_JINJA2_EXTENSIONS', ['[]', 'jinja2.ext.do', 'jinja2.ext.loopcontrols'], 'any other extension'],
+  [
+    'defaults',
+    'jinja2_extensions',
+    'ANSIBLE_JINJA2_EXTENSIONS',
+    ['[]', 'jinja2.ext.do', 'jinja2.ext.loopcontrols'],
+    'only `jinja2.ext.do` and `jinja2.ext.loopcontrols` are supported',
+  ],
   ['defaults', 'yaml_valid_extensions', 'ANSIBLE_YAML_FILENAME_EXT', [], 'YAML files end in .yml, .yaml or .json'],
 ];
 const WITHOUT_EFFECT: readonly Row[] = [
@@ -23,26 +29,26 @@ const WITHOUT_EFFECT: readonly Row[] = [
     'strategy',
     'ANSIBLE_STRATEGY',
     ['linear', 'free', 'host_pinned'].flatMap(name => [name, `ansible.builtin.${name}`, `mitogen_${name}`]),
-    'any other is `linear`',
+    'unknown strategies run as `linear`',
   ],
   [
     'defaults',
     'invalid_task_attribute_failed',
     'ANSIBLE_INVALID_TASK_ATTRIBUTE_FAILED',
     YES,
-    'a keyword that tasks do not have is an error: it may be a misspelt one',
+    'an unknown task keyword is always an error, because it may be a typo',
   ],
   [
     'defaults',
     'string_conversion_action',
     'ANSIBLE_STRING_CONVERSION_ACTION',
     ['warn', 'ignore'],
-    'modules take numbers where text is wanted',
+    'modules always accept numbers for string arguments',
   ],
-  ['defaults', 'allow_unsafe_lookups', '', NO, 'what a lookup returns is never run as a template'],
-  ['defaults', 'poll_interval', 'ANSIBLE_POLL_INTERVAL', ['15'], '`poll` is 15 seconds unless a task says more'],
-  ['defaults', 'executable', 'ANSIBLE_EXECUTABLE', ['/bin/sh'], 'the shell is /bin/sh'],
-  ['privilege_escalation', 'become_exe', 'ANSIBLE_BECOME_EXE', ['sudo'], 'sudo and su are looked up in PATH'],
+  ['defaults', 'allow_unsafe_lookups', '', NO, 'lookup results are never evaluated as templates'],
+  ['defaults', 'poll_interval', 'ANSIBLE_POLL_INTERVAL', ['15'], '`poll` is 15 seconds unless the task sets it'],
+  ['defaults', 'executable', 'ANSIBLE_EXECUTABLE', ['/bin/sh'], 'the shell is always /bin/sh'],
+  ['privilege_escalation', 'become_exe', 'ANSIBLE_BECOME_EXE', ['sudo'], 'sudo and su are always found through PATH'],
 ];
 
 const rows = (settings: readonly Row[], refused: boolean): readonly Unsupported[] =>

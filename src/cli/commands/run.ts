@@ -16,7 +16,7 @@ type RunFlags = Options & ShardFlags;
 /** `kplay run`. */
 export const runPlaybooks = async (names: readonly string[], flags: RunFlags, system: System): Promise<number> => {
   if (names.length === 0 && flags.resume === undefined) {
-    system.stderr.write("error: missing required argument 'playbook'\n(--help lists what there is)\n");
+    system.stderr.write("error: missing required argument 'playbook'\n(run with --help for usage)\n");
     return EXIT.wrongCommandLine;
   }
   const config = await loadConfig(system.cwd, system.env);

@@ -1,21 +1,27 @@
-// What both `kplay --help` and the manual page say of kplay as a whole.
+// Text that `kplay --help` and the manual page share.
+import type { CommandDefinition } from '../command.ts';
 
-export const PURPOSE = 'Run Ansible playbooks over SSH, without an agent, without losing the cluster.';
+export const PURPOSE = 'Run Ansible playbooks and manage Kubernetes clusters over SSH, without agents.';
 
 export const EXAMPLES = [
-  ['kplay run site.yml -i inventory/ -l web -CD', 'what would change on the web hosts, with differences'],
-  ['kplay converge site.yml --log-dir /var/log/kplay', 'for cron: repair what has drifted'],
-  ['kplay exec all -m shell -a uptime', 'one command everywhere'],
-  ['kplay lab up 3', 'three throwaway hosts on this machine'],
+  ["kplay init prod 'root@10.0.0.[11:15]' --vip 10.0.0.10", 'Write the inventory of a new cluster'],
+  ['kplay run -i inventories/prod site.yaml', 'Install the cluster'],
+  ['kplay status -i inventories/prod', "Check the cluster's health"],
+  ['kplay run -i hosts web.yml --check --diff', 'Preview the changes of your own playbook'],
+  ['kplay exec -i hosts all -m shell -a uptime', 'Run a command on all hosts'],
 ] as const;
 
 export const EXIT_CODES = [
-  [0, 'done'],
+  [0, 'success'],
   [1, 'error'],
-  [2, 'a host failed or wrong usage'],
-  [3, 'converge repaired something'],
-  [4, 'a host was unreachable or a file does not parse'],
-  [5, 'wrong setting'],
-  [6, 'refused'],
+  [2, 'a host failed, or the command line is invalid'],
+  [3, 'kplay converge repaired drift'],
+  [4, 'a host was unreachable, or a file or variable is invalid'],
+  [5, 'a setting is invalid'],
+  [6, 'refused by a lock, a plan or a limit, or --resume needs a decision'],
   [130, 'interrupted'],
 ] as const;
+
+/** The summary as a sentence, followed by the details. */
+export const descriptionOf = ({ summary, details }: CommandDefinition): string =>
+  `${summary[0]?.toUpperCase()}${summary.slice(1)}.${details === undefined ? '' : ` ${details}`}`;

@@ -3,7 +3,7 @@ import { argumentsOf, commandName, type Flag, flagsOf, type Placeholder } from '
 import { OPTIONS } from '../../app/settings/definitions/index.ts';
 import type { Option } from '../../app/settings/option.ts';
 import type { System } from '../../app/system.ts';
-import { EXAMPLES, EXIT_CODES, PURPOSE } from './about.ts';
+import { descriptionOf, EXAMPLES, EXIT_CODES, PURPOSE } from './about.ts';
 import { withoutLinks } from './plain-text.ts';
 import { defaultOf, textOf } from './settings-docs.ts';
 
@@ -13,7 +13,7 @@ interface Command {
   readonly definition: CommandDefinition;
   readonly flags: readonly Flag[];
 }
-/** An option that so many commands have is told once. */
+/** An option that at least this many commands have is described once. */
 const COMMON_FROM = 4;
 
 /** kplay(1) in man(7), from the tables that the command line and settings are read by. */
@@ -52,17 +52,19 @@ export const manualPage = (definitions: readonly CommandDefinition[], { version,
 };
 
 const DESCRIPTION =
-  "kplay reads Ansible's playbooks, roles and inventories as they are, and brings hosts to what they say. Options are those of " +
-  '`ansible-playbook`. `kplay COMMAND --help` lists those of one command, `kplay --version` prints the version.';
+  'kplay runs Ansible playbooks, roles and inventories unchanged, and includes runbooks that install and operate Kubernetes clusters. ' +
+  'Its options follow `ansible-playbook`. `kplay COMMAND --help` lists the options of a command, and `kplay --version` prints the version.';
 const SETTINGS =
-  'The command line beats the environment, which beats `kplay.config.yaml`, which beats `ansible.cfg`. Of each file the nearest at or above ' +
-  'the current folder counts. `kplay config dump` prints what is set, and where. The keys of `kplay.config.yaml` are:';
+  'In order of precedence, settings come from the command line, the environment, `kplay.config.yaml` and `ansible.cfg`. ' +
+  'kplay searches for both files in the current directory and its parents. `kplay config dump` prints each setting with its source. ' +
+  'The keys of `kplay.config.yaml` are:';
 const ENVIRONMENT = [
-  ['KPLAY_NODE', 'the Node.js that runs kplay'],
-  ['NO_COLOR', 'no colours'],
-  ['ANSIBLE_CONFIG', 'the `ansible.cfg` that counts'],
+  ['KPLAY_NODE', 'the Node.js executable that runs kplay'],
+  ['NO_COLOR', 'disable colors'],
+  ['ANSIBLE_CONFIG', 'path of the `ansible.cfg` to use'],
 ] as const;
-const SEE_ALSO = '`kplay doc --list` for modules; the folder `docs` of the package, which is `kplay` in `npm root --global`, for all else.';
+const SEE_ALSO =
+  '`kplay doc --list` lists the modules. The full manual is in `kplay/docs` under the directory that `npm root --global` prints.';
 
 /** Today, unless the build is to be reproducible (https://reproducible-builds.org/specs/source-date-epoch). */
 const dateOf = ({ SOURCE_DATE_EPOCH: seconds = '' }: System['env']): string =>
@@ -76,7 +78,7 @@ const commandsIn = (definitions: readonly CommandDefinition[], parent: string): 
   });
 
 const commandPart = ({ name, definition, flags }: Command, common: readonly Flag[]): readonly string[] => {
-  const { summary, argument } = definition;
+  const { argument } = definition;
   const placeholders = argumentsOf(definition);
   const shared = flags.filter(flag => common.some(({ option }) => option === flag.option));
   const own = flags.filter(flag => !shared.includes(flag));
@@ -84,7 +86,7 @@ const commandPart = ({ name, definition, flags }: Command, common: readonly Flag
   const entries = [...(about ? [about] : []), ...own.map(flagEntry)];
   return [
     `.SS ${[escaped(name), ...placeholders.map(placeholder)].join(' ')}`,
-    text(`${summary[0]?.toUpperCase()}${summary.slice(1)}.`),
+    text(descriptionOf(definition)),
     ...entries,
     ...(shared.length === 0 ? [] : ['.PP', `Common options: ${shared.map(({ shown }) => bold(shown.at(-1)!)).join(', ')}.`]),
   ];
@@ -97,13 +99,13 @@ const flagEntry = ({ shown, value, option: { help = '', flagDefault, isRequired 
   );
 const valuesOf = (choices: readonly string[] | undefined, preset: unknown): string =>
   (choices ? `; one of \`${choices.join('`, `')}\`` : '') +
-  (preset === undefined || preset === '' ? '' : `; by default \`${String(preset)}\``);
+  (preset === undefined || preset === '' ? '' : `; default: \`${String(preset)}\``);
 
 const settingEntry = (option: Option): readonly string[] => {
   if (option.config === undefined) return [];
   const preset = defaultOf(option);
   const term = `${bold(option.config)}: ${text(option.type.inConfig ?? '')}`;
-  return [entry(term, textOf(option) + (preset === '' ? '' : `; by default ${preset}`))];
+  return [entry(term, textOf(option) + (preset === '' ? '' : `; default: ${preset}`))];
 };
 const variableEntry = (option: Option): readonly string[] => {
   const name = option.ansible?.[2];

@@ -9,5 +9,5 @@ export type Shell = (typeof SHELLS)[number];
 
 /** `kplay schema`. */
 export const schemaView = group({
-  settings: { type: yesNo, flag: '--settings', help: 'instead, the settings by which yaml-language-server finds them all' },
+  settings: { type: yesNo, flag: '--settings', help: 'print yaml-language-server settings that register all schemas' },
 });

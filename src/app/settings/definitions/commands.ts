@@ -4,18 +4,18 @@ import * as type from '../value-types.ts';
 
 /** `kplay render`. */
 export const rendering = group({
-  host: { type: type.text, flag: '--host <host>', help: 'the host whose variables it sees', isRequired: true },
+  host: { type: type.text, flag: '--host <host>', help: 'render with the variables of this host', isRequired: true },
 });
 
 /** `kplay status`. */
 export const statusView = group({
-  apps: { type: type.yesNo, flag: '--apps', help: 'its applications instead: versions, copies, nodes, who deployed them' },
+  apps: { type: type.yesNo, flag: '--apps', help: 'show applications instead: versions, replicas, nodes, and who deployed them' },
 });
 
 /** `kplay kubeconfig`. */
 export const kubeconfigOutput = group({
-  merge: { type: type.yesNo, flag: '--merge', help: 'add it to ~/.kube/config, or to the file in KUBECONFIG, instead of printing it' },
-  clusterName: { type: type.text, flag: '--name <name>', help: "the cluster's name in the kubeconfig" },
+  merge: { type: type.yesNo, flag: '--merge', help: 'merge into ~/.kube/config or $KUBECONFIG instead of printing' },
+  clusterName: { type: type.text, flag: '--name <name>', help: 'name of the cluster in the kubeconfig' },
 });
 
 /** `kplay bundle`. */
@@ -26,57 +26,57 @@ export const bundling = group({
 /** `kplay inventory`. */
 export const inventoryView = group(
   {
-    list: { type: type.yesNo, flag: '--list', help: 'everything' },
-    graph: { type: type.yesNo, flag: '--graph', help: 'groups as a tree' },
-    host: { type: type.text, flag: '--host <host>', help: "one host's variables" },
-    vars: { type: type.yesNo, flag: '--vars', help: 'variables in the tree too' },
+    list: { type: type.yesNo, flag: '--list', help: 'print all hosts, groups and variables' },
+    graph: { type: type.yesNo, flag: '--graph', help: 'print groups and hosts as a tree' },
+    host: { type: type.text, flag: '--host <host>', help: 'print the variables of one host' },
+    vars: { type: type.yesNo, flag: '--vars', help: 'with --graph: include variables' },
     export: {
       type: type.yesNo,
       flag: '--export',
-      help: "variables where they are said: groups' with groups",
+      help: 'keep group variables on their groups instead of merging them into hosts',
       ansible: ['inventory', 'export', 'ANSIBLE_INVENTORY_EXPORT'],
-      docs: '`kplay inventory --export`',
+      docs: 'the default for `kplay inventory --export`',
     },
     playbookDir: {
       type: type.path,
-      flag: '--playbook-dir <folder>',
-      help: 'group_vars and host_vars of that folder too',
+      flag: '--playbook-dir <directory>',
+      help: 'also read group_vars and host_vars in this directory',
       ansible: ['defaults', 'playbook_dir', 'ANSIBLE_PLAYBOOK_DIR'],
-      docs: '`kplay inventory --playbook-dir`',
+      docs: 'the default for `--playbook-dir` of `kplay inventory` and `kplay exec`',
     },
   },
-  'What to show:',
+  'View (one of --list, --graph and --host is required):',
 );
 export const inventoryFormat = group(
   {
-    yaml: { type: type.yesNo, flag: '-y, --yaml', help: 'YAML instead of JSON' },
-    toml: { type: type.yesNo, flag: '--toml', help: 'TOML instead' },
-    output: { type: type.path, flag: '--output <file>', help: 'write it there' },
+    yaml: { type: type.yesNo, flag: '-y, --yaml', help: 'print YAML instead of JSON' },
+    toml: { type: type.yesNo, flag: '--toml', help: 'print TOML instead of JSON' },
+    output: { type: type.path, flag: '--output <file>', help: 'write to this file instead of stdout' },
   },
-  'How:',
+  'Format:',
 );
 
 /** `kplay config dump`. */
 export const configDump = group({
-  onlyChanged: { type: type.yesNo, flag: '--only-changed', help: 'only what is not as it is by default' },
-  asJson: { type: type.yesNo, flag: '--json', help: 'as JSON' },
+  onlyChanged: { type: type.yesNo, flag: '--only-changed', help: 'print only the settings that are set explicitly' },
+  asJson: { type: type.yesNo, flag: '--json', help: 'print JSON' },
 });
 
 /** `kplay doc`. */
-export const docs = group({ list: { type: type.yesNo, flag: '-l, --list', help: 'all modules, a line for each' } });
+export const docs = group({ list: { type: type.yesNo, flag: '-l, --list', help: 'list all built-in modules with a summary' } });
 
 /** `kplay vault`. */
 export const encryption = group({
   encryptVaultId: {
     type: type.text,
     flag: '--encrypt-vault-id <label>',
-    help: 'encrypt with the password of this label',
+    help: 'encrypt with the password of this vault ID',
     ansible: ['defaults', 'vault_encrypt_identity', 'ANSIBLE_VAULT_ENCRYPT_IDENTITY'],
-    docs: 'the label to encrypt with',
+    docs: 'the vault ID to encrypt with',
   },
 });
 export const vaultOutput = group({
-  output: { type: type.text, flag: '--output <file>', help: 'write there instead; - is stdout' },
+  output: { type: type.text, flag: '--output <file>', help: 'write to this file instead; - means stdout' },
 });
 export const editing = group({
   skipTtyCheck: { type: type.yesNo, flag: '--skip-tty-check', help: 'open the editor even without a terminal' },
@@ -85,16 +85,20 @@ export const rekeying = group({
   newVaultId: {
     type: type.text,
     flag: '--new-vault-id <label@file>',
-    help: 'the new password by its label',
+    help: 'new vault ID and its password source',
     conflicts: ['newVaultPasswordFile'],
   },
-  newVaultPasswordFile: { type: type.vaultPasswordFile, flag: '--new-vault-password-file <file>', help: 'the new password' },
+  newVaultPasswordFile: {
+    type: type.vaultPasswordFile,
+    flag: '--new-vault-password-file <file>',
+    help: 'read the new password from a file or a script',
+  },
 });
 export const stringEncryption = group({
-  names: { type: type.texts, flag: '-n, --name <name>', help: "a text's variable name; repeatable" },
-  stdinName: { type: type.text, flag: '--stdin-name <name>', help: 'the variable name of what stdin holds' },
-  prompt: { type: type.yesNo, flag: '-p, --prompt', help: 'ask for the text' },
-  showInput: { type: type.yesNo, flag: '--show-input', help: 'show the text as it is typed' },
+  names: { type: type.texts, flag: '-n, --name <name>', help: 'variable name for a string; repeatable' },
+  stdinName: { type: type.text, flag: '--stdin-name <name>', help: 'variable name for the string on stdin' },
+  prompt: { type: type.yesNo, flag: '-p, --prompt', help: 'prompt for the string' },
+  showInput: { type: type.yesNo, flag: '--show-input', help: 'with --prompt: show the string as you type' },
 });
 
 /** `kplay operate`, `kplay machines`. */
@@ -103,58 +107,70 @@ export const managementCluster = group(
     kubeconfig: {
       type: type.path,
       flag: '--kubeconfig <file>',
-      help: 'whose API has them; otherwise $KUBECONFIG or ~/.kube/config',
+      help: 'kubeconfig of the cluster that stores the Cluster and Machine resources (default: $KUBECONFIG or ~/.kube/config)',
     },
-    namespace: { type: type.text, flag: '-n, --namespace <name>', help: 'in which namespace', flagDefault: 'default' },
+    namespace: { type: type.text, flag: '-n, --namespace <name>', help: 'namespace of the resources', flagDefault: 'default' },
   },
-  'Clusters and Machines:',
+  'Cluster and Machine resources:',
 );
 export const operating = group(
   {
     ...managementCluster.options,
-    inventories: { type: type.path, flag: '--inventories <folder>', help: 'has a folder for each cluster (default: inventories)' },
+    inventories: {
+      type: type.path,
+      flag: '--inventories <directory>',
+      help: 'directory with one inventory subdirectory per cluster (default: inventories)',
+    },
   },
-  'Clusters and Machines:',
+  'Cluster and Machine resources:',
 );
 export const inventoryScript = group({
-  list: { type: type.yesNo, flag: '--list', help: 'as Ansible asks inventory scripts; it is what is printed anyway' },
+  list: { type: type.yesNo, flag: '--list', help: 'no effect; Ansible passes it to inventory scripts' },
 });
 
 /** `kplay logs`. */
 export const logLines = group(
   {
-    sinceMs: { type: type.moment, flag: '--since <time>', help: 'of the last 10m, 2h or 7d, or from 2026-05-01T03:00Z on' },
-    grep: { type: type.text, flag: '--grep <text>', help: 'that have this text, letter by letter' },
-    namespace: { type: type.text, flag: '-n, --namespace <name>', help: 'of pods in this namespace' },
-    tail: { type: type.atLeast(1), flag: '--tail <n>', help: 'so many of the newest (default: 100)' },
-    follow: { type: type.yesNo, flag: '--follow', help: 'then new ones as they come, until Ctrl-C' },
-    isApp: { type: type.yesNo, flag: '--app', help: 'of the application, where a host has the same name' },
-    fromHosts: { type: type.yesNo, flag: '--from-hosts', help: "from the hosts' own files, whatever the store has" },
-    asJson: { type: type.yesNo, flag: '--json', help: 'each as JSON' },
+    sinceMs: {
+      type: type.moment,
+      flag: '--since <time>',
+      help: 'only lines newer than a duration (10m, 2h, 7d) or a timestamp (2026-05-01T03:00Z)',
+    },
+    grep: { type: type.text, flag: '--grep <text>', help: 'only lines that contain this literal text' },
+    namespace: { type: type.text, flag: '-n, --namespace <name>', help: 'only pods in this namespace' },
+    tail: { type: type.atLeast(1), flag: '--tail <n>', help: 'number of most recent lines to print (default: 100)' },
+    follow: { type: type.yesNo, flag: '--follow', help: 'stream new lines until interrupted' },
+    isApp: { type: type.yesNo, flag: '--app', help: 'treat the name as an application even if a host has the same name' },
+    fromHosts: {
+      type: type.yesNo,
+      flag: '--from-hosts',
+      help: 'read the log files on the hosts over SSH instead of querying the log store',
+    },
+    asJson: { type: type.yesNo, flag: '--json', help: 'print each line as JSON' },
   },
-  'Which lines:',
+  'Log selection:',
 );
 
 /** `kplay lab up`. */
 export const labHosts = group({
-  docker: { type: type.yesNo, flag: '--docker', help: 'each with a Docker engine of its own, and a registry for all' },
-  registry: { type: type.yesNo, flag: '--registry', help: 'an image registry without Docker hosts' },
+  docker: { type: type.yesNo, flag: '--docker', help: 'give each host its own Docker engine, and start a shared registry' },
+  registry: { type: type.yesNo, flag: '--registry', help: 'start an image registry, without Docker on the hosts' },
   bare: {
     type: type.yesNo,
     flag: '--bare',
-    help: 'each with nothing but a boot and sshd: no Python, no Docker',
+    help: 'boot minimal hosts with only sshd: no Python, no Docker',
     conflicts: ['docker'],
   },
   kind: {
     type: type.oneOf(KINDS),
     flag: '--kind <kind>',
-    help: 'each a freshly installed server of this kind, with DNS and a package source',
+    help: 'boot freshly installed servers of this kind, with DNS and a package repository',
     conflicts: ['docker', 'bare'],
   },
   secondNetwork: {
     type: type.text,
     flag: '--second-network <cidr>',
-    help: 'each with a second interface in this network, which only hosts reach',
+    help: 'add a second interface in this network, reachable only from the hosts',
   },
-  from: { type: type.atLeast(1), flag: '--from <k>', help: 'number of the first host' },
+  from: { type: type.atLeast(1), flag: '--from <k>', help: 'number of the first host, such as 4 for h4' },
 });

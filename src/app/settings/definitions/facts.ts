@@ -6,36 +6,40 @@ export const factRules = group({
   gathering: {
     type: type.oneOf(['implicit', 'explicit', 'smart']),
     ansible: ['defaults', 'gathering', 'ANSIBLE_GATHERING'],
-    docs: 'whether plays gather facts that do not say so; `smart`: only of hosts whose facts are not known yet',
+    docs:
+      'whether plays without `gather_facts` gather facts: `implicit` (yes), `explicit` (no) or `smart` (only for hosts that ' +
+      'have none yet)',
     default: 'implicit',
   },
   injectFacts: {
     type: type.yesNo,
     ansible: ['defaults', 'inject_facts_as_vars', 'ANSIBLE_INJECT_FACT_VARS'],
-    docs: 'each fact is a variable, too, and not in `ansible_facts` only',
+    docs: 'make each fact a top-level variable as well as a key of `ansible_facts`',
     default: true,
   },
   factCaching: {
     type: type.text,
     ansible: ['defaults', 'fact_caching', 'ANSIBLE_CACHE_PLUGIN'],
-    docs: '`jsonfile` keeps facts from run to run, in files that Ansible shares; `memory` for one run. Any other keeps them for one run, with a warning',
+    docs:
+      '`jsonfile` caches facts between runs, in files that Ansible can share; `memory` keeps them for one run. Other values ' +
+      'warn and use `memory`',
     default: 'memory',
   },
   factCacheFolder: {
     type: type.path,
     ansible: ['defaults', 'fact_caching_connection', 'ANSIBLE_CACHE_PLUGIN_CONNECTION'],
-    docs: 'the folder of those files',
+    docs: 'directory of the `jsonfile` fact cache',
   },
   factCachePrefix: {
     type: type.text,
     ansible: ['defaults', 'fact_caching_prefix', 'ANSIBLE_CACHE_PLUGIN_PREFIX'],
-    docs: 'what their names begin with',
+    docs: 'prefix of the file names in the fact cache',
     default: '',
   },
   factCacheMaxAgeMs: {
     type: type.seconds,
     ansible: ['defaults', 'fact_caching_timeout', 'ANSIBLE_CACHE_PLUGIN_TIMEOUT'],
-    docs: 'after how many seconds they do not count any more; 0: never',
+    docs: 'seconds after which cached facts expire; 0 means never',
     default: 86_400_000,
   },
 });

@@ -4,15 +4,19 @@ import * as type from '../value-types.ts';
 /** `kplay init`. */
 export const newCluster = group(
   {
-    vip: { type: type.text, flag: '--vip <address>', help: 'a free address for the API; required with several control plane nodes' },
+    vip: {
+      type: type.text,
+      flag: '--vip <address>',
+      help: 'unused address for the virtual IP (VIP) of the Kubernetes API; required with several control plane nodes',
+    },
     controlPlanes: {
       type: type.atLeast(1),
       flag: '--control-planes <n>',
-      help: 'the first n hosts are control plane nodes (default: 3, or 1 with fewer hosts)',
+      help: 'use the first n hosts as control plane nodes (default: 3, or 1 with fewer than 3 hosts)',
     },
-    network: { type: type.text, flag: '--network <cidr>', help: "the network for cluster traffic (default: the VIP's)" },
-    kubeVersion: { type: type.text, flag: '--kube-version <version>', help: 'the Kubernetes version (default: the newest supported)' },
-    directory: { type: type.path, flag: '--directory <directory>', help: 'where to write the inventory (default: inventories)' },
+    network: { type: type.text, flag: '--network <cidr>', help: 'network for cluster traffic (default: the network of the VIP)' },
+    kubeVersion: { type: type.text, flag: '--kube-version <version>', help: 'Kubernetes version (default: the newest supported)' },
+    directory: { type: type.path, flag: '--directory <directory>', help: 'directory for the inventory (default: inventories)' },
   },
   'Cluster:',
 );

@@ -4,23 +4,26 @@ import * as type from '../value-types.ts';
 /** `kplay plan`. */
 export const planning = group(
   {
-    output: { type: type.path, flag: '-o, --output <file>', help: 'keep it, for kplay run --plan' },
-    asJson: { type: type.yesNo, flag: '--json', help: 'print it as JSON (docs/guides/plans.md)' },
+    output: { type: type.path, flag: '-o, --output <file>', help: 'save the plan to a file, for kplay run --plan' },
+    asJson: { type: type.yesNo, flag: '--json', help: 'print the plan as JSON' },
     runsReadOnly: {
       type: type.yesNo,
       flag: '--run-read-only',
-      help: 'run commands that have check_mode: false and changed_when: false',
+      help: 'run read-only commands (check_mode: false and changed_when: false) while planning',
     },
   },
-  'The plan:',
+  'Plan (docs/guides/plans.md):',
 );
 
 /** `kplay run`. */
-export const planned = group({
-  plan: {
-    type: type.path,
-    flag: '--plan <file>',
-    help: 'do what kplay plan -o has kept there, and nothing else (docs/guides/plans.md)',
-    conflicts: ['resume', 'check', 'step', 'startAtTask', 'flushCache', 'listHosts', 'listTasks', 'listTags', 'syntaxCheck'],
+export const planned = group(
+  {
+    plan: {
+      type: type.path,
+      flag: '--plan <file>',
+      help: 'apply a plan saved by kplay plan -o; refuses any change that is not in the plan',
+      conflicts: ['resume', 'check', 'step', 'startAtTask', 'flushCache', 'listHosts', 'listTasks', 'listTags', 'syntaxCheck'],
+    },
   },
-});
+  'Execution:',
+);

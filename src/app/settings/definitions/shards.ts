@@ -7,21 +7,21 @@ export const sharding = group(
     shards: {
       type: type.atLeast(1),
       flag: '--shards <n>',
-      help: 'run in so many pods of Kubernetes, each with a part of the hosts',
+      help: 'split the hosts across this many Kubernetes pods',
       conflicts: ['plan', 'resume', 'step'],
     },
-    shardImage: { type: type.text, flag: '--shard-image <image>', help: 'of the pods: any with Node.js 22.18 or later' },
+    shardImage: { type: type.text, flag: '--shard-image <image>', help: 'container image for the pods; needs Node.js 22.18 or later' },
     shardWith: {
       type: type.repeatedPath,
       flag: '--shard-with <path>',
-      help: 'a file or folder that they need beside the project: a key, known_hosts',
+      help: 'extra file or directory to copy to the pods, such as an SSH key or known_hosts; repeatable',
     },
     shardKubeconfig: {
       type: type.path,
       flag: '--shard-kubeconfig <file>',
-      help: 'of their cluster; otherwise $KUBECONFIG or ~/.kube/config',
+      help: 'kubeconfig of the cluster that runs the pods (default: $KUBECONFIG or ~/.kube/config)',
     },
-    shardNamespace: { type: type.text, flag: '--shard-namespace <name>', help: 'where they run (default: default)' },
+    shardNamespace: { type: type.text, flag: '--shard-namespace <name>', help: 'namespace for the pods (default: default)' },
   },
-  'Beyond one controller (docs/guides/shards.md):',
+  'Sharding large runs (docs/guides/shards.md):',
 );

@@ -10,7 +10,7 @@ export const configSchema = (): Schema =>
       configOptions('.').map(({ key, option, schema }) => {
         const { $schema: _, ...value } = z.toJSONSchema(schema, { target: 'draft-7', io: 'input', override: asWritten });
         const preset = defaultOf(option);
-        return [key, { description: textOf(option) + (preset === '' ? '' : `; by default ${preset}`), ...value }];
+        return [key, { description: textOf(option) + (preset === '' ? '' : `; default: ${preset}`), ...value }];
       }),
     ),
   );
