@@ -34,11 +34,11 @@ export const listenForInterruption = (
   };
   const onSignal = (name: NodeJS.Signals): void => {
     if (controller.signal.aborted && name !== 'SIGHUP') return signals.exit(EXIT.interrupted);
-    stop(`interrupted by ${name}`, `${name}: stopping what runs on the hosts; once more to quit at once`);
+    stop(`interrupted by ${name}`, `${name}: stopping the running tasks; interrupt again to exit immediately`);
   };
   const onOutputError = ({ message }: Error): void => {
     const reason = `the output cannot be written: ${message}`;
-    stop(reason, `${reason}; stopping what runs on the hosts`);
+    stop(reason, `${reason}; stopping the running tasks`);
   };
   for (const name of STOP_SIGNALS) signals.on(name, onSignal);
   output.on('error', onOutputError);

@@ -28,7 +28,7 @@ describe('what is asked for', () => {
       1,
       'ERROR! Specified inventory, host pattern and/or --limit leaves us with no hosts to target.\n' +
         '  Could not match supplied host pattern, ignoring: wbe (did you mean "web"?)\n' +
-        '  hint: see what there is with: kplay inventory --graph\n',
+        '  hint: list hosts and groups with: kplay inventory --graph\n',
     ],
     [
       'an unknown option',
@@ -75,7 +75,7 @@ describe('what is asked for', () => {
     const { code, stderr } = await refused({}, ['run', 'sitr.yml', '-i', 'hosts']);
     expect(code).toBe(1);
     expect(stderr).toMatch(
-      /^ERROR! the playbook: sitr\.yml could not be found\n {2}looked in \., .*playbooks\n {2}hint: did you mean "site\.yml"\?\n$/,
+      /^ERROR! the playbook: sitr\.yml could not be found\n {2}searched in \., .*playbooks\n {2}hint: did you mean "site\.yml"\?\n$/,
     );
   });
 
@@ -101,7 +101,7 @@ describe('what is asked for', () => {
     expect(existsSync(join(dir, 'mark'))).toBe(false);
     const said = stderr.replaceAll('\n', ' ');
     expect(said).toContain('no task has the tag "etdc" (did you mean "etcd"?)');
-    expect(said).toContain('guards: there is no group "wbe", so nothing is guarded (did you mean "web"?)');
+    expect(said).toContain('guards: the inventory has no group "wbe", so its guard has no effect (did you mean "web"?)');
   });
 
   test('a misspelt group runs nothing and says what was meant, as in Ansible with status 0', async () => {
@@ -218,7 +218,12 @@ describe('an inventory', () => {
 
 describe('a config file', () => {
   test.each<[string, Record<string, string>, number, string]>([
-    ['ansible.cfg without a section', { 'ansible.cfg': 'forks=5\n' }, 5, 'a section must come first\n  at: ./ansible.cfg:1:1\n'],
+    [
+      'ansible.cfg without a section',
+      { 'ansible.cfg': 'forks=5\n' },
+      5,
+      'a setting appears before the first [section]\n  at: ./ansible.cfg:1:1\n',
+    ],
     ['ansible.cfg with half a line', { 'ansible.cfg': '[defaults]\nforks 5\n' }, 5, '  at: ./ansible.cfg:2:1\n    2 | forks 5\n'],
     [
       'ansible.cfg with a wrong number',

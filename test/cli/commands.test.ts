@@ -78,7 +78,10 @@ test('render prints a template with the variables of a host', async () => {
     stdout: '',
     stderr: expect.stringContaining("'url' is undefined"),
   });
-  expect(await ask('render', 't.j2', '--host', 'x')).toMatchObject({ code: 1, stderr: expect.stringContaining('there is no host x') });
+  expect(await ask('render', 't.j2', '--host', 'x')).toMatchObject({
+    code: 1,
+    stderr: expect.stringContaining('host x is not in the inventory'),
+  });
 });
 
 test('render sees other hosts, and host variables through extra ones', async () => {

@@ -33,7 +33,7 @@ test('of a module that others wrote it shows what that says', async () => {
   );
   const { stdout } = await kplayHere('/', ['doc', 'acme.tools.box'], { ANSIBLE_COLLECTIONS_PATH: root });
   expect(stdout).toBe(
-    'acme.tools.box\n  Keep a box\n  See acme.tools.lid.\n\n  state, default open\n      Whether open or shut.\n      One of open, shut.\n      Also called is.\n',
+    'acme.tools.box\n  Keep a box\n  See acme.tools.lid.\n\n  state, default open\n      Whether open or shut.\n      One of open, shut.\n      Aliases: is.\n',
   );
 });
 test('a module that is not there is refused with the nearest one', async () => {

@@ -20,7 +20,7 @@ test('without a cluster it says so and asks the hosts; no control character is p
   expect(await logs('etcd', '--since', '2020-05-01T03:00:02Z').ran).toEqual({
     code: 0,
     stdout: '2020-05-01T03:00:02.000Z first etcd \\u001b[2J\\u000d\\u009b\\u202e\té\n',
-    stderr: expect.stringMatching(/the cluster does not answer.*SSH/s),
+    stderr: expect.stringMatching(/the Kubernetes API is unreachable.*SSH/s),
   });
 });
 

@@ -114,7 +114,7 @@ describe('logs', { timeout: 30 * MINUTES }, () => {
     expect(run.stdout).toContain('StatefulSet');
     await expectNothing();
     const { stdout, stderr } = await logs('kube-apiserver', '--tail', '3');
-    expect(stderr).toContain('logs is not installed');
+    expect(stderr).toContain('the log store is not installed');
     expect(linesIn(stdout).map(({ host }) => host)).toEqual(['h1', 'h1', 'h1']);
   });
 

@@ -92,7 +92,9 @@ const checkForDrift = async ({ run, maxChanged }: ConvergeSettings, io: Io, depe
   );
   // Without an inventory, only plays for localhost make sense. Any other job would succeed for ever and check nothing.
   if (checked.exitCode === 0 && checked.hosts.size === 0 && run.inventory.length === 0)
-    throw new KplayError('E_INVENTORY', 'there is no inventory, so no host was checked', { hint: 'name one with -i, or in ansible.cfg' });
+    throw new KplayError('E_INVENTORY', 'no inventory is configured, so no host was checked', {
+      hint: 'pass an inventory with -i, or set one in ansible.cfg',
+    });
   const reason = checked.exitCode === 0 ? tooManyChanges(checked, maxChanged) : REASONS[checked.exitCode];
   if (checked.exitCode === 0 && reason === undefined) return checked;
   show();
@@ -101,16 +103,17 @@ const checkForDrift = async ({ run, maxChanged }: ConvergeSettings, io: Io, depe
   return { ...checked, exitCode: checked.exitCode === 0 ? EXIT.refused : checked.exitCode };
 };
 const REASONS: Readonly<Record<number, string>> = {
-  [EXIT.hostFailed]: 'the check failed, maybe only for want of what an earlier task would have done (docs/guides/repair-drift.md)',
+  [EXIT.hostFailed]:
+    'the drift check failed, possibly because a task depends on a change that check mode does not make (docs/guides/repair-drift.md)',
   [EXIT.unreachable]: 'a host was unreachable',
-  [EXIT.refused]: 'a guard would refuse',
+  [EXIT.refused]: 'a guard would refuse the repair',
 };
 
 const tooManyChanges = ({ changed, hosts }: RunSummary, max: MaxChanged): string | undefined => {
   const allowed = 'hosts' in max ? max.hosts : max.percent === 0 ? 0 : Math.max(1, Math.floor((hosts.size * max.percent) / 100));
   if (changed.size <= allowed) return undefined;
   const limit = 'hosts' in max ? `${max.hosts}` : `${max.percent}%`;
-  return `${changed.size} of ${hosts.size} hosts would change, and at most ${allowed} may (--max-changed-hosts ${limit})`;
+  return `${changed.size} of ${hosts.size} hosts would change, but the limit is ${allowed} (--max-changed-hosts ${limit})`;
 };
 
 interface RunSummary {

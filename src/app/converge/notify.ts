@@ -50,7 +50,7 @@ export const withNotifications = async (
     if (url && !UNTOLD[webhookOn]?.includes(ending.status)) {
       useProxy(system);
       const why = await postJson(url, ending);
-      if (why !== undefined) warn(`the webhook of ${webhookFile} was not told: ${why}`);
+      if (why !== undefined) warn(`the webhook in ${webhookFile} failed: ${why}`);
     }
   }
 };

@@ -8,13 +8,13 @@ const TIMEOUT_MS = 10_000;
 export const readWebhookUrl = (file: string): URL => {
   if (/\/https?:\//.test(file))
     throw new KplayError('E_USAGE', '--webhook-file takes a file, not a URL', {
-      hint: 'everybody sees command lines: write the URL into a file',
+      hint: 'other users can see command lines: put the URL in a file',
     });
   refuseWorldReadable(file);
   const text = readPassword(file).trim();
   const url = /\s/.test(text) ? null : URL.parse(text);
   if (url && ['http:', 'https:'].includes(url.protocol)) return url;
-  throw new KplayError('E_USAGE', `the webhook file ${file} holds no URL`, { hint: 'write one line into it: https://…' });
+  throw new KplayError('E_USAGE', `the webhook file ${file} does not contain a URL`, { hint: 'it must contain one line: https://…' });
 };
 
 /** Posts once, as a second try might tell it twice. Gives the reason if that failed, without any part of the URL. */
@@ -32,9 +32,9 @@ export const postJson = async (url: URL, body: object, signal = AbortSignal.time
       signal,
     });
     await response.body?.cancel();
-    return response.ok ? undefined : `it answers with ${response.status}`;
+    return response.ok ? undefined : `HTTP status ${response.status}`;
   } catch (error) {
-    if (signal.aborted) return `it does not answer within ${TIMEOUT_MS / 1000} s`;
-    return `it cannot be reached (${((error as Error).cause as NodeJS.ErrnoException | undefined)?.code ?? 'no connection'})`;
+    if (signal.aborted) return `no response within ${TIMEOUT_MS / 1000} s`;
+    return `the server is unreachable (${((error as Error).cause as NodeJS.ErrnoException | undefined)?.code ?? 'no connection'})`;
   }
 };

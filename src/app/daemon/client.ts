@@ -93,6 +93,6 @@ const relayCommand = async (socket: Socket, argv: readonly string[], system: Com
   }
 };
 
-const DAEMON_GONE = `kplay: the keeper of connections ended while it ran this command; what it was at on the hosts was cut off.
-Run it again; with --keep-connections 0s it runs in a process of its own.
+const DAEMON_GONE = `kplay: the connection daemon exited while running this command; the tasks in progress were interrupted.
+Run the command again. To bypass the daemon, add --keep-connections 0s.
 `;

@@ -24,7 +24,7 @@ export class CommandClient extends EventEmitter implements Signals {
       .on('end', () => socket.destroy())
       .on('close', () => {
         this.emit('SIGHUP', 'SIGHUP');
-        this.#answer?.reject(new KplayError('E_INTERRUPTED', 'nobody is there to be asked any more'));
+        this.#answer?.reject(new KplayError('E_INTERRUPTED', 'cannot prompt: the kplay client has disconnected'));
       });
   }
 

@@ -9,6 +9,9 @@ export const openInBrowser = async (page: string, { env }: System): Promise<void
   const browser = spawn(program, [page], { env, detached: true, stdio: 'ignore' });
   browser.unref();
   await once(browser, 'spawn').catch((cause: unknown) => {
-    throw new KplayError('E_FILE', `${program} cannot be started`, { cause, hint: `name a browser in BROWSER, or open ${page} yourself` });
+    throw new KplayError('E_FILE', `${program} cannot be started`, {
+      cause,
+      hint: `set BROWSER to your browser, or open ${page} manually`,
+    });
   });
 };

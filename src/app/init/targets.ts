@@ -16,7 +16,7 @@ const targetsOf = (word: string): readonly Target[] => {
   const port = address?.port;
   if (address === undefined || port === 0 || (port ?? 0) > 65_535)
     // What stands before an @ may be a password.
-    throw new KplayError('E_USAGE', `'${word.replace(/:.*@/, ':…@')}' is not a host`, {
+    throw new KplayError('E_USAGE', `'${word.replace(/:.*@/, ':…@')}' is not a valid host`, {
       hint: 'write [user@]host[:port], with a name, an address or a range such as 10.0.0.[11:20]',
     });
   return expandHosts(place).names.map(host => ({ user, host, port, label: port === undefined ? host : `${host}:${port}` }));

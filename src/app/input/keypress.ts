@@ -7,7 +7,7 @@ import { LineEditor, openTerminal } from './password.ts';
 /** Asks on the terminal itself for what ends otherwise than a line does. Fails with E_USAGE without a terminal. */
 export const askKeys = async (question: string, hidden: boolean, { limitMs, keys }: PromptOptions): Promise<string> => {
   const terminal = openTerminal();
-  if (terminal === undefined) throw new KplayError('E_USAGE', `there is no terminal to ask "${question.trim()}" on`);
+  if (terminal === undefined) throw new KplayError('E_USAGE', `cannot prompt for "${question.trim()}" without a terminal`);
   const input = new ReadStream(terminal);
   const { promise, resolve, reject } = Promise.withResolvers<string>();
   const timer = limitMs === undefined ? undefined : setTimeout(() => resolve(''), limitMs);

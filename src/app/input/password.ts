@@ -50,13 +50,13 @@ const lineOfStdin = (question: string): string => {
     line.push(byte[0]!);
   }
   if (line.length > 0) return Buffer.from(line).toString();
-  throw new KplayError('E_FILE', `EOFError (ctrl-d) on prompt for "${question.trim()}"`, { hint: 'give the password in a file' });
+  throw new KplayError('E_FILE', `EOFError (ctrl-d) on prompt for "${question.trim()}"`, { hint: 'use a password file instead' });
 };
 
 const readLine = (input: ReadStream): Promise<string> =>
   new Promise((done, fail) => {
     const typed = new LineEditor();
-    const interrupt = (): void => fail(new KplayError('E_INTERRUPTED', 'interrupted at a question'));
+    const interrupt = (): void => fail(new KplayError('E_INTERRUPTED', 'interrupted at a prompt'));
     // Where what is typed is shown, the terminal makes a signal of Ctrl-C.
     for (const name of STOP_SIGNALS) process.once(name, interrupt);
     input.once('close', () => STOP_SIGNALS.forEach(name => process.off(name, interrupt)));
@@ -113,19 +113,19 @@ const replaceBytes = (bytes: Buffer, blanks: RegExp): Buffer => Buffer.from(byte
 export const refuseWorldReadable = (file: string): void => {
   const mode = fileAt(file)?.mode ?? 0;
   if ((mode & 0o004) === 0 || isExecutable(file)) return;
-  throw new KplayError('E_FILE', `the password file ${file} may be read by everybody`, { hint: sh`chmod 600 ${file}` });
+  throw new KplayError('E_FILE', `the password file ${file} is world-readable`, { hint: sh`chmod 600 ${file}` });
 };
 
 const runForPassword = (file: string, args: readonly string[]): Buffer => {
   if (!isProgram(file))
-    throw new KplayError('E_FILE', `the password file ${file} is executable, but no program`, {
-      hint: sh`if it holds the password itself: chmod a-x ${file}; if it is a script, its first line must name its interpreter: #!/bin/sh`,
+    throw new KplayError('E_FILE', `the password file ${file} is executable but is not a program`, {
+      hint: sh`if it contains the password: chmod a-x ${file}; if it is a script, its first line must name its interpreter: #!/bin/sh`,
     });
   const { status, stdout, stderr, error } = spawnSync(file, args, { stdio: ['inherit', 'pipe', 'pipe'] });
   if (error !== undefined)
     throw new KplayError('E_FILE', `the password program ${file} cannot be run`, { detail: startFailure(file, error) });
   if (status !== 0)
-    throw new KplayError('E_FILE', `the password program ${file} ended with status ${status}`, { detail: stderr.toString() });
+    throw new KplayError('E_FILE', `the password program ${file} exited with status ${status}`, { detail: stderr.toString() });
   return stdout;
 };
 const readBytes = (file: string): Buffer => {

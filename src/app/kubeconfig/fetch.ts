@@ -23,8 +23,8 @@ exit ${String(DENIED)}`;
 export const fetchAdminAccess = async (project: Project, settings: Settings, io: Io, cwd: string): Promise<AdminAccess> => {
   const hosts = project.inventory.groups.has('masters') ? project.inventory.match('masters', project.limit).hosts : [];
   if (hosts.length === 0)
-    throw new KplayError('E_INVENTORY', 'there is no control plane node: no host of the group masters is selected', {
-      hint: "name the cluster's inventory with -i, and check --limit",
+    throw new KplayError('E_INVENTORY', 'no control plane node is selected: the group masters is empty or excluded by --limit', {
+      hint: "pass the cluster's inventory with -i, and check --limit",
     });
   const failures: { readonly host: string; readonly error: KplayError }[] = [];
   for (const host of hosts) {

@@ -21,7 +21,7 @@ export const openPlugins = (
   const warn = (message: string): void => void stderr.write(`[WARNING]: ${escapeControls(message)}\n`);
   const { python } = new InstalledAnsible(env, settings.ansiblePython);
   if (python === undefined) {
-    warn('callback plugins need ansible-core, which is not installed here: they are left out');
+    warn('skipping callback plugins: they require ansible-core, which is not installed');
     return undefined;
   }
   const plugins = new CallbackPlugins(python, { ...env, ...(settings.color && stdout.isTTY === true && { ANSIBLE_FORCE_COLOR: '1' }) });

@@ -23,12 +23,13 @@ export const reportFileWriter = (name: string, warn: (message: string) => void, 
 const writableFile = (name: string): string => {
   const message = `the report ${name} cannot be written`;
   const exists = existsSync(name);
-  if (exists && !statSync(name).isFile()) throw new KplayError('E_FILE', message, { hint: 'name a file: this is a folder or a device' });
+  if (exists && !statSync(name).isFile())
+    throw new KplayError('E_FILE', message, { hint: 'the path is a directory or a device: specify a regular file' });
   const file = exists ? realpathSync(name) : name;
   try {
     accessSync(`${dirname(file)}/`, constants.W_OK);
   } catch (cause) {
-    throw new KplayError('E_FILE', message, { cause, hint: `is ${dirname(file)} a folder you may write to?` });
+    throw new KplayError('E_FILE', message, { cause, hint: `check that ${dirname(file)} is a writable directory` });
   }
   return file;
 };

@@ -23,7 +23,7 @@ export const runLog = (dir: string, { secrets, ...options }: LogOptions, warn: (
     makeDirectory(dir, 0o700);
     accessSync(dir, constants.W_OK | constants.X_OK);
   } catch (cause) {
-    throw new KplayError('E_FILE', `the log folder ${dir} cannot be written`, { cause, hint: 'name another one with --log-dir' });
+    throw new KplayError('E_FILE', `the log directory ${dir} is not writable`, { cause, hint: 'choose another directory with --log-dir' });
   }
   const unwritten: Event[] = [];
   const files: LogFile[] = [];
@@ -75,7 +75,7 @@ export const logFile = (path: string, warn: (message: string) => void, flags = '
         writeSync(file, escapeControls(text));
       } catch (error) {
         close();
-        warn(`the log ${path} ends here: ${String(error)}`);
+        warn(`stopped writing the log ${path}: ${String(error)}`);
       }
     },
     close,

@@ -15,7 +15,7 @@ export const runIdOf = ({ salt }: PlanFile): string => hash('sha256', salt).slic
 export const refuseApplied = (path: string, plan: PlanFile, journals?: string): void => {
   const [run] = journals === undefined ? [] : recordedRuns(journals, runIdOf(plan));
   const time = plan.appliedAt ?? run?.head.time;
-  if (time !== undefined) throw refusal(`${path} was run already, at ${time}`);
+  if (time !== undefined) throw refusal(`${path} was already applied at ${time}`);
 };
 
 /** Marks the plan as run. Of several processes exactly one succeeds, also across machines that share the directory; the others get E_PLAN. */
@@ -25,7 +25,8 @@ export const markPlanApplied = (path: string, plan: PlanFile, journals: string |
   try {
     mkdirSync(lock);
   } catch (cause) {
-    if ((cause as NodeJS.ErrnoException).code === 'EEXIST') throw refusal(`${path} was run already: another process has just started it`);
+    if ((cause as NodeJS.ErrnoException).code === 'EEXIST')
+      throw refusal(`${path} was already applied: another process has just started it`);
     throw new KplayError('E_FILE', `${path} cannot be written`, { cause, hint: 'a plan and its directory must be writable' });
   }
   try {
@@ -38,4 +39,4 @@ export const markPlanApplied = (path: string, plan: PlanFile, journals: string |
   }
 };
 
-const refusal = (message: string): KplayError => new KplayError('E_PLAN', message, { hint: 'see what is left to do with kplay plan' });
+const refusal = (message: string): KplayError => new KplayError('E_PLAN', message, { hint: 'create a new plan with kplay plan' });

@@ -43,9 +43,13 @@ export const makePlan = async (
   const planning = options.inputs.record(() => runPlaybooks(checking, { ...io, emit, resultsUnread: true }));
   const exitCode = await planning.catch((error: unknown) => {
     if (!isUnknownValue(error)) throw error;
-    throw new KplayError('E_TEMPLATE', `a play's own keywords need what only a run knows: ${error.message}`, {
-      hint: 'give the value with -e, or plan the playbooks one after the other',
-    });
+    throw new KplayError(
+      'E_TEMPLATE',
+      `cannot plan a play whose keywords depend on a value that is only known at run time: ${error.message}`,
+      {
+        hint: 'pass the value with -e, or plan and apply the playbooks one at a time',
+      },
+    );
   });
   if (hosts === undefined || exitCode === EXIT.interrupted) return { exitCode };
   // The screen may show a version that `-e` gave; the file has no value of `-e`.
@@ -77,10 +81,11 @@ export const applyPlan = async (
   const changed = inputs.changedSince(plan.inputs ?? {}).map(hide);
   if (deviations.length > 0 || changed.length > 0) throw refusal(path, deviations, changed, cwd);
   markPlanApplied(path, plan, settings.journaling?.folder);
-  if (!plan.inputs) io.emit({ type: 'warning', message: `${path} was made by an earlier kplay, which did not record all input files` });
+  if (!plan.inputs)
+    io.emit({ type: 'warning', message: `${path} was created by an older version of kplay, which did not record all input files` });
   const explain = (deviation: Deviation): KplayError =>
     new KplayError('E_PLAN', hide(`not as planned: ${deviationLines(deviation, cwd).join('\n')}`), {
-      hint: 'this was not done: see what is left with kplay plan',
+      hint: 'the change was not made: create a new plan with kplay plan',
     });
   const interceptor = new PlanEnforcer(plan, { ...plan, inputs, explain });
   const emit: Io['emit'] = event => {
@@ -100,8 +105,8 @@ const refusal = (path: string, deviations: readonly Deviation[], changed: readon
   if (changed.length > inputs.length) inputs.push(`and ${changed.length - inputs.length} more inputs`);
   const left = deviations.slice(MOST_DEVIATIONS).flatMap(({ hosts }) => hosts).length;
   const lines = deviations.slice(0, MOST_DEVIATIONS).flatMap(deviation => deviationLines(deviation, cwd));
-  return new KplayError('E_PLAN', `things are not as they were when ${path} was made; nothing was changed`, {
+  return new KplayError('E_PLAN', `the plan ${path} is out of date; nothing was changed`, {
     detail: [...lines, ...(left > 0 ? [`and ${left} more hosts`] : []), ...inputs].join('\n'),
-    hint: 'make the plan anew with kplay plan; --limit leaves hosts out of it',
+    hint: 'create a new plan with kplay plan; use --limit to exclude hosts',
   });
 };

@@ -62,7 +62,7 @@ export const inventoryText = (settings: InventorySettings, view: InventoryView, 
   for (const warning of warnings) output.warn(warning);
   if (hosts.length === 1) return write(listHost(ofHost(hosts[0]!)));
   throw new KplayError('E_USAGE', 'You must pass a single valid host to --host parameter', {
-    hint: 'see what there is with: kplay inventory --graph',
+    hint: 'list hosts and groups with: kplay inventory --graph',
   });
 };
 

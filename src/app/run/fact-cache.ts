@@ -15,7 +15,7 @@ export const openFactCache = (settings: FactSettings, emit: Emit): { readonly fa
     return {
       factCache: new FactCache({ folder, prefix, maxAgeMs, now: () => realClock.now().getTime(), hasSecret: settings.secrets.isIn, warn }),
     };
-  const why = kind === 'jsonfile' ? 'fact_caching_connection does not name a folder' : `fact_caching is jsonfile or memory, not ${kind}`;
-  warn(`facts are kept for this run only: ${why}`);
+  const why = kind === 'jsonfile' ? 'fact_caching_connection is not set' : `fact_caching must be jsonfile or memory, not ${kind}`;
+  warn(`the fact cache is disabled: ${why}`);
   return {};
 };

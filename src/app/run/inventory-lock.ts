@@ -65,11 +65,11 @@ const realpathOf = (path: string): string => {
     return path;
   }
 };
-const describeHolder = (holder: Holder, since: string): string => `kplay ${holder} of ${userName()}, pid ${process.pid}, since ${since}`;
+const describeHolder = (holder: Holder, since: string): string => `kplay ${holder}, user ${userName()}, pid ${process.pid}, since ${since}`;
 export const userName = (): string => {
   const { SUDO_USER, LOGNAME, USER } = process.env;
   return SUDO_USER ?? LOGNAME ?? USER ?? `uid ${process.getuid?.()}`;
 };
 
 const busyError = (source: string, otherHolder: string): KplayError =>
-  new KplayError('E_BUSY', `${source} is being worked on by ${otherHolder}`, { hint: 'wait until it is done' });
+  new KplayError('E_BUSY', `${source} is locked by ${otherHolder}`, { hint: 'wait for that process to finish, then try again' });

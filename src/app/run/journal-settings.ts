@@ -59,7 +59,11 @@ export const storedFlags = (flags: Options): Options => ({
 export const requireExtraVars = ({ run, resuming }: JournalSettings, given: ReadonlyMap<string, unknown>): void => {
   const missing = resuming?.invocations.at(-1)?.head.extraNames.filter(name => !given.has(name)) ?? [];
   if (missing.length > 0)
-    throw new KplayError('E_USAGE', `run ${run} had ${missing.join(', ')} from -e, which may be secret and is not in its journal`, {
-      hint: 'give -e again as it was',
-    });
+    throw new KplayError(
+      'E_USAGE',
+      `run ${run} set ${missing.join(', ')} with -e; journals do not store -e values because they may be secret`,
+      {
+        hint: 'pass the same -e options again',
+      },
+    );
 };

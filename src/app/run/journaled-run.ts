@@ -36,11 +36,13 @@ export const runWithJournal = async (settings: Journaled, given: RunOptions, run
     file = new JournalFile(resuming?.path ?? join(folder, `${logName(head.time, id)}.ndjson`), !resuming, warn);
   } catch (cause) {
     if (resuming) throw new KplayError('E_FILE', `the journal ${resuming.path} cannot be written`, { cause });
-    warn(`this run has no journal, and cannot be resumed: ${(cause as Error).message} (XDG_STATE_HOME names another place)`);
+    warn(
+      `cannot create a journal, so this run cannot be resumed: ${(cause as Error).message} (set XDG_STATE_HOME to use another directory)`,
+    );
     return await run(options);
   }
   if (resuming)
-    warn(`going on with run ${id}, begun ${resuming.invocations[0]!.head.time}: what it had done is told again, not done again`);
+    warn(`resuming run ${id}, started ${resuming.invocations[0]!.head.time}: completed tasks are shown again but do not run again`);
   const journal = new Journal(file, given.secrets, resumed, journalKey(folder, warn));
   const work = (): Promise<number> => writing(file, head, { ...options, journal }, run);
   // Who resumes has the lock since before reading.
@@ -48,7 +50,7 @@ export const runWithJournal = async (settings: Journaled, given: RunOptions, run
   try {
     if (!resuming) removeOldLogs(folder, settings.keepRuns, new Date());
   } catch (error) {
-    warn(`old journals stay: ${(error as Error).message}`);
+    warn(`cannot remove old journals: ${(error as Error).message}`);
   }
   return exitCode;
 };

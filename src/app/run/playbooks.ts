@@ -134,7 +134,7 @@ const refuseEmptyLimit = ({ limit }: Settings, { inventory, limit: parts }: Proj
   const warnings = inventory.match('all', parts).warnings.join('; ');
   throw new KplayError('E_INVENTORY', 'Specified inventory, host pattern and/or --limit leaves us with no hosts to target.', {
     ...(warnings !== '' && { detail: warnings }),
-    hint: 'see what there is with: kplay inventory --graph',
+    hint: 'list hosts and groups with: kplay inventory --graph',
   });
 };
 
@@ -142,7 +142,9 @@ const refuseEmptyLimit = ({ limit }: Settings, { inventory, limit: parts }: Proj
 const unknownGuardGroups = (guards: Settings['guards'], { groups }: Inventory): readonly string[] =>
   Object.keys(guards === DEFAULT_GUARDS ? {} : guards).flatMap(group => {
     const meant = groups.has(group) ? undefined : nearest(group, groups.keys());
-    return meant === undefined ? [] : [`guards: there is no group "${group}", so nothing is guarded (did you mean "${meant}"?)`];
+    return meant === undefined
+      ? []
+      : [`guards: the inventory has no group "${group}", so its guard has no effect (did you mean "${meant}"?)`];
   });
 
 const listPlaybooks = (settings: RunSettings, project: Project, playbooks: readonly Playbook[], io: Io): number => {
@@ -218,7 +220,9 @@ export const renderFile = async (settings: Settings, file: string, hostName: str
   const project = new Project(settings);
   const host = project.inventory.host(hostName);
   if (!host)
-    throw new KplayError('E_INVENTORY', `there is no host ${hostName}`, { hint: 'see what there is with: kplay inventory --graph' });
+    throw new KplayError('E_INVENTORY', `host ${hostName} is not in the inventory`, {
+      hint: 'list hosts and groups with: kplay inventory --graph',
+    });
   const folder = folderOf(file);
   project.templar.addPlugins(folder);
   io.write(project.templar.renderFile(file, project.hostScope(host, folder), [folder]));

@@ -29,7 +29,7 @@ export const resume = async ({ names: typed, flags, pathOf }: Typed, system: Sys
     const { head, end } = invocations.at(-1)!;
     if (end?.exitCode !== 0) return await work(head.playbookNames, merged(head.flags as Options, flags), { path: run.path, invocations });
     system.stderr.write(
-      `Run ${head.run} of ${head.playbookNames.join(', ')}, begun ${run.head.time}, ended well: nothing is left to do.\n`,
+      `Run ${head.run} of ${head.playbookNames.join(', ')}, started ${run.head.time}, already succeeded: there is nothing to resume.\n`,
     );
     return 0;
   });
@@ -39,7 +39,7 @@ export const resume = async ({ names: typed, flags, pathOf }: Typed, system: Sys
 export const printResumeHint = ({ folder, run }: JournalSettings, { stderr }: System): void => {
   const [kept] = recordedRuns(folder, run);
   if (!kept || kept.isTruncated || kept.head.check) return;
-  stderr.write(`To go on from here: kplay run --resume ${run}${kept.head.extraNames.length > 0 ? ', with the same -e' : ''}\n`);
+  stderr.write(`To resume this run: kplay run --resume ${run}${kept.head.extraNames.length > 0 ? ', with the same -e options' : ''}\n`);
 };
 
 const merged = (before: Options, now: Options): Options => {
@@ -53,17 +53,18 @@ const isOf = ({ head }: RecordedRun, playbooks: readonly string[]): boolean =>
 const latestRun = (folder: string, cwd: string, playbooks: readonly string[]): RecordedRun => {
   for (const run of recordedRuns(folder)) if (run.head.cwd === cwd && !run.head.check && isOf(run, playbooks)) return run;
   const which = playbooks.length === 0 ? '' : ` of ${playbooks.join(', ')}`;
-  throw new KplayError('E_USAGE', `there is no run${which} to resume that was begun in ${cwd}`, { hint: 'kplay runs lists all' });
+  throw new KplayError('E_USAGE', `nothing to resume: no run${which} was started in ${cwd}`, { hint: 'list runs with: kplay runs' });
 };
 
 const refuseUnfit = (run: RecordedRun, cwd: string, playbooks: readonly string[]): void => {
   const refuse = (why: string, hint: string): never => {
     throw new KplayError('E_USAGE', `run ${run.head.run} ${why}`, { hint });
   };
-  if (run.head.check) refuse('was a check', 'it changed nothing: run it anew');
-  if (run.head.command === 'plan') refuse('was held to a plan', 'kplay plan tells what is left to do');
-  if (run.isTruncated)
-    refuse('went on when its journal could not be written any more', 'nobody knows what it did then: run the playbook anew');
-  if (run.head.cwd !== cwd) refuse(`was begun in ${run.head.cwd}`, 'settings and paths are found from there: resume it there');
-  if (!isOf(run, playbooks)) refuse(`is one of ${run.head.playbookNames.join(', ')}`, 'leave the playbook out');
+  if (run.head.check) refuse('used --check and cannot be resumed', 'it changed nothing: run the playbook again without --resume');
+  if (run.head.command === 'plan') refuse('applied a plan and cannot be resumed', 'create a new plan with kplay plan');
+  if (run.isTruncated) refuse('has an incomplete journal and cannot be resumed', 'run the playbook again without --resume');
+  if (run.head.cwd !== cwd)
+    refuse(`was started in ${run.head.cwd}`, 'resume it from that directory, because settings and paths are relative to it');
+  if (!isOf(run, playbooks))
+    refuse(`ran another playbook: ${run.head.playbookNames.join(', ')}`, 'omit the playbook when you resume a run by ID');
 };

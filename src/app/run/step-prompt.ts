@@ -34,7 +34,7 @@ export class StepPrompt implements Disposable {
     const { value, done } = await this.#lines.next();
     this.#io.write('\n');
     this.#io.signal.throwIfAborted();
-    if (done) throw new KplayError('E_USAGE', 'stdin ended before all questions of --step were answered');
+    if (done) throw new KplayError('E_USAGE', 'stdin ended before all prompts of --step were answered');
     return value;
   }
 

@@ -21,7 +21,7 @@ export const syntaxError = ({ at }: Pick<YamlNode, 'at'>, message: string, hint?
 export const readYaml = (file: string, prepare = (text: string): string => text): YamlNode =>
   parseYaml(prepare(decodeText(bytesOf(file), file)), file, {
     warn: twice => {
-      throw syntaxError(twice, 'this key is written twice');
+      throw syntaxError(twice, 'duplicate key');
     },
   });
 const bytesOf = (file: string): Buffer => {
@@ -35,30 +35,32 @@ const bytesOf = (file: string): Buffer => {
 export const isGiven = (node: Field): node is YamlNode => node !== undefined && node.value !== null;
 
 export const entriesOf = (node: Field, what: string): readonly YamlEntry[] => {
-  if (isGiven(node) && node.kind !== 'mapping') throw syntaxError(node, `${what} has to be a mapping`);
+  if (isGiven(node) && node.kind !== 'mapping') throw syntaxError(node, `${what} must be a mapping`);
   return node?.entries() ?? [];
 };
 
 export const refuseUnknownKeys = (node: YamlNode, what: string, known: readonly string[]): void => {
   for (const { key } of entriesOf(node, what))
-    if (!known.includes(str(key.value))) throw syntaxError(key, `${what} has no "${str(key.value)}"`, choiceHint(str(key.value), known));
+    if (!known.includes(str(key.value)))
+      throw syntaxError(key, `unknown key "${str(key.value)}" in ${what}`, choiceHint(str(key.value), known));
 };
-export const choiceHint = (given: string, known: readonly string[]): string => didYouMean(given, known) ?? `there are: ${known.join(', ')}`;
+export const choiceHint = (given: string, known: readonly string[]): string =>
+  didYouMean(given, known) ?? `expected one of: ${known.join(', ')}`;
 
 export const itemsOf = (node: Field, what: string): readonly YamlNode[] => {
-  if (isGiven(node) && node.kind !== 'sequence') throw syntaxError(node, `${what} has to be a list`);
+  if (isGiven(node) && node.kind !== 'sequence') throw syntaxError(node, `${what} must be a list`);
   return node?.items() ?? [];
 };
 
 export const textOf = (node: YamlNode, what: string): string => {
-  if (typeof node.value !== 'string' || node.value === '') throw syntaxError(node, `${what} has to be text`);
+  if (typeof node.value !== 'string' || node.value === '') throw syntaxError(node, `${what} must be a string`);
   return node.value;
 };
 
 export const oneOf = <T extends string>(node: YamlNode, what: string, known: readonly T[]): T => {
   const given = textOf(node, what);
   const found = known.find(one => one === given);
-  if (found === undefined) throw syntaxError(node, `there is no ${what} "${given}"`, choiceHint(given, known));
+  if (found === undefined) throw syntaxError(node, `unknown ${what} "${given}"`, choiceHint(given, known));
   return found;
 };
 
@@ -68,7 +70,7 @@ export const varsOf = (node: Field, what: string): Dict =>
 /** A host's own. */
 export const hostVarsOf = (node: Field): Dict => {
   const way = node?.entries().find(({ key }) => /^ansible_(connection|(ssh_)?(host|port))$/.test(str(key.value)));
-  if (way) throw syntaxError(way.key, `${str(way.key.value)} is the lab's to say`, 'scenarios run on hosts of their own: delete it');
+  if (way) throw syntaxError(way.key, `${str(way.key.value)} cannot be set in a scenario`, 'remove it: scenarios always run on lab hosts');
   return varsOf(node, 'the variables of a host');
 };
 
@@ -80,23 +82,19 @@ export const groupVarsOf = (node: Field): ReadonlyMap<string, Dict> =>
 export const hostNameOf = (node: YamlNode): string => {
   const name = textOf(node, 'the name of a host');
   if (name.length > 63 || !/^[a-z\d]+([._-]+[a-z\d]+)*$/i.test(name) || /\.[._-]|[_-]\.|^[\d.]+$|^localhost$/i.test(name))
-    throw syntaxError(
-      node,
-      `a host cannot be called "${name}"`,
-      'a name has up to 63 letters and digits, with "-", "_" or "." between them',
-    );
+    throw syntaxError(node, `invalid host name "${name}"`, 'use up to 63 letters and digits, with "-", "_" or "." between them');
   return name;
 };
 
 export const requireHostCount = (node: YamlNode, count: number): void => {
   if (!Number.isInteger(count) || count < 1 || count > MAX_HOSTS)
-    throw syntaxError(node, `a scenario has 1 to ${MAX_HOSTS} hosts, not ${count}`);
+    throw syntaxError(node, `a scenario must have 1 to ${MAX_HOSTS} hosts, not ${count}`);
 };
 
 /** A path, as seen from the file that it is written in. */
-export const pathOf = (node: YamlNode, kind: 'playbook' | 'folder'): string => {
+export const pathOf = (node: YamlNode, kind: 'playbook' | 'directory'): string => {
   const path = resolve(dirname(node.at.file), textOf(node, `the name of a ${kind}`));
-  if (fileAt(path)?.isDirectory() !== (kind === 'folder')) throw syntaxError(node, `there is no ${kind} ${path}`);
+  if (fileAt(path)?.isDirectory() !== (kind === 'directory')) throw syntaxError(node, `the ${kind} ${path} does not exist`);
   return path;
 };
 

@@ -31,8 +31,8 @@ const foldersAt = (folder: string): readonly string[] => {
   if (inside.length > 0) return inside;
   // Checks in a folder that lacks its file must not be passed over.
   if (isRole(folder) && !SCENARIO_DIRECTORIES.some(home => isFolder(join(folder, home)))) return [folder];
-  throw new KplayError('E_FILE', `there is no scenario in ${folder}`, {
-    hint: 'write scenarios/NAME/scenario.yaml (docs/guides/test-playbooks.md)',
+  throw new KplayError('E_FILE', `no scenario was found in ${folder}`, {
+    hint: 'create scenarios/NAME/scenario.yaml (docs/guides/test-playbooks.md)',
   });
 };
 
@@ -44,8 +44,8 @@ const foldersNamed = (name: string, cwd: string): readonly string[] => {
   if (isFolder(path)) return foldersAt(path);
   if (fileAt(path) && fileIn(dirname(path)) === path) return [dirname(path)];
   const names = known.map(folder => basename(folder));
-  throw new KplayError('E_FILE', `there is no scenario ${name}`, {
-    hint: names.length > 0 ? choiceHint(name, names) : 'name the folder of a scenario, of a role, or of a project',
+  throw new KplayError('E_FILE', `scenario ${name} was not found`, {
+    hint: names.length > 0 ? choiceHint(name, names) : 'pass the directory of a scenario, a role or a project',
   });
 };
 

@@ -71,9 +71,9 @@ export const restrictToLab =
     if (['ssh', 'openssh'].includes(plugin) && port === 22 && hosts.some(one => one.address === host))
       return { ...address, port, privateKeyFile: keyOf(lab), sshArgs: { before: sshArgsOf(lab), after: [] } };
     const way = ['ssh', 'openssh'].includes(plugin) ? `at ${host} port ${port}` : `by connection ${plugin}`;
-    throw new KplayError('E_ROUTE', `${name} ${way} is no host of this scenario, and is left alone`, {
+    throw new KplayError('E_ROUTE', `${name} ${way} is not a host of this scenario: refusing to connect`, {
       hint: isOfScenario
-        ? 'a variable leads it elsewhere, perhaps in host_vars beside the playbook: give the host of the scenario another name'
+        ? 'a variable overrides its address, possibly in host_vars next to the playbook: rename the host in the scenario'
         : 'add a host of that name to the scenario',
     });
   };

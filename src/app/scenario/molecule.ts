@@ -23,7 +23,8 @@ export const readMolecule = (file: string, place: ScenarioLocation, outerEnv: En
   const provisioner = root.get('provisioner');
   const inventory = provisioner?.get('inventory');
   const realHosts = [inventory?.get('hosts'), inventory?.get('links')?.get('hosts')].find(read.isGiven);
-  if (realHosts) throw read.syntaxError(realHosts, 'a scenario runs on its platforms, and on no other hosts', 'name them below platforms');
+  if (realHosts)
+    throw read.syntaxError(realHosts, 'a scenario cannot use hosts other than its platforms', 'list the hosts under platforms');
   const env = Object.fromEntries([...read.varsOf(provisioner?.get('env'), 'env')].map(([name, value]) => [str(name), str(value ?? '')]));
   const links = VARS_FOLDERS.map(name => [name, inventory?.get('links')?.get(name)] as const);
   const rolesPath = env['ANSIBLE_ROLES_PATH']?.split(':') ?? [];
@@ -32,7 +33,7 @@ export const readMolecule = (file: string, place: ScenarioLocation, outerEnv: En
     hosts: hostsOf(root, inventory?.get('host_vars')),
     groupVars: read.groupVarsOf(inventory?.get('group_vars')),
     children: childrenOf(root),
-    varsFolders: new Map(links.flatMap(([name, node]) => (read.isGiven(node) ? [[name, read.pathOf(node, 'folder')]] : []))),
+    varsFolders: new Map(links.flatMap(([name, node]) => (read.isGiven(node) ? [[name, read.pathOf(node, 'directory')]] : []))),
     steps: stepsOf(root, place.folder),
     rolesPath: rolesPath.filter(Boolean).map(path => resolve(place.folder, fromHome(path))),
     env: { ...ownEnv, ...env },
@@ -55,7 +56,7 @@ const interpolated = (text: string, env: Env): string =>
 const hostsOf = (root: YamlNode, hostVars: YamlNode | undefined): readonly ScenarioHost[] => {
   const platforms = read.itemsOf(root.get('platforms'), 'platforms');
   if (platforms.length === 0)
-    throw read.syntaxError(root.get('platforms') ?? root, 'this scenario has no platforms', 'like platforms: [{name: instance}]');
+    throw read.syntaxError(root.get('platforms') ?? root, 'this scenario has no platforms', 'for example, platforms: [{name: instance}]');
   read.requireHostCount(root.get('platforms')!, platforms.length);
   read.entriesOf(hostVars, 'host_vars');
   const names = new Set<string>();
@@ -63,7 +64,7 @@ const hostsOf = (root: YamlNode, hostVars: YamlNode | undefined): readonly Scena
     const written = platform.get('name');
     if (!written) throw read.syntaxError(platform, 'this platform has no name');
     const name = read.hostNameOf(written);
-    if (names.has(name)) throw read.syntaxError(written, `two platforms are called ${name}`);
+    if (names.has(name)) throw read.syntaxError(written, `duplicate platform name ${name}`);
     names.add(name);
     const groups = [...groupsOf(platform, 'groups'), ...groupsOf(platform, 'children')];
     return { name, system: 'usual', groups, vars: read.hostVarsOf(hostVars?.get(name)) };
@@ -117,8 +118,8 @@ const refuseOtherVerifier = (root: YamlNode, folder: string): void => {
   if (name.value === 'testinfra' && !(isFolder(tests) && readdirSync(tests).length > 0)) return;
   throw read.syntaxError(
     name,
-    `checks of ${str(name.value)} cannot be run`,
-    `write them as ${join(folder, 'verify.yml')}, or leave verify out of test_sequence`,
+    `the verifier ${str(name.value)} is not supported`,
+    `write the checks as ${join(folder, 'verify.yml')}, or remove verify from test_sequence`,
   );
 };
 

@@ -40,7 +40,7 @@ export const scenarioReport = (write: Write, { color, cwd }: { readonly color: b
       ? `${paint('ok', 'passed')}  ${name} (${durationText(durationMs)})`
       : `${paint('failed', 'FAILED')}  ${name} (${durationText(durationMs)}): ${problem}`,
     ...tasks.map(taskLine),
-    ...(kept ? ['        Its hosts are still up:', ...kept.map(command => `          ${command}`)] : []),
+    ...(kept ? ['        The hosts are still running:', ...kept.map(command => `          ${command}`)] : []),
   ];
   return {
     step: ({ name }, step) => write(`\n${paint('strong', `== ${name}: ${step}`)}\n`),

@@ -25,7 +25,7 @@ export const runScenario = async (scenario: Scenario, context: TestContext): Pro
   const workspace = await prepareWorkspace(scenario, place.lab, settings);
   for (const step of new Map(scenario.steps.map(one => [one.playbook, one])).values()) {
     const exitCode = await checkPlaybook(workspace.settingsOf(step), system);
-    if (exitCode !== 0) return { exitCode, problem: 'a playbook is wrong', tasks: [] };
+    if (exitCode !== 0) return { exitCode, problem: 'a playbook is invalid', tasks: [] };
   }
   signal.throwIfAborted();
   report.step(scenario, 'hosts');

@@ -14,7 +14,7 @@ const KEYS = ['version', 'hosts', 'vars', 'group_vars', 'extra_vars', 'prepare',
 export const readScenarioFile = (file: string, place: ScenarioLocation): Scenario => {
   const root = read.readYaml(file);
   const version = root.get('version');
-  if (version && version.value !== 1) throw read.syntaxError(version, `this kplay reads scenarios of version 1, not ${str(version.value)}`);
+  if (version && version.value !== 1) throw read.syntaxError(version, `unsupported scenario version ${str(version.value)}: expected 1`);
   read.refuseUnknownKeys(root, 'a scenario', KEYS);
   const hosts = hostsOf(root.get('hosts'));
   const folders = VARS_FOLDERS.map(name => [name, join(place.folder, name)] as const);
@@ -35,7 +35,7 @@ const hostsOf = (node: YamlNode | undefined): readonly ScenarioHost[] => {
     return Array.from({ length: node.value }, (_, i) => defaultHost(`h${i + 1}`));
   }
   if (node.kind !== 'mapping')
-    throw read.syntaxError(node, 'hosts has to be a number, or a mapping', 'like hosts: {web1: {groups: [web]}}');
+    throw read.syntaxError(node, 'hosts must be a number or a mapping', 'for example, hosts: {web1: {groups: [web]}}');
   read.requireHostCount(node, node.entries().length);
   return node.entries().map(hostOf);
 };
@@ -54,7 +54,7 @@ const hostOf = ({ key, value }: YamlEntry): ScenarioHost => {
 const groupVarsOf = (root: YamlNode, hosts: readonly ScenarioHost[]): ReadonlyMap<string, Dict> => {
   const byGroup = read.groupVarsOf(root.get('group_vars'));
   const groups = [...new Set(['all', ...hosts.flatMap(host => host.groups)])];
-  for (const { key } of root.get('group_vars')?.entries() ?? []) read.oneOf(key, 'host in a group', groups);
+  for (const { key } of root.get('group_vars')?.entries() ?? []) read.oneOf(key, 'group', groups);
   return new Map([...byGroup, ['all', new Map([...read.varsOf(root.get('vars'), 'vars'), ...(byGroup.get('all') ?? [])])]]);
 };
 
@@ -68,7 +68,7 @@ const stepsOf = (root: YamlNode, { folder, project }: ScenarioLocation): readonl
     throw read.syntaxError(
       root,
       'this scenario has no playbook',
-      'name one, like playbook: ../../site.yml, or write converge.yml beside it',
+      'set playbook, such as playbook: ../../site.yml, or add a converge.yml next to this file',
     );
   return [...optional('prepare'), ...twoRuns(playbook), ...optional('verify')];
 };

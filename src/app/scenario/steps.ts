@@ -49,9 +49,8 @@ export const runStep = async (
     return runPlaybooks(settings, { ...io, emit, signal });
   });
   if (exitCode !== 0) return { exitCode, problem: `${name} failed`, tasks: findingsOf(failed) };
-  if (!hadHosts) return { exitCode: EXIT.hostFailed, problem: `${name} has no play for any host of the scenario`, tasks: [] };
-  if (isRepeat && changed.length > 0)
-    return { exitCode: EXIT.hostFailed, problem: `${name} changed something`, tasks: findingsOf(changed) };
+  if (!hadHosts) return { exitCode: EXIT.hostFailed, problem: `${name} matched no hosts of the scenario`, tasks: [] };
+  if (isRepeat && changed.length > 0) return { exitCode: EXIT.hostFailed, problem: `${name} reported changes`, tasks: findingsOf(changed) };
   return { exitCode, tasks: [] };
 };
 

@@ -21,11 +21,12 @@ export const readIni = (text: string, file = 'ansible.cfg'): Sections => {
       continue;
     }
     const at = { file, line: index + 1, col: 1 };
-    if (!section) throw new KplayError('E_USAGE', 'a section must come first', { at, hint: 'start with [defaults]' });
+    if (!section)
+      throw new KplayError('E_USAGE', 'a setting appears before the first [section]', { at, hint: 'start the file with [defaults]' });
     const [, key, value] = /^([^\s=:#;][^=:]*?)\s*[=:]\s*(.*)$/.exec(body) ?? [];
     if (key !== undefined && value !== undefined) section.set((last = key.toLowerCase()), value);
     else if (last !== undefined && /^\s/.test(body)) section.set(last, `${section.get(last) ?? ''}\n${body.trim()}`);
-    else throw new KplayError('E_USAGE', 'this is neither a [section] nor a key = value', { at });
+    else throw new KplayError('E_USAGE', 'expected [section] or key = value', { at });
   }
   return sections;
 };

@@ -58,7 +58,9 @@ export const galaxyServers = (names: readonly string[], cwd: string, vars: Env):
         .find(Boolean);
     const url = find('url');
     if (url === undefined)
-      throw new KplayError('E_USAGE', `the Galaxy server ${name} has no address`, { hint: `write its url below [${section}]` });
+      throw new KplayError('E_USAGE', `the Galaxy server ${name} has no URL`, {
+        hint: `set url in the section [${section}] of ansible.cfg`,
+      });
     const rest = {
       token: find('token'),
       username: find('username'),
@@ -125,7 +127,7 @@ const lookForUnsupported = (env: Find, file: Find): readonly string[] => {
     if (!setting.refused) return [written.name];
     throw new KplayError('E_USAGE', `${written.name} cannot be ${JSON.stringify(written.text)}: ${setting.docs}`);
   });
-  return without.length === 0 ? [] : [`without effect (docs/reference/settings.md says why): ${without.join(', ')}`];
+  return without.length === 0 ? [] : [`ignoring unsupported settings (see docs/reference/settings.md): ${without.join(', ')}`];
 };
 
 /** ANSIBLE_CONFIG, then the nearest ansible.cfg at or above the current folder, then the user's, then the machine's. */
@@ -135,12 +137,12 @@ const findAnsibleCfg = (cwd: string, env: Env, warnings: string[]): string | und
     const path = resolve(cwd, named);
     const file = existsSync(path) && statSync(path).isDirectory() ? join(path, 'ansible.cfg') : path;
     if (existsSync(file)) return file;
-    warnings.push(`there is no ${file}, which ANSIBLE_CONFIG names: the next config file counts`);
+    warnings.push(`ignoring ANSIBLE_CONFIG: ${file} does not exist`);
   }
   const near = upwards(cwd, 'ansible.cfg');
   // As Ansible: whoever can write here must not choose the user's inventory and keys.
   if (near !== undefined && (statSync(dirname(near)).mode & 0o002) !== 0) {
-    warnings.push(`${near} is ignored: its folder is writable by everyone; name it in ANSIBLE_CONFIG to use it`);
+    warnings.push(`${near} is ignored because its directory is world-writable; to use it anyway, set ANSIBLE_CONFIG to its path`);
   } else if (near !== undefined) return near;
   return [join(homedir(), '.ansible.cfg'), '/etc/ansible/ansible.cfg'].find(file => existsSync(file));
 };

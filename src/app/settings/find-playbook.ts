@@ -43,7 +43,7 @@ const missingError = (name: string, folders: readonly string[]): KplayError => {
       known.map(each => each.replace(PLAYBOOK, '')),
     );
   return new KplayError('E_FILE', `the playbook: ${name} could not be found`, {
-    detail: `looked in ${places.join(', ')}`,
+    detail: `searched in ${places.join(', ')}`,
     ...(hint !== undefined && { hint }),
   });
 };

@@ -42,16 +42,18 @@ const refused = (issue: z.core.$ZodIssue | undefined, known: readonly string[], 
   const path = issue?.path ?? [];
   if (issue?.code === 'unrecognized_keys') {
     const [key = ''] = issue.keys;
-    return new KplayError('E_USAGE', `there is no setting "${key}"`, {
+    return new KplayError('E_USAGE', `unknown setting "${key}"`, {
       at: root.entries().find(entry => entry.key.value === key)?.key.at,
-      hint: didYouMean(key, known) ?? `there are: ${known.join(', ')}`,
+      hint: didYouMean(key, known) ?? `valid settings: ${known.join(', ')}`,
     });
   }
   const node = path.reduce((parent: YamlNode, key) => parent.get(String(key)) ?? parent.items()[Number(key)] ?? parent, root);
   const given = node.kind === 'scalar' ? String(node.value) : '';
   const values = issue?.code === 'invalid_value' ? issue.values.map(String) : [];
   const message =
-    values.length > 0 ? `"${given}" is none of: ${values.join(', ')}` : (issue?.message.replace(/^Invalid input: /, '') ?? 'not a mapping');
+    values.length > 0
+      ? `"${given}" is not one of: ${values.join(', ')}`
+      : (issue?.message.replace(/^Invalid input: /, '') ?? 'not a mapping');
   const hint = didYouMean(given, values);
   return new KplayError('E_USAGE', path.length === 0 ? message : `${path.join('.')}: ${message}`, {
     at: node.at,

@@ -116,7 +116,7 @@ const inMs = (value: string): number | undefined => {
 export const duration: ValueType<number> = {
   fromArgument(value) {
     const ms = inMs(value);
-    if (ms === undefined) throw new InvalidArgumentError('It must be a time such as 90s, 10m or 2h.');
+    if (ms === undefined) throw new InvalidArgumentError('It must be a duration such as 90s, 10m or 2h.');
     return ms;
   },
   schema: z =>
@@ -131,7 +131,8 @@ export const duration: ValueType<number> = {
 export const moment: ValueType<number> = {
   fromArgument(value) {
     const ms = /^\d{4}-\d\d-\d\d/.test(value) ? Date.parse(value) : Date.now() - (inMs(value) ?? Number.NaN);
-    if (Number.isNaN(ms)) throw new InvalidArgumentError('It must be a time such as 10m, 2h or 2026-05-01T03:00Z.');
+    if (Number.isNaN(ms))
+      throw new InvalidArgumentError('It must be a duration such as 10m or 2h, or a timestamp such as 2026-05-01T03:00Z.');
     return ms;
   },
 };
@@ -201,7 +202,7 @@ export const pluginNames: ValueType<readonly string[]> = {
 /** Guards by group. */
 export const guards: ValueType<Readonly<Record<string, string>>> = {
   schema: z => z.record(z.string(), z.enum(guardNames())),
-  inConfig: `for each group one of ${guardNames().join(', ')}`,
+  inConfig: `a mapping of group to one of ${guardNames().join(', ')}`,
   toConfig: value =>
     Object.entries(value)
       .map(([group, guard]) => `${group}: ${guard}`)
@@ -243,7 +244,7 @@ export const runRetention: ValueType<Retention> = {
         .regex(/^\d+[smhd]$/)
         .transform(time => ({ ageMs: inMs(time)! })),
     ]),
-  inConfig: 'a time such as `30d`, or a number of runs',
+  inConfig: 'a duration such as `30d`, or a number of runs',
   toConfig: keep => ('runs' in keep ? String(keep.runs) : `${keep.ageMs / UNITS_MS.d}d`),
 };
 
@@ -252,7 +253,7 @@ export const textOrNone: ValueType<string | true> = {};
 export const taskPlaces: ValueType<readonly string[]> = {
   fromArgument(value, before = []) {
     if (!/^.+:\d+(?:@.+)?$/.test(value))
-      throw new InvalidArgumentError('It must name a task as the question did, such as site.yml:12 or site.yml:12@h1.');
+      throw new InvalidArgumentError('It must be the location of a task, such as site.yml:12 or site.yml:12@h1.');
     return [...before, value];
   },
 };

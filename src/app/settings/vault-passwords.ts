@@ -41,7 +41,9 @@ const questionFor = (label: string): Question => ({
 const identitySource = (identity: string, cwd: string): PasswordSource => {
   const [, label = DEFAULT_LABEL, from = ''] = /^(?:([^@]*)@)?(.*)$/s.exec(identity) ?? [];
   if (label === '' || label.includes(';'))
-    throw new KplayError('E_USAGE', `'${identity}' is not a valid vault id: its label is empty or holds a ;`, { hint: 'LABEL@FILE' });
+    throw new KplayError('E_USAGE', `'${identity}' is not a valid vault id: its label is empty or contains a ;`, {
+      hint: 'use LABEL@FILE',
+    });
   return { label, from: from === 'prompt' ? questionFor(label) : { file: expandPath(from, cwd) } };
 };
 
@@ -83,8 +85,8 @@ const readFromFile = (file: string, label: string, vault: Vault): Buffer => {
 const askForPassword = async ({ once, twice }: Question, terminal: Terminal, fresh: boolean): Promise<Buffer> => {
   const first = await terminal.ask(fresh ? twice[0] : once, true);
   const second = fresh ? await terminal.ask(twice[1], true) : first;
-  if (first.trim() === '') throw new KplayError('E_USAGE', 'an empty vault password is none');
-  if (first !== second) throw new KplayError('E_USAGE', 'the two vault passwords are not the same');
+  if (first.trim() === '') throw new KplayError('E_USAGE', 'the vault password is empty');
+  if (first !== second) throw new KplayError('E_USAGE', 'the vault passwords do not match');
   return Buffer.from(first.trim());
 };
 

@@ -51,7 +51,7 @@ export class ControllerClient<Assignment extends Partition> {
       else if (message.type === 'met') this.#barrier?.resolve(message.said);
       else if (message.type === 'stop') stop('another shard has ended');
       else interruption.abort(stop('the run was interrupted'));
-    interruption.abort(stop('the controller is gone'));
+    interruption.abort(stop('the connection to the controller was lost'));
     onAssignment(undefined);
   }
 }

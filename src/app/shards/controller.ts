@@ -31,12 +31,12 @@ export const runInShards = async (
 ): Promise<number> => {
   const { shards = 1, shardImage: image, shardNamespace: namespace = 'default', shardKubeconfig } = flags;
   if (image === undefined)
-    throw new KplayError('E_USAGE', '--shards needs --shard-image', {
-      hint: 'any image with Node.js 22.18 or later that you trust with your keys',
+    throw new KplayError('E_USAGE', '--shards requires --shard-image', {
+      hint: 'use an image that has Node.js 22.18 or later and that you trust with your SSH keys',
     });
   requireShardable(options);
   const parts = partitionHosts(options, shards);
-  if (parts.length === 0) throw new KplayError('E_INVENTORY', 'there are no hosts to share out');
+  if (parts.length === 0) throw new KplayError('E_INVENTORY', 'there are no hosts to distribute across shards');
   const program = resolve(controller.home, 'dist/cli');
   const bundle = bundleFiles([
     program,
@@ -98,8 +98,8 @@ const projectPaths = ({ playbooks, inventory, rolesPath, collectionsPath, extraV
   const named = [...inventory, ...variables, ...rolesPath, ...collectionsPath, ...given].filter(path => existsSync(path));
   const paths = [cwd, ...playbooks.map(file => dirname(file)), ...named];
   if (paths.some(path => `${homedir()}/`.startsWith(join(path, '/'))))
-    throw new KplayError('E_USAGE', 'shards would get all of your home folder', {
-      hint: 'give the project a folder of its own, and run it there',
+    throw new KplayError('E_USAGE', 'refusing to copy your whole home directory to the shards', {
+      hint: 'move the project to its own directory, and run kplay there',
     });
   return paths;
 };

@@ -98,7 +98,7 @@ class Coordinator {
 }
 
 const lost = ({ index, hosts }: Partition): KplayError =>
-  new KplayError('E_LINK_LOST', `shard ${index} is gone: nobody knows how the task that it was at has ended on its hosts`, {
-    detail: `They are not in the recap: ${hosts.join(', ')}`,
-    hint: 'the other shards have ended that task and begun no other; see why the pod ended (kubectl describe, kubectl logs), and run again',
+  new KplayError('E_LINK_LOST', `shard ${index} was lost: the result of its current task is unknown`, {
+    detail: `These hosts are missing from the recap: ${hosts.join(', ')}`,
+    hint: 'the other shards stopped after that task; find out why the pod exited (kubectl describe, kubectl logs), then run again',
   });

@@ -31,19 +31,19 @@ export const bundleFiles = (paths: readonly string[]): FileBundle => {
   try {
     for (const path of paths) add(path, []);
   } catch (cause) {
-    throw cause instanceof KplayError ? cause : new KplayError('E_FILE', 'a file that shards need cannot be read', { cause });
+    throw cause instanceof KplayError ? cause : new KplayError('E_FILE', 'cannot read a file to copy to the shards', { cause });
   }
   const folders = [...new Set(paths.map(path => (files.has(path) ? dirname(path) : path)))];
   const roots = folders.filter(folder => !folders.some(other => folder.startsWith(`${other}/`)));
   const hidden = roots.find(root => /^\/(?:(?:usr|etc|bin|lib|dev|proc|sys)(?:\/local)?)?$/.test(root));
   if (hidden !== undefined)
-    throw new KplayError('E_USAGE', `files of ${hidden} would hide the image's own from shards`, {
-      hint: 'put them into a folder below it',
+    throw new KplayError('E_USAGE', `cannot copy files in ${hidden} to the shards: the mount would hide the image's own files`, {
+      hint: 'move the files to a subdirectory',
     });
   return { roots, files: [...files.values()] };
 };
 
 const tooLargeError = (path: string): KplayError =>
-  new KplayError('E_USAGE', `shards would get more than ${MAX_BYTES >> 20} MiB of files, from ${path} on`, {
-    hint: 'run it in a folder that holds only the project, name fewer collections (collections_path), or have hosts download what is large',
+  new KplayError('E_USAGE', `the files to copy to the shards exceed ${MAX_BYTES >> 20} MiB; the limit was reached at ${path}`, {
+    hint: 'run kplay in a directory with only the project, narrow collections_path, or let the hosts download large files',
   });

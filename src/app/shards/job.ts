@@ -78,7 +78,7 @@ export const withJob = async <T>(
     throw error;
   } finally {
     for (const stream of streams.values()) stream.destroy();
-    if (!isKept) await remove(api, ref).catch((error: Error) => warn(`${error.message}; the Job ends and goes by itself`));
+    if (!isKept) await remove(api, ref).catch((error: Error) => warn(`${error.message}; Kubernetes will delete the Job after it finishes`));
   }
 };
 
@@ -127,7 +127,7 @@ const isListening = async (stream: Duplex, signal: AbortSignal): Promise<boolean
 };
 
 const notStarted = async (api: Kubernetes, { name, namespace }: JobSpec, job: Manifest, how: string): Promise<KplayError> =>
-  new KplayError('E_TIMEOUT', `the pods of Job ${namespace}/${name} did not start ${how}; no host was touched`, {
+  new KplayError('E_TIMEOUT', `the pods of Job ${namespace}/${name} did not start ${how}; no host was changed`, {
     detail: (await troublesOf(api, job)).join('\n'),
-    hint: 'the image needs `node` 22.18 or later, and the cluster room for all pods at once (kubectl get events)',
+    hint: 'check that the image has `node` 22.18 or later and that all pods can be scheduled at once (kubectl get events)',
   });

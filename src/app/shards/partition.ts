@@ -24,7 +24,7 @@ export const partitionHosts = (
 
 /** Throws E_USAGE for the first thing that shards could not do as one process does. What includes bring is seen only in its turn. */
 export const requireShardable = ({ project: { playbooks, catalog }, selection, config }: RunOptions): void => {
-  if (config.factCache) throw unsupportedInShards('keeping facts in files (fact_caching)');
+  if (config.factCache) throw unsupportedInShards('the fact cache (fact_caching)');
   for (const play of playbooks.flatMap(({ plays }) => plays)) {
     const tasks = everyTask([play]).filter(task => isSelected(task, selection));
     const refusal = shardErrorOfPlay(play) ?? tasks.map(task => shardErrorOfTask(task, catalog)).find(Boolean);

@@ -53,17 +53,21 @@ const runAssignment = (
   };
   const oversee = (options: InterceptedOptions): InterceptedOptions => {
     if (inventoryDigest(options.project.inventory) !== assignment.inventoryDigest)
-      throw new KplayError('E_INVENTORY', `shard ${assignment.index} reads other hosts or groups in the inventory than the controller`, {
-        hint: MISSING_FILE_HINT,
-      });
+      throw new KplayError(
+        'E_INVENTORY',
+        `shard ${assignment.index} found different hosts or groups in the inventory than the controller`,
+        {
+          hint: MISSING_FILE_HINT,
+        },
+      );
     return { ...options, shard: client.shardOf(assignment), connection: { ...options.connection, fence } };
   };
-  const terminal = { stdin: false, stderr: false, ask: () => Promise.reject(new KplayError('E_USAGE', 'a shard can ask nobody')) };
+  const terminal = { stdin: false, stderr: false, ask: () => Promise.reject(new KplayError('E_USAGE', 'a shard cannot prompt for input')) };
   const io: Io = { emit, resultsUnread, signal: client.signal, write: () => undefined, diagnose, terminal, version };
   return runPlaybooks({ ...settings, vault, secrets, oversee }, io);
 };
 
-const MISSING_FILE_HINT = 'a pod may lack a file that is outside of the project: name it with --shard-with';
+const MISSING_FILE_HINT = 'files outside the project are not copied to the pods: add them with --shard-with';
 
 const diagnose = (diagnostics: readonly Diagnostic[]): void => {
   const first = diagnostics.find(({ severity }) => severity === 'error');

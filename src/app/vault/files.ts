@@ -55,7 +55,7 @@ const runEditor = async ([program = '', ...args]: readonly string[]): Promise<vo
   for (const name of STOP_SIGNALS) process.on(name, passOn);
   try {
     const status = await promise;
-    if (status !== 0) throw new KplayError('E_FILE', `the editor ${program} ended with ${status}; nothing was written`);
+    if (status !== 0) throw new KplayError('E_FILE', `the editor ${program} exited with ${status}; nothing was written`);
   } finally {
     for (const name of STOP_SIGNALS) process.off(name, passOn);
   }

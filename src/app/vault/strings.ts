@@ -27,7 +27,7 @@ export const encryptedStrings = async (words: readonly string[], flags: StringFl
     ...(reads ? [fromStdin(flags, system)] : []),
     ...fromArguments(given, flags, system),
   ];
-  if (texts.some(({ text }) => text.length === 0)) throw new KplayError('E_USAGE', 'a text to encrypt is empty');
+  if (texts.some(({ text }) => text.length === 0)) throw new KplayError('E_USAGE', 'a string to encrypt is empty');
   for (const [index, text] of texts.entries()) if (texts.length > 1) system.stderr.write(heading(text, index + 1));
   return texts.map(text => `${toYamlValue(text, secret)}\n`).join('');
 };

@@ -25,7 +25,7 @@ export const writeBundle = async (output: string, { arch = ['amd64'], ...flags }
   );
   if (code === 0 && !existsSync(bundleLockPath(directory)))
     throw new KplayError('E_INVENTORY', 'no bundle was written: the inventory has no hosts in the group masters', {
-      hint: "name the cluster's inventory with -i",
+      hint: "pass the cluster's inventory with -i",
     });
   return code;
 };

@@ -18,7 +18,8 @@ export const printDocs = async (
 ): Promise<number> => {
   const { stdout, cwd, env } = system;
   const modules = catalog();
-  if (list === names.length > 0) throw new KplayError('E_USAGE', 'say which module, or --list', { hint: 'such as `kplay doc copy`' });
+  if (list === names.length > 0)
+    throw new KplayError('E_USAGE', 'specify either a module or --list', { hint: 'for example: kplay doc copy' });
   // A line for each where another program reads it.
   if (list) {
     const all = modules.names().map(name => modules.get(name)!);
@@ -32,8 +33,8 @@ export const printDocs = async (
     const page = module ? ownDocs(module) : thirdPartyDocs(name, settings, system);
     if (page) return page;
     const short = name.split('.').at(-1) ?? '';
-    throw new KplayError('E_USAGE', `kplay has no module ${name}, and no Ansible here has`, {
-      hint: didYouMean(short, modules.names()) ?? '`kplay doc --list` shows all of kplay',
+    throw new KplayError('E_USAGE', `module ${name} was not found in kplay or in an installed Ansible`, {
+      hint: didYouMean(short, modules.names()) ?? 'list the built-in modules with: kplay doc --list',
     });
   });
   stdout.write(found.map(page => pageOf(page, stdout.columns ?? 80)).join('\n'));
@@ -62,7 +63,7 @@ const argumentText = ({ names, isRequired, default: given, description, choices 
   const [name = '', ...others] = names;
   const about = isRequired ? ', required' : given === undefined ? '' : `, default ${given}`;
   const oneOf = choices.length === 0 ? [] : [`One of ${choices.join(', ')}.`];
-  const also = others.length === 0 ? [] : [`Also called ${others.join(', ')}.`];
+  const also = others.length === 0 ? [] : [`Aliases: ${others.join(', ')}.`];
   return `  ${name}${about}\n${[description, ...oneOf, ...also].map(text => wrapped(text, width, 6)).join('')}`;
 };
 const plain = (markdown: string): string => markdown.replaceAll('`', '');

@@ -33,7 +33,7 @@ export const installFromGalaxy = async (
 ): Promise<number> => {
   const file = flags.requirements ?? flags.roleFile;
   if ((names.length === 0) === (file === undefined))
-    throw new KplayError('E_USAGE', 'say what to install: names, or -r with a file that lists them');
+    throw new KplayError('E_USAGE', 'specify either the names to install or a requirements file with -r');
   const config = await loadConfig(system.cwd, system.env);
   const warn = (message: string): void => void system.stderr.write(`[WARNING]: ${message}\n`);
   const { signal, dispose } = listenForInterruption(system.signals, () => undefined, system.stdout);
@@ -96,7 +96,9 @@ export const listInstalled = async (
   for (const { folder, listed } of found)
     system.stdout.write(`# ${folder}\n${listed.map(one => `- ${one.name}, ${one.version ?? '(unknown version)'}\n`).join('')}`);
   if (found.length > 0) return 0;
-  system.stderr.write(`[WARNING]: ${name ?? 'nothing'} is not in ${places.map(({ folder }) => folder).join(', ')}\n`);
+  system.stderr.write(
+    `[WARNING]: ${name === undefined ? 'nothing is' : `${name} is not`} installed in ${places.map(({ folder }) => folder).join(', ')}\n`,
+  );
   return name === undefined ? 0 : 1;
 };
 

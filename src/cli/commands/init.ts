@@ -47,7 +47,7 @@ export const initCluster = async (name: string, words: readonly string[], flags:
 
     const shown = file.startsWith(`${system.cwd}/`) ? relative(system.cwd, file) : file;
     const warnings = findingLines([...becomeFindings(layout, reached), ...preflight(layout).filter(({ check }) => check !== 'root')]);
-    const ignoreHint = `${join(dirname(shown), '.gitignore')} was left as it is. Add ${unignored.join(' ')} to keep keys out of git.`;
+    const ignoreHint = `${join(dirname(shown), '.gitignore')} already exists and was not changed. Add ${unignored.join(' ')} to keep keys out of git.`;
     for (const message of [...warnings, ...(unignored.length > 0 ? [ignoreHint] : [])]) io.emit({ type: 'warning', message });
     io.write(summary(shown, layout, warnings.length > 0, repeatedOptions(flags, reached)));
     return 0;
@@ -76,7 +76,7 @@ const needsBecomePassword = ({ becomeError }: Reached): boolean => becomeError?.
 const becomeFindings = ({ hosts }: Layout, reached: readonly Reached[]): readonly Finding[] =>
   reached.flatMap(({ becomeError }, i): readonly Finding[] => {
     if (becomeError === undefined) return [];
-    const remedy = becomeError.hint ?? 'let this user run sudo, or log in as root';
+    const remedy = becomeError.hint ?? 'allow this user to run sudo, or log in as root';
     return [{ host: hosts[i]!.name, check: 'root', severity: 'error', message: becomeError.message, remedy }];
   });
 

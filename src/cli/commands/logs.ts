@@ -31,7 +31,9 @@ const TAIL = 100;
 /** `kplay logs`. It changes nothing, so it takes no lock. */
 export const printLogs = async (name: string, flags: LogFlags, system: System): Promise<number> => {
   if (!/^\w[\w.:@-]*$/.test(name))
-    throw new KplayError('E_USAGE', `no application, host or component is called '${harmless(name)}'`, { hint: 'text is found by --grep' });
+    throw new KplayError('E_USAGE', `'${harmless(name)}' is not a valid name of an application, host or component`, {
+      hint: 'to search for text, use --grep',
+    });
   const config = await loadConfig(system.cwd, system.env);
   const settings = await hostSettings({ ...flags, timeoutMs: flags.timeoutMs ?? config.timeoutMs ?? CONNECT_MS }, config, system);
   return await withReports(settings, 'none', system, async io => {
@@ -71,7 +73,9 @@ const queryOf = (name: string | undefined, { namespace, grep = '', sinceMs = 0, 
 const chosenHosts = ({ inventory, limit }: Project): readonly string[] => {
   const { hosts } = inventory.match('all', limit);
   if (hosts.length === 0)
-    throw new KplayError('E_INVENTORY', 'there are no hosts to ask', { hint: 'see what there is with: kplay inventory --graph' });
+    throw new KplayError('E_INVENTORY', 'no hosts match the inventory and --limit', {
+      hint: 'list hosts and groups with: kplay inventory --graph',
+    });
   return hosts.map(({ name }) => name);
 };
 
@@ -89,18 +93,18 @@ const machineOf = (host: string, project: Project, links: HostLinks, folder: str
 
 /** Through the first master that reaches the API. Says why where there is none. */
 const firstAccess = async (masters: readonly Machine[], io: Io): Promise<StoreAccess | undefined> => {
-  let why = 'the inventory has no masters';
+  let why = 'the inventory has no hosts in the group masters';
   for (const master of masters)
     try {
       const access = await master.findStore();
       if (access) return access;
-      why = 'logs is not installed';
+      why = 'the log store is not installed';
       break;
     } catch (error) {
       io.signal.throwIfAborted();
-      why = `the cluster does not answer (${(error as Error).message})`;
+      why = `the Kubernetes API is unreachable (${(error as Error).message})`;
     }
-  warn(io, `${why}: asking the hosts over SSH`);
+  warn(io, `${why}: reading the log files on the hosts over SSH`);
   return undefined;
 };
 
@@ -115,8 +119,8 @@ const print = async (reader: LogReader, { follow, asJson, tail, sinceMs }: LogFl
       await realClock.wait(PAUSE_MS, io.signal);
       write(await reader.news());
     }
-  if (history.length === 0) warn(io, 'no lines were found');
+  if (history.length === 0) warn(io, 'no matching log lines were found');
   if (history.length === TAIL && tail === undefined && sinceMs !== undefined)
-    warn(io, `these are the last ${TAIL} lines: --tail gives more`);
+    warn(io, `showing only the last ${TAIL} lines: use --tail for more`);
   return reader.unreached.size > 0 ? EXIT.unreachable : 0;
 };

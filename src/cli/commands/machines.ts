@@ -11,7 +11,9 @@ export const printMachines = async (name: string, flags: KubeconfigOptions, syst
   const inventory = await withLocalApi(kubeconfigOf(flags, system.env), signal, async api => {
     const cluster = await api.get({ resource: CLUSTERS, name, namespace });
     if (!cluster)
-      throw new KplayError('E_INVENTORY', `there is no Cluster ${namespace}/${name}`, { hint: 'kubectl get clusters.kplay.dev -A' });
+      throw new KplayError('E_INVENTORY', `Cluster ${namespace}/${name} was not found`, {
+        hint: 'list Clusters with: kubectl get clusters.kplay.dev -A',
+      });
     const machines = await api.list(MACHINES, { namespace });
     const declared = asCluster(cluster);
     return inventoryOf(declared, machinesOf(declared, machines.map(asMachine)));

@@ -78,9 +78,11 @@ export const runPlan = async (path: string, names: readonly string[], flags: Opt
 
 const refuseUnfit = (path: string, plan: PlanFile, playbooks: readonly string[], { extraVars = [] }: Options): void => {
   if (playbooks.length > 0 && playbooks.join('\0') !== plan.playbooks.join('\0'))
-    throw new KplayError('E_USAGE', `${path} is a plan of ${plan.playbooks.join(', ')}`, { hint: 'with --plan no playbook need be named' });
+    throw new KplayError('E_USAGE', `${path} is a plan for ${plan.playbooks.join(', ')}`, {
+      hint: 'omit the playbook when you use --plan',
+    });
   if (plan.givenVars > 0 && extraVars.every(isFile))
-    throw new KplayError('E_USAGE', `${path} was made with values of -e, which a plan does not keep as they may be secret`, {
-      hint: 'give the same -e again; files (-e @FILE) are remembered',
+    throw new KplayError('E_USAGE', `${path} was created with -e values, which plans do not store because they may be secret`, {
+      hint: 'pass the same -e options again; only files (-e @FILE) are remembered',
     });
 };

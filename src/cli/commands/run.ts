@@ -25,9 +25,9 @@ export const runPlaybooks = async (names: readonly string[], flags: RunFlags, sy
     const pathOf = (name: string): string => playbookPath(name, flags, config, system);
     return await resume({ names, flags, pathOf }, system, (...before) => runWith(config, system, ...before));
   }
-  if (flags.runAgain ?? flags.takeAsDone) throw new KplayError('E_USAGE', '--run-again and --take-as-done answer questions of --resume');
+  if (flags.runAgain ?? flags.takeAsDone) throw new KplayError('E_USAGE', '--run-again and --take-as-done require --resume');
   if (flags.shards === undefined && (flags.shardImage ?? flags.shardWith ?? flags.shardKubeconfig ?? flags.shardNamespace))
-    throw new KplayError('E_USAGE', 'options of shards need --shards');
+    throw new KplayError('E_USAGE', 'the --shard-* options require --shards');
   return await runWith(config, system, names, flags);
 };
 
@@ -42,9 +42,7 @@ const runWith = async (
   const settings = flags.shards === undefined ? withJournal(here, 'run', flags, system, resuming) : inShards(here, flags, system);
   const { semantics, semanticsBy } = settings;
   if (semantics === '2.19' && semanticsBy !== undefined)
-    system.stderr.write(
-      `Templates and conditions are those of ansible-core 2.19, as ${semanticsBy} has it (--semantics says otherwise).\n`,
-    );
+    system.stderr.write(`Using the template semantics of ansible-core 2.19, detected from ${semanticsBy} (override with --semantics).\n`);
   const exitCode = await withReports(settings, settings.isListing ? 'none' : 'lines', system, async io => {
     if (!settings.json) io.write(openingText('run', settings.verbosity, config, system));
     for (const message of config.warnings) io.emit({ type: 'warning', message });

@@ -25,12 +25,12 @@ export const listRuns = async (words: readonly string[], search: Search, { env, 
       if (matches(run, words, search)) found.push({ ...run, state: await stateOf(run) });
     } catch (error) {
       if (!(error instanceof KplayError)) throw error;
-      stderr.write(`[WARNING]: not searched: ${error.message}\n`);
+      stderr.write(`[WARNING]: skipped a journal: ${error.message}\n`);
     }
   }
   if (search.asJson) for (const run of found) stdout.write(`${JSON.stringify(summaryOf(run))}\n`);
   else if (found.length > 0) stdout.write(escapeControls(tableOf([HEADINGS, ...found.map(rowOf)])));
-  else stderr.write(`No such run in ${journalDirectory(env)}.\n`);
+  else stderr.write(`No matching runs in ${journalDirectory(env)}.\n`);
   return 0;
 };
 
@@ -60,7 +60,7 @@ const summaryOf = ({ path, head, end, state }: RecordedRun & { readonly state: s
   return { run, time, state, command, user, controller, cwd, playbooks, check, version, ...end, type: undefined, path };
 };
 
-const HEADINGS = ['RUN', 'BEGUN (UTC)', 'STATE', 'TOOK', 'HOSTS', 'CHANGED', 'FAILED', 'PLAYBOOK'];
+const HEADINGS = ['RUN', 'STARTED (UTC)', 'STATE', 'DURATION', 'HOSTS', 'CHANGED', 'FAILED', 'PLAYBOOK'];
 const rowOf = ({ head, end, state }: RecordedRun & { readonly state: string }): readonly string[] => [
   head.run,
   head.time.slice(0, 16).replace('T', ' '),
@@ -86,7 +86,7 @@ const tableOf = (rows: readonly (readonly string[])[]): string => {
 export const showRun = async (id: string | undefined, flags: Options & { readonly open?: boolean }, system: System): Promise<number> => {
   const folder = journalDirectory(system.env);
   const [run] = id === undefined ? recordedRuns(folder) : [findRun(folder, id)];
-  if (!run) throw new KplayError('E_USAGE', `there is no run in ${folder}`);
+  if (!run) throw new KplayError('E_USAGE', `no runs are recorded in ${folder}`);
   const { head, lines } = readInvocations(run).at(-1)!;
   const state = await stateOf(run);
   const page = flags.report ?? (flags.open ? run.path.replace(/\.ndjson$/, '.html') : undefined);
@@ -95,7 +95,7 @@ export const showRun = async (id: string | undefined, flags: Options & { readonl
   const still = { ...system, env: { ...system.env, CI: 'true' } };
   await withReports(settings, page === undefined ? 'lines' : 'none', still, async io => {
     if (!settings.json)
-      io.write(`Run ${head.run} of ${head.playbookNames.join(', ')} by ${head.user} in ${head.cwd}, begun ${run.head.time}: ${state}\n`);
+      io.write(`Run ${head.run} of ${head.playbookNames.join(', ')} by ${head.user} in ${head.cwd}, started ${run.head.time}: ${state}\n`);
     for (const event of eventsIn(lines)) io.emit(event);
     return 0;
   });

@@ -85,8 +85,8 @@ const forLabs = (config: Config): Config => ({
 
 const removeKept = async (names: readonly string[], { env, stderr }: System): Promise<number> => {
   if (names.length > 0)
-    throw new KplayError('E_USAGE', '--down is for the hosts of all scenarios', {
-      hint: 'KPLAY_LAB_DIR=… kplay lab down removes those of one',
+    throw new KplayError('E_USAGE', '--down takes no scenario: it removes the hosts of all scenarios', {
+      hint: 'to remove the hosts of one scenario: KPLAY_LAB_DIR=… kplay lab down',
     });
   const stuck = await removeStaleLabs(env, { kept: true }, line => void stderr.write(`${line}\n`));
   if (stuck.length > 0) throw new KplayError('E_LAB', stuck.join('\n'));

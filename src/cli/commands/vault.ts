@@ -139,8 +139,8 @@ const secretForEncryption = async (flags: Options, system: System): Promise<Secr
   const label = flags.encryptVaultId ?? config.encryptVaultId;
   const secrets = await freshSecrets(flags, config, system);
   if (secrets.length > 1 && label === undefined)
-    throw new KplayError('E_USAGE', `there are several vault passwords: ${labelsOf(secrets)}`, {
-      hint: 'name one with --encrypt-vault-id',
+    throw new KplayError('E_USAGE', `several vault IDs are available: ${labelsOf(secrets)}`, {
+      hint: 'choose one with --encrypt-vault-id',
     });
   return secretOfLabel(secrets, label);
 };
@@ -151,7 +151,7 @@ const freshSecrets = async (flags: Options, config: Config, system: System): Pro
 const secretOfLabel = (secrets: readonly Secret[], label: string | undefined): Secret => {
   const secret = label === undefined ? secrets[0] : secrets.find(one => one.label === label);
   if (secret) return secret;
-  throw new KplayError('E_VAULT', `there is no vault password of the label ${label}`, { hint: `there are: ${labelsOf(secrets)}` });
+  throw new KplayError('E_VAULT', `no password was given for the vault ID ${label}`, { hint: `available vault IDs: ${labelsOf(secrets)}` });
 };
 const labelsOf = (secrets: readonly Secret[]): string => secrets.map(({ label }) => label).join(', ');
 

@@ -50,8 +50,8 @@ const choicesOf = (schema: unknown): readonly string[] => {
 export const moduleNotes = (task: ModuleDefinition): readonly string[] => {
   const { collections = [], freeForm } = task;
   return [
-    ...(collections.length === 0 ? [] : [`Also as ${collections.map(each => `\`${each}.${task.name}\``).join(', ')}.`]),
-    ...(freeForm === undefined || freeForm.startsWith('_') ? [] : [`Free-form text is its \`${freeForm}\`.`]),
+    ...(collections.length === 0 ? [] : [`Also available as ${collections.map(each => `\`${each}.${task.name}\``).join(', ')}.`]),
+    ...(freeForm === undefined || freeForm.startsWith('_') ? [] : [`Free-form text sets \`${freeForm}\`.`]),
     ...(task.kind === 'action' ? ['Runs on the controller.'] : []),
     ...(task.kind === 'module' && task.checkMode === 'skip' ? ['Skipped in check mode.'] : []),
   ];

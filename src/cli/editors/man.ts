@@ -14,6 +14,6 @@ export const showManual = (commands: readonly CommandDefinition[], system: Syste
     return 0;
   }
   const { error, status } = spawnSync('man', [join(home, 'dist/man/kplay.1')], { stdio: 'inherit', env });
-  if (error) throw new KplayError('E_FILE', 'man cannot be started', { cause: error, hint: 'install it, or read `kplay COMMAND --help`' });
+  if (error) throw new KplayError('E_FILE', 'man cannot be started', { cause: error, hint: 'install man, or use `kplay COMMAND --help`' });
   return status === 0 ? 0 : EXIT.error;
 };

@@ -70,6 +70,6 @@ export class JournalFile implements EntrySink {
     } catch {
       outlook = 'must not be resumed';
     }
-    this.#warn(`the journal ${this.#path} ends here, so this run ${outlook}: ${(error as Error).message}`);
+    this.#warn(`stopped writing the journal ${this.#path}, so this run ${outlook}: ${(error as Error).message}`);
   }
 }

@@ -14,7 +14,7 @@ export const journalKey = (journals: string, warn: (message: string) => void): (
       if (!fileAt(path)) create(path, created);
       return readFileSync(path, 'utf8');
     } catch (error) {
-      warn(`${path} cannot be used, so a resumed run will not recognise tasks that have secrets: ${(error as Error).message}`);
+      warn(`${path} cannot be used, so a resumed run will not recognize tasks that use secrets: ${(error as Error).message}`);
       return created;
     }
   };

@@ -8,8 +8,8 @@ export const withRunLock = async <T>(run: string, work: () => Promise<T>): Promi
   if (process.platform !== 'linux') return await work();
   const server = await tryLock(socketOf(run), `pid ${process.pid}`);
   if (!server) {
-    const holder = (await lockHolder(socketOf(run))) ?? 'it has just ended';
-    throw new KplayError('E_BUSY', `run ${run} is still at work (${holder})`, { hint: 'wait until it is done' });
+    const holder = (await lockHolder(socketOf(run))) ?? 'it has just exited';
+    throw new KplayError('E_BUSY', `run ${run} is still running (${holder})`, { hint: 'wait for that process to finish, then try again' });
   }
   try {
     return await work();

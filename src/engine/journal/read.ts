@@ -54,8 +54,8 @@ const readRecordedRun = (path: string): RecordedRun | undefined =>
 export const findRun = (folder: string, id: string): RecordedRun => {
   const [run, other] = id === '' ? [] : recordedRuns(folder, id);
   if (run && !other) return run;
-  throw new KplayError('E_USAGE', run ? `several runs begin with ${id}` : `there is no run ${id} in ${folder}`, {
-    hint: 'kplay runs lists them',
+  throw new KplayError('E_USAGE', run ? `several run IDs start with ${id}` : `run ${id} was not found in ${folder}`, {
+    hint: 'list runs with: kplay runs',
   });
 };
 
@@ -71,11 +71,13 @@ export const readInvocations = ({ path }: RecordedRun): readonly InvocationLines
     if (line?.type === undefined) torn ??= index + 1;
     else if (line.type === 'journal') {
       if (line.format > FORMAT)
-        throw new KplayError('E_FILE', `the journal ${path} is of format ${line.format}`, { hint: `kplay ${line.version} reads it` });
+        throw new KplayError('E_FILE', `the journal ${path} has the newer format ${line.format}`, {
+          hint: `upgrade to kplay ${line.version} or later`,
+        });
       invocations.push({ head: line, lines: [] });
       torn = undefined;
     } else if (torn !== undefined)
-      throw new KplayError('E_FILE', `line ${torn} of the journal ${path} is damaged`, { hint: 'run the playbook anew' });
+      throw new KplayError('E_FILE', `line ${torn} of the journal ${path} is corrupt`, { hint: 'run the playbook again without --resume' });
     else if (line.type === 'end') invocations.at(-1)!.end = line;
     else invocations.at(-1)!.lines.push(line);
   }

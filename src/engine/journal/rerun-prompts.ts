@@ -4,12 +4,12 @@ import type { Event, TaskInfo, Untimed } from '../../model/event.ts';
 
 /** Why a command is not simply run, nor simply passed over. */
 export const RERUN_REASONS = {
-  open: 'was sent, and nobody saw how it ended',
-  hidden: 'has run, but its result is needed and is not in the journal',
-  stale: 'has run, but what it did or saw may not hold since the failure',
-  notified: 'has run, but was notified again',
-  changed: 'has run with other arguments',
-  edited: 'was sent before, and would edit its file a second time',
+  open: 'was interrupted, and its result is unknown',
+  hidden: 'already ran, but its result is needed and is not in the journal',
+  stale: 'already ran, but its result may be outdated after the failure',
+  notified: 'already ran, but was notified again',
+  changed: 'already ran with different arguments',
+  edited: 'already started, and would edit its file a second time',
 } as const;
 export type RerunReason = keyof typeof RERUN_REASONS;
 
@@ -66,7 +66,7 @@ export class RerunPrompts {
     const { ask } = this.#options;
     if (!ask || this.#unanswered.length > 0) return undefined;
     while (!this.#forAll.has(task.id)) {
-      const choices = 'Run it (a)gain, take it as (d)one, the same for all hosts (A, D), or (s)top? ';
+      const choices = 'Run it (a)gain, treat it as (d)one, or (s)top? A and D apply to all hosts: ';
       const typed = (await ask(`${host}: ${titleOf(task)} ${RERUN_REASONS[reason]}.\n${choices}`)).trim();
       if (['s', 'stop', ''].includes(typed)) return undefined;
       if (/^(?:a|again|d|done)$/.test(typed)) return LETTERS[typed[0]!];
@@ -87,9 +87,9 @@ export class RerunPrompts {
     const place = placeOf(first);
     return {
       type: 'stopped',
-      message: 'no command is run a second time unless you say so',
+      message: 'resuming would run a command a second time, which needs your confirmation',
       detail: lines.join('\n'),
-      hint: `look at the host, then: kplay run --resume ${this.#options.run} with --run-again ${place} or --take-as-done ${place} (${place}@${host} for one host)`,
+      hint: `check the host, then run: kplay run --resume ${this.#options.run} with --run-again ${place} or --take-as-done ${place} (${place}@${host} for one host)`,
       at: first.at,
     };
   }

@@ -130,7 +130,7 @@ test('a timer runs it instead, with no HOME and no terminal; a refusal is a unit
   await drift();
   await expect(on(JOB, 'systemctl start kplay-converge.service')).rejects.toThrow('failed');
   expect(await on(JOB, 'systemctl show -p ExecMainStatus,Result kplay-converge.service')).toBe('Result=exit-code\nExecMainStatus=6\n');
-  expect(await on(JOB, 'journalctl -u kplay-converge.service -o cat')).toContain('1 of 1 hosts would change, and at most 0 may');
+  expect(await on(JOB, 'journalctl -u kplay-converge.service -o cat')).toContain('1 of 1 hosts would change, but the limit is 0');
   expect(await mark()).toBe('something else\n');
 });
 

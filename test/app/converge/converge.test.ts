@@ -34,7 +34,10 @@ const nightly = (dir: string, ...more: readonly string[]) => kplay(dir, ['conver
 test('an inventory that does not exist is an error, and so is having none', async () => {
   const dir = site(['b']);
   expect(await kplay(dir, ['converge', 'site.yml', '-i', 'hots'])).toMatchObject({ code: 1, stderr: expect.stringContaining('hots') });
-  expect(await kplay(dir, ['converge', 'site.yml'])).toMatchObject({ code: 1, stderr: expect.stringContaining('there is no inventory') });
+  expect(await kplay(dir, ['converge', 'site.yml'])).toMatchObject({
+    code: 1,
+    stderr: expect.stringContaining('no inventory is configured'),
+  });
   expect(await kplay(site([], '- {hosts: localhost, gather_facts: false, tasks: [ping: ]}'), ['converge', 'site.yml'])).toMatchObject({
     code: 0,
   });
@@ -64,9 +67,9 @@ b                          : ok=2    changed=1    unreachable=0    failed=0    s
   });
 
   test.for([
-    [[], 'at most 1 may (--max-changed-hosts 10%)', 6],
-    [['--max-changed-hosts', '0'], 'at most 0 may (--max-changed-hosts 0)', 6],
-    [['--max-changed-hosts', '49%'], 'at most 1 may (--max-changed-hosts 49%)', 6],
+    [[], 'the limit is 1 (--max-changed-hosts 10%)', 6],
+    [['--max-changed-hosts', '0'], 'the limit is 0 (--max-changed-hosts 0)', 6],
+    [['--max-changed-hosts', '49%'], 'the limit is 1 (--max-changed-hosts 49%)', 6],
     [['--max-changed-hosts', '50%'], '', 3],
     [['--max-changed-hosts', '2'], '', 3],
   ] as const)('of two hosts in four, with %o', async ([more, why, code]) => {
@@ -75,7 +78,7 @@ b                          : ok=2    changed=1    unreachable=0    failed=0    s
     expect(ran.code).toBe(code);
     expect(ran.stdout).toMatch(/changed: \[b\]\nchanged: \[d\]\n[^]*\nb .*changed=1 .*\nd .*changed=1 /);
     expect(ran.stderr.replaceAll('\n', ' ').trim()).toBe(
-      code === 6 ? `[WARNING]: 2 of 4 hosts would change, and ${why}: nothing was changed` : '',
+      code === 6 ? `[WARNING]: 2 of 4 hosts would change, but ${why}: nothing was changed` : '',
     );
     expect(existsSync(mark(dir, 'b'))).toBe(code === 3);
   });
@@ -86,7 +89,7 @@ b                          : ok=2    changed=1    unreachable=0    failed=0    s
     expect(await nightly(look)).toMatchObject({
       code: 2,
       stdout: expect.stringContaining('fatal: [c]: FAILED!'),
-      stderr: expect.stringMatching(/^\[WARNING\]: the check failed, [^]*: nothing was changed\n$/),
+      stderr: expect.stringMatching(/^\[WARNING\]: the drift check failed, [^]*: nothing was changed\n$/),
     });
     expect(existsSync(mark(look, 'b'))).toBe(false);
     const repair = site(['b'], failing.replace('WHEN', 'not ansible_check_mode'));
@@ -146,7 +149,7 @@ describe('one at a time', () => {
   const busy = (command: string, pid: number | undefined) =>
     expect.stringMatching(
       new RegExp(
-        `^ERROR! \\./hosts is being worked on by kplay ${command} of .+, pid ${pid}, since 20\\S+Z\\n  hint: wait until it is done\\n$`,
+        `^ERROR! \\./hosts is locked by kplay ${command}, user .+, pid ${pid}, since 20\\S+Z\\n  hint: wait for that process to finish, then try again\\n$`,
       ),
     );
 

@@ -72,7 +72,7 @@ describe('every end is told', () => {
     const { url, requests } = await receiver();
     const dir = project(url, {});
     await withInventoryLock([join(dir, 'hosts')], 'run', () => kplay(dir, JOB));
-    expect(requests[0]?.body).toMatchObject({ status: 'refused', reason: expect.stringContaining('is being worked on') });
+    expect(requests[0]?.body).toMatchObject({ status: 'refused', reason: expect.stringContaining('is locked by') });
     expect(metrics(dir)).toContain(exitLine(6));
   });
 
@@ -129,24 +129,24 @@ describe('the webhook', () => {
   });
 
   test.for([
-    ['it answers with 500', (response: ServerResponse): void => void response.writeHead(500).write('SESAME, and never an end')],
-    ['it answers with 307', (response: ServerResponse): void => void response.writeHead(307, { location: '/again' }).end()],
-    ['it cannot be reached (UND_ERR_SOCKET)', (response: ServerResponse): void => void response.destroy()],
-    ['it cannot be reached (ECONNREFUSED)', undefined],
+    ['HTTP status 500', (response: ServerResponse): void => void response.writeHead(500).write('SESAME, and never an end')],
+    ['HTTP status 307', (response: ServerResponse): void => void response.writeHead(307, { location: '/again' }).end()],
+    ['the server is unreachable (UND_ERR_SOCKET)', (response: ServerResponse): void => void response.destroy()],
+    ['the server is unreachable (ECONNREFUSED)', undefined],
   ] as const)('costs a warning when %s', async ([why, answer]) => {
     const { url, close } = await receiver(answer);
     if (!answer) close();
     expect(await kplay(project(url, { 'a.mark': 'x', 'b.mark': 'x' }), JOB)).toEqual({
       code: 0,
       stdout: '',
-      stderr: `[WARNING]: the webhook of ./hook was not told: ${why}\n`,
+      stderr: `[WARNING]: the webhook in ./hook failed: ${why}\n`,
     });
   });
 
   test('is given up when it does not answer', async () => {
     const timeout = new AbortController();
     const { url } = await receiver(() => timeout.abort());
-    expect(await postJson(new URL(url), {}, timeout.signal)).toBe('it does not answer within 10 s');
+    expect(await postJson(new URL(url), {}, timeout.signal)).toBe('no response within 10 s');
   });
 
   test.for([

@@ -85,7 +85,7 @@ describe.runIf(canRunSshd)('a command that the daemon runs', () => {
     child.kill('SIGINT');
     const { code, stderr, stdout } = await ran;
     expect(code).toBe(130);
-    expect(stdout + stderr).toContain('SIGINT: stopping what runs on the hosts');
+    expect(stdout + stderr).toContain('SIGINT: stopping the running tasks');
     expect(existsSync(`/proc/${readFileSync(join(dir, 'begun'), 'utf8').trim()}`)).toBe(false);
     expect((await kplay(dir, ['exec', 'web1', '-i', 'hosts', '-m', 'ping', ...KEEP])).code).toBe(0);
     expect(daemons(dir)).toEqual(before);
@@ -104,7 +104,7 @@ describe.runIf(canRunSshd)('a command that the daemon runs', () => {
     child.stdout!.on('data', (text: string) => text.includes('TASK [long]') && process.kill(daemon, 'SIGKILL'));
     const { code, stderr } = await ran;
     expect(code).toBe(1);
-    expect(stderr).toContain('the keeper of connections ended while it ran this command');
+    expect(stderr).toContain('the connection daemon exited while running this command');
     expect(await said(dir, 'sh who.sh', ...KEEP)).toBe('main.js');
   });
 

@@ -147,7 +147,7 @@ describe.runIf(canRunSshd && canUnshare)('over ssh', () => {
     const { code, stdout, stderr } = await ran;
     expect(code).toBe(130);
     expect(isAlive(pid)).toBe(false);
-    expect(stderr).toContain('SIGINT: stopping what runs on the hosts');
+    expect(stderr).toContain('SIGINT: stopping the running tasks');
     expect(stdout).toMatch(/web1.*unknown|unknown.*web1/i);
     expect(stdout).not.toContain('TASK [later]');
   });

@@ -16,23 +16,23 @@ const MOLECULE = 'molecule/a/molecule.yml';
 const ONE = 'platforms: [{name: i}]\n';
 
 test.for([
-  [OWN, 'version: 2\nfuture: 1', 1, 'version 1, not 2'],
+  [OWN, 'version: 2\nfuture: 1', 1, 'version 2: expected 1'],
   [OWN, '- h1', 1, 'has to be a mapping'],
   [OWN, 'hosts: 1\nplaybok: x', 2, 'did you mean "playbook"'],
   [OWN, 'hosts: 0', 1, '1 to 52 hosts'],
-  [OWN, 'hosts: [a, b]', 1, 'a number, or a mapping'],
+  [OWN, 'hosts: [a, b]', 1, 'a number or a mapping'],
   [OWN, 'hosts:\n  a:\n  a:', 3, 'written twice'],
-  [OWN, 'hosts:\n  ../a:', 2, 'cannot be called'],
-  [OWN, 'hosts:\n  localhost:', 2, 'cannot be called'],
+  [OWN, 'hosts:\n  ../a:', 2, 'invalid host name'],
+  [OWN, 'hosts:\n  localhost:', 2, 'invalid host name'],
   [OWN, 'hosts:\n  a:\n    system: dokcer', 3, 'did you mean "docker"'],
   [OWN, 'hosts:\n  a:\n    groups: web', 3, 'has to be a list'],
-  [OWN, 'hosts:\n  a:\n    vars: {ansible_host: db}', 3, "the lab's to say"],
+  [OWN, 'hosts:\n  a:\n    vars: {ansible_host: db}', 3, 'cannot be set in a scenario'],
   [OWN, 'hosts: {a: {groups: [web]}}\ngroup_vars:\n  wbe: {}', 3, 'did you mean "web"'],
   [OWN, '\nverify: gone.yml', 2, 'there is no playbook'],
   [MOLECULE, 'driver: {name: default}', 1, 'no platforms'],
   [MOLECULE, 'platforms:\n- name: i\n- name: i', 3, 'two platforms'],
-  [MOLECULE, `${ONE}provisioner: {inventory: {links: {hosts: ../../production}}}`, 2, 'no other hosts'],
-  [MOLECULE, `${ONE}verifier: {name: testinfra}`, 2, 'testinfra cannot be run'],
+  [MOLECULE, `${ONE}provisioner: {inventory: {links: {hosts: ../../production}}}`, 2, 'hosts other than its platforms'],
+  [MOLECULE, `${ONE}verifier: {name: testinfra}`, 2, 'testinfra is not supported'],
   [MOLECULE, `${ONE}scenario: {test_sequence: [converge, verfy]}`, 2, 'did you mean "verify"'],
 ] as const)('%s with %j is refused at its line', async ([file, text, line, message]) => {
   const dir = folder({ [file]: text, [join(file, '../converge.yml')]: '[]', [join(file, '../tests/test_it.py')]: '' });
@@ -52,8 +52,8 @@ test('scenarios are found by name, by path, and from inside; a role needs none',
   expect(await listed('.')).toBe('a\nb\n');
   expect(await listed('.', 'b', OWN, 'roles/r', 'molecule/b/')).toBe('b\na\nr\n');
   expect(await listed('scenarios/a')).toBe('a\n');
-  expect(await listed('.', 'c')).toContain('there are: a, b');
-  expect(await listed('roles')).toContain('there is no scenario in');
+  expect(await listed('.', 'c')).toContain('expected one of: a, b');
+  expect(await listed('roles')).toContain('no scenario was found in');
 });
 
 test("molecule's file is read with its variables, groups and sequence", () => {

@@ -31,8 +31,8 @@ test("the example passes beside a scenario that is not idempotent, whose project
   const [passed, failed] = await Promise.all([kplay(project, example, env), kplay(project, ['test'], env)]);
   expect(passed).toMatchObject({ code: 0, stderr: '', stdout: expect.stringMatching(/== default: verify[^]*\npassed {2}default/) });
   expect(failed.code).toBe(2);
-  expect(failed.stdout).toContain('real1 at real1 port 22 is no host of this scenario');
-  expect(failed.stdout).toMatch(/idempotence changed something\n +molecule\/default\/converge.yml:4: again and again \(instance\)\n$/);
+  expect(failed.stdout).toContain('real1 at real1 port 22 is not a host of this scenario');
+  expect(failed.stdout).toMatch(/idempotence reported changes\n +molecule\/default\/converge.yml:4: again and again \(instance\)\n$/);
   expect(left()).toEqual([]);
 });
 

@@ -113,7 +113,7 @@ test('a fact cache that cannot be had is told', async () => {
   const dir = folder({ hosts: HOSTS, 'site.yml': '- hosts: a\n  gather_facts: false\n' });
   const said = async (plugin: string): Promise<string> =>
     (await kplay(dir, ['run', 'site.yml', '-i', 'hosts'], { ANSIBLE_CACHE_PLUGIN: plugin })).stderr.replaceAll('\n', ' ');
-  expect(await said('jsonfile')).toContain('facts are kept for this run only: fact_caching_connection does not name a folder');
-  expect(await said('redis')).toContain('facts are kept for this run only: fact_caching is jsonfile or memory, not redis');
+  expect(await said('jsonfile')).toContain('the fact cache is disabled: fact_caching_connection is not set');
+  expect(await said('redis')).toContain('the fact cache is disabled: fact_caching must be jsonfile or memory, not redis');
   expect(await said('memory')).toBe('');
 });

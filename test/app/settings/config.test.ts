@@ -67,7 +67,7 @@ describe('ansible.cfg', () => {
     chmodSync(dir, 0o777);
     const config = await loadConfig(dir, {});
     expect(config.forks).toBeUndefined();
-    expect(config.warnings).toEqual([expect.stringContaining('writable by everyone')]);
+    expect(config.warnings).toEqual([expect.stringContaining('world-writable')]);
     expect((await loadConfig(dir, { ANSIBLE_CONFIG: 'ansible.cfg' })).forks).toBe(7);
   });
 

@@ -54,11 +54,11 @@ test('the doorman writes it, starts the program on the same connection, lets nob
 });
 
 test.for([
-  [['--shards', '2'], 5, '--shards needs --shard-image'],
+  [['--shards', '2'], 5, '--shards requires --shard-image'],
   [['--shard-image', 'node'], 5, 'need --shards'],
   [['--shards', '0'], 2, '--shards'],
   [['--shards', '2', '--resume'], 2, 'cannot be used with'],
-  [['--shards', '2', '--shard-image', 'node'], 5, 'all of your home folder'],
+  [['--shards', '2', '--shard-image', 'node'], 5, 'your whole home directory'],
 ] as const)('kplay run %j is refused before any cluster is asked', async ([args, code, why]) => {
   const dir = folder({ 'site.yml': '- hosts: all\n  tasks: []\n' });
   expect(await kplay(dir, ['run', 'site.yml', '-i', 'a,b', ...args])).toMatchObject({ code, stderr: expect.stringContaining(why) });

@@ -143,7 +143,7 @@ ansible_ssh_common_args=-o UserKnownHostsFile=${LAB}/known_hosts
     await on('h1', 'kill -KILL $(pgrep -f "main.js __shar[d]" | head -n 1)');
     expect(await ran).toMatchObject({
       code: 1,
-      said: expect.stringMatching(/PLAY RECAP[^]*shard \d is gone[^]*not in the recap: h\d, h\d\n/),
+      said: expect.stringMatching(/PLAY RECAP[^]*shard \d was lost[^]*missing from the recap: h\d, h\d\n/),
     });
     await nothingLate();
     expect((await kubectl('get pods -l app.kubernetes.io/name=kplay -o name')).split('\n')).toHaveLength(2);

@@ -183,5 +183,5 @@ test.runIf(oracle)(
 test('converge refuses a password file that everybody may read', async () => {
   const dir = folder(FILES);
   const ran = await kplay(dir, ['converge', 'site.yml', '-i', 'hosts', '--vault-password-file', 'pw']);
-  expect(ran).toMatchObject({ code: 1, stderr: expect.stringContaining('may be read by everybody') });
+  expect(ran).toMatchObject({ code: 1, stderr: expect.stringContaining('is world-readable') });
 });

@@ -22,11 +22,11 @@ describe('before anything is changed', () => {
     expect(await site.apply()).toEqual({
       code: 6,
       stdout: '',
-      stderr: `ERROR! things are not as they were when ./plan.json was made; nothing was changed
+      stderr: `ERROR! the plan ./plan.json is out of date; nothing was changed
   b: "config" (site.yml:14)
     planned: ./h/b/config: content
     now:     nothing
-  hint: make the plan anew with kplay plan; --limit leaves hosts out of it
+  hint: create a new plan with kplay plan; use --limit to exclude hosts
 `,
     });
     writeFileSync(site.at('h/b/config'), 'old');
@@ -71,7 +71,7 @@ describe('before anything is changed', () => {
     const site = new Site([{ shell: 'echo x >> {{ root }}/log' }]);
     await site.plan();
     expect((await site.apply()).code).toBe(0);
-    expect(await site.apply()).toMatchObject({ code: 6, stderr: expect.stringContaining('was run already') });
+    expect(await site.apply()).toMatchObject({ code: 6, stderr: expect.stringContaining('was already applied') });
     expect(readFileSync(site.at('h/a/log'), 'utf8')).toBe('x\n');
   });
 });

@@ -195,6 +195,9 @@ describe('a plan runs once', () => {
     const site = await planned();
     copyFileSync(site.at('plan.json'), site.at('copy.json'));
     expect((await site.apply()).code).toBe(0);
-    expect(await site.kplay('run', '--plan', 'copy.json')).toMatchObject({ code: 6, stderr: expect.stringContaining('was run already') });
+    expect(await site.kplay('run', '--plan', 'copy.json')).toMatchObject({
+      code: 6,
+      stderr: expect.stringContaining('was already applied'),
+    });
   });
 });

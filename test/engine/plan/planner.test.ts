@@ -163,6 +163,9 @@ test('no secret is printed or kept, and the file is private', async () => {
   expect(stdout).not.toMatch(/hunter2|swordfish/);
   expect(readFileSync(site.at('plan.json'), 'utf8')).not.toMatch(secrets);
   expect(statSync(site.at('plan.json')).mode & 0o777).toBe(0o600);
-  expect(await site.apply(...given.slice(0, 2))).toMatchObject({ code: 5, stderr: expect.stringContaining('give the same -e again') });
+  expect(await site.apply(...given.slice(0, 2))).toMatchObject({
+    code: 5,
+    stderr: expect.stringContaining('pass the same -e options again'),
+  });
   expect((await site.apply(...given)).code).toBe(0);
 });

@@ -27,7 +27,7 @@ import {
 
 /** The daemon ended. The run then connects without it. */
 export class DaemonGone extends Error {}
-const GONE = 'the keeper of connections ended';
+const GONE = 'the connection daemon exited';
 
 /** A login that the daemon gave to this run. */
 interface Lease {

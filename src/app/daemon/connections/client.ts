@@ -46,7 +46,7 @@ export class SocketDaemonClient implements DaemonClient {
     const { clock, warn } = this.#options;
     const daemon = await this.#findDaemon().catch((error: unknown) => {
       if (!(error instanceof KplayError)) throw error;
-      warn(`connections are not kept: ${error.message} ${error.hint ?? ''}`.trimEnd());
+      warn(`persistent connections are disabled: ${error.message} ${error.hint ?? ''}`.trimEnd());
     });
     if (!daemon) return undefined;
     return new ClientSession({
@@ -62,6 +62,6 @@ export class SocketDaemonClient implements DaemonClient {
     ensurePrivateDirectory(location.folder);
     const daemon = (await connectToDaemon(location)) ?? (await startDaemon(location).then(() => connectToDaemon(location)));
     if (daemon) return daemon;
-    throw new KplayError('E_CONNECT', `No keeper answers in ${location.folder}.`);
+    throw new KplayError('E_CONNECT', `No connection daemon responds in ${location.folder}.`);
   }
 }

@@ -27,18 +27,18 @@ const NAME_BYTES = 32;
 /** Makes the folder if there is none. Fails with E_USAGE unless it belongs to this user and nobody else can enter it. */
 export const ensurePrivateDirectory = (folder: string): void => {
   if (Buffer.byteLength(folder) + NAME_BYTES > MAX_PATH_BYTES)
-    throw new KplayError('E_USAGE', `The folder for kept connections has too long a name for a socket: ${folder}.`, {
-      hint: 'Set XDG_RUNTIME_DIR to a private folder with a shorter name.',
+    throw new KplayError('E_USAGE', `The path of the connection daemon's directory is too long for a socket: ${folder}.`, {
+      hint: 'Set XDG_RUNTIME_DIR to a private directory with a shorter path.',
     });
   try {
     makeDirectory(folder, 0o700);
   } catch (cause) {
-    throw new KplayError('E_USAGE', `The folder for kept connections cannot be made: ${(cause as Error).message}.`, { cause });
+    throw new KplayError('E_USAGE', `The connection daemon's directory cannot be created: ${(cause as Error).message}.`, { cause });
   }
   const stat = lstatSync(folder);
   if (stat.isDirectory() && stat.uid === process.getuid?.() && (stat.mode & 0o077) === 0) return;
-  const message = `Connections are not kept in ${folder}: whoever can enter it could use them.`;
-  throw new KplayError('E_USAGE', message, { hint: `It must be a folder of your own: ${sh`chmod 700 ${folder}`}` });
+  const message = `The directory ${folder} is not private, so other users could use the connections in it.`;
+  throw new KplayError('E_USAGE', message, { hint: `It must be a directory that you own, with mode 700: ${sh`chmod 700 ${folder}`}` });
 };
 
 /** The symbolic link to the socket of a version's current daemon. */

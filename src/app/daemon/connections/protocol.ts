@@ -54,7 +54,7 @@ export const serializeError = (error: unknown): SerializedError => {
   return { code, message, at, detail, hint };
 };
 export const deserializeError = (error: SerializedError): Error => {
-  if ('bug' in error) return new Error(`in the keeper of connections: ${error.bug}`);
+  if ('bug' in error) return new Error(`in the connection daemon: ${error.bug}`);
   const { code, message, ...facts } = error;
   return new KplayError(code satisfies ErrorCode, message, facts as ConstructorParameters<typeof KplayError>[2]);
 };

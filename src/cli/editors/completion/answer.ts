@@ -18,7 +18,7 @@ interface Answer extends Offer {
 export const printAnswer = async (args: readonly string[], commands: readonly CommandDefinition[], system: System): Promise<number> => {
   const [name, before = '', after = '', ...more] = args;
   const shell = SHELLS.find(one => one === name);
-  if (!shell) throw new KplayError('E_USAGE', '__complete is for the scripts of `kplay completion`');
+  if (!shell) throw new KplayError('E_USAGE', '__complete is internal to the scripts of `kplay completion`');
   const { words, open } = splitWords(before);
   // Variables may be set before the program's name.
   const typed = words.slice(words.findIndex(word => !/^\w+=/.test(word)) + 1);
@@ -41,7 +41,7 @@ const offerAt = async (position: Position, word: string, system: System): Promis
   if (slot) return await (await import('./values.ts')).offerValues(slot, position, system);
   const options = [
     ...flags.flatMap(({ shown, option }) => named(shown, option.help)),
-    ...named(['-h', '--help'], 'list what there is'),
+    ...named(['-h', '--help'], 'print help'),
     ...(path.length === 0 ? named(['--version'], 'print the version') : []),
   ];
   return offer(word, takesOptions && (word !== '' || flags.length > 0) ? options : []);

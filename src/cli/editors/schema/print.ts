@@ -53,7 +53,7 @@ export const printSchema = (
   system: System,
 ): number => {
   if (settings === (name !== undefined))
-    throw new KplayError('E_USAGE', 'say which schema, or --settings', { hint: `there are: ${SCHEMAS.join(', ')}` });
+    throw new KplayError('E_USAGE', 'specify either a schema or --settings', { hint: `valid schemas: ${SCHEMAS.join(', ')}` });
   system.stdout.write(name === undefined ? settingsText(system.home) : schemaText(name));
   return 0;
 };

@@ -81,6 +81,6 @@ describe.runIf(canRunSshd)('a daemon in a process of its own', () => {
       expect(await outputOf(connection, 'echo on')).toBe('on');
       await connection.close(true);
     }
-    expect(user.warnings).toEqual([expect.stringContaining('No keeper answers'), expect.stringContaining('chmod 700')]);
+    expect(user.warnings).toEqual([expect.stringContaining('No connection daemon responds'), expect.stringContaining('chmod 700')]);
   });
 });

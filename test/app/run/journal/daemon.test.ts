@@ -20,7 +20,7 @@ test.runIf(canRunSshd)('a run that the daemon ran for a process which was killed
   child.kill('SIGKILL');
   // The daemon outlives it, and stops in order.
   await expect.poll(async () => (await kplay(dir, ['runs'])).stdout, { timeout: 60_000 }).toContain('interrupted');
-  expect((await kplay(dir, ['run', '--resume', ...keep])).stdout).toContain('nobody saw how it ended');
+  expect((await kplay(dir, ['run', '--resume', ...keep])).stdout).toContain('its result is unknown');
   expect((await kplay(dir, ['run', '--resume', '--take-as-done', 'site.yml:3', ...keep])).code).toBe(0);
   expect(readFileSync(join(dir, 'log'), 'utf8')).toBe('one\ntwo\n');
 });

@@ -128,10 +128,10 @@ test('a command that turned out to change nothing leaves no handler to run', asy
   expect([await site.resume(), site.log()]).toMatchObject([{ code: 0, stderr: expect.not.stringContaining('handler') }, []]);
 });
 
-test('a new command does not hide that another one has run with other arguments', async () => {
+test('a new command does not hide that another one already ran with different arguments', async () => {
   const site = new Site([{ shell: logs('one') }, { ...FAILS, name: 'fails' }]);
   await site.run();
   site.edit([{ shell: logs('new') }, { shell: `${logs('one')}; true` }]);
-  expect((await site.resume('--run-again', 'site.yml:2')).stdout).toContain('(site.yml:3) has run with other arguments');
+  expect((await site.resume('--run-again', 'site.yml:2')).stdout).toContain('(site.yml:3) already ran with different arguments');
   expect(site.log()).toEqual(['one', 'new']);
 });

@@ -16,13 +16,13 @@ test('a command that was cut off is asked about, no rescue catches that, and the
   const asked = await site.resume();
   expect([asked.code, asked.stdout]).toEqual([
     6,
-    expect.stringContaining('a: "migrate" (site.yml:3) was sent, and nobody saw how it ended'),
+    expect.stringContaining('a: "migrate" (site.yml:3) was interrupted, and its result is unknown'),
   ]);
   expect((await site.resume('--take-as-done', 'site.yml:3@b', '--run-again', 'ite.yml:3')).code).toBe(6);
   expect((await site.resume('--take-as-done', 'site.yml:3')).code).toBe(2);
   site.write('fixed');
   expect((await site.kplay('run', '--resume', 'site.yml')).code).toBe(0);
-  expect(await site.resume()).toMatchObject({ code: 0, stderr: expect.stringContaining('nothing is left to do') });
+  expect(await site.resume()).toMatchObject({ code: 0, stderr: expect.stringContaining('there is nothing to resume') });
   expect(site.log()).toEqual(['migrate', 'tries', 'tries', 'restart']);
 });
 
@@ -102,7 +102,7 @@ test('the playbook may be put right: a new task runs and notifies anew, a change
   rmSync(join(site.dir, 'restarted'));
   const added = { copy: { dest: 'other', content: 'y' }, notify: 'restart' };
   site.edit([added, CONFIGURE, flush, says('ONE'), says('two', { name: 'last' }), says('three')], handlers);
-  expect((await site.resume()).stdout).toContain('(site.yml:5) has run with other arguments');
+  expect((await site.resume()).stdout).toContain('(site.yml:5) already ran with different arguments');
   expect((await site.resume('--take-as-done', 'site.yml:5')).code).toBe(0);
   expect([site.log(), existsSync(join(site.dir, 'restarted'))]).toEqual([['one', 'two', 'three'], true]);
 });
@@ -138,7 +138,7 @@ test('a run that is at work is not resumed', async () => {
   site.write('go');
   expect([second.code, second.stderr, listed.stdout]).toEqual([
     6,
-    expect.stringContaining('is still at work'),
+    expect.stringContaining('is still running'),
     expect.stringContaining('running'),
   ]);
   expect((await first).code).toBe(0);
@@ -151,6 +151,6 @@ test('a journal that is damaged, or of a later format, is refused', async () => 
   writeFileSync(site.journal, text.replace('{"type":"act"', '\0'));
   expect(await site.resume()).toMatchObject({ code: 1, stderr: expect.stringContaining('is damaged') });
   writeFileSync(site.journal, text.replace('"format":1', '"format":2'));
-  expect(await site.resume()).toMatchObject({ code: 1, stderr: expect.stringContaining('is of format 2') });
+  expect(await site.resume()).toMatchObject({ code: 1, stderr: expect.stringContaining('has the newer format 2') });
   expect(site.log()).toEqual(['one', 'tries']);
 });

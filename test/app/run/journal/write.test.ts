@@ -47,14 +47,14 @@ test('a command whose registered result no_log hides is asked about; one that no
   const site = new Site([...hidden, { shell: `test -e fixed && ${logs('{{ key.stdout }}')}` }], {}, ['a'], { key: 'hush-key' });
   await site.run();
   site.write('fixed');
-  expect((await site.resume()).stdout).toContain('(site.yml:3) has run, but its result is needed');
+  expect((await site.resume()).stdout).toContain('(site.yml:3) already ran, but its result is needed');
   expect((await site.resume('--run-again', 'site.yml:3')).code).toBe(0);
   expect([site.log(), readFileSync(site.journal, 'utf8').includes('hush')]).toEqual([['unread', 'read', 'read', 'hush-key'], false]);
 });
 
 test('a run goes on where its journal cannot be begun', async () => {
   const site = new Site([{ shell: logs('one') }], {}, ['a'], { state: 'no folder' });
-  expect([await site.run(), site.log()]).toMatchObject([{ code: 0, stderr: expect.stringContaining('this run has no journal') }, ['one']]);
+  expect([await site.run(), site.log()]).toMatchObject([{ code: 0, stderr: expect.stringContaining('cannot create a journal') }, ['one']]);
 });
 
 test('a run goes on where its journal cannot be continued, and is never resumed', async () => {
@@ -63,7 +63,7 @@ test('a run goes on where its journal cannot be continued, and is never resumed'
   const line = ['-c', 'ulimit -f 4; exec "$0" run site.yml', join(import.meta.dirname, '../../../../bin/kplay')];
   const { status, stderr } = spawnSync('sh', line, { cwd: site.dir, env, encoding: 'utf8' });
   expect([status, stderr, site.log().length]).toEqual([2, expect.stringMatching(/ends\s+here/), 9]);
-  expect(await site.resume()).toMatchObject({ code: 5, stderr: expect.stringContaining('could not be written any more') });
+  expect(await site.resume()).toMatchObject({ code: 5, stderr: expect.stringContaining('has an incomplete journal') });
 });
 
 test('runs are listed, searched, shown, and kept by the rule', async () => {
