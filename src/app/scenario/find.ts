@@ -1,5 +1,5 @@
 import { readdirSync } from 'node:fs';
-import { basename, dirname, join, resolve } from 'node:path';
+import { basename, dirname, join, relative, resolve } from 'node:path';
 import { KplayError } from '../../model/errors.ts';
 import { fileAt, isFolder } from '../../model/files/file-at.ts';
 import type { Env } from '../system.ts';
@@ -15,8 +15,15 @@ const SCENARIO_DIRECTORIES = ['scenarios', 'molecule'];
 /** Reads the scenarios of these names or paths; without any, all of the current folder. Fails with E_FILE where there is none. */
 export const findScenarios = (names: readonly string[], cwd: string, env: Env): readonly Scenario[] => {
   const folders = names.length === 0 ? foldersAt(cwd) : names.flatMap(name => foldersNamed(name, cwd));
-  return [...new Set(folders)].map(folder => scenarioIn(folder, env));
+  return withUniqueNames(
+    [...new Set(folders)].map(folder => scenarioIn(folder, env)),
+    cwd,
+  );
 };
+
+/** Scenarios of one name, such as `default` of several roles, go by their paths. */
+const withUniqueNames = (found: readonly Scenario[], cwd: string): readonly Scenario[] =>
+  found.map(one => (found.some(other => other !== one && other.name === one.name) ? { ...one, name: relative(cwd, one.folder) } : one));
 
 const fileIn = (folder: string): string | undefined => yamlIn(folder, 'scenario') ?? yamlIn(folder, 'molecule');
 

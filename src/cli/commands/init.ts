@@ -2,13 +2,13 @@ import { dirname, join, relative, resolve } from 'node:path';
 import { inventoryText } from '../../cluster/init/inventory-file.ts';
 import { type Layout, planLayout } from '../../cluster/init/layout.ts';
 import { initRequest } from '../../cluster/init/request.ts';
-import { type Finding, findingLines } from '../../cluster/preflight/finding.ts';
+import { findingLines } from '../../cluster/preflight/finding.ts';
 import { preflight } from '../../cluster/preflight/preflight.ts';
 import { KplayError } from '../../model/errors.ts';
 import { sh } from '../../hosts/shell/sh.ts';
 import { EXIT } from '../../app/exit-codes.ts';
 import { requireNewFile, writeInventory } from '../../app/init/files.ts';
-import { type Failed, type Reached, Survey } from '../../app/init/survey.ts';
+import { type Failed, Survey } from '../../app/init/survey.ts';
 import { parseTargets } from '../../app/init/targets.ts';
 import { errorText } from '../../app/output/error-text.ts';
 import { loadConfig } from '../../app/settings/config.ts';
@@ -20,6 +20,7 @@ import { HostLinks } from '../../app/connections/host-links.ts';
 import { withReports } from '../../app/output/reports.ts';
 import type { System } from '../../app/system.ts';
 import { escapeControls } from '../../model/text/controls.ts';
+import { becomeFindings, connectionVariables, repeatedOptions } from '../../app/init/connection-options.ts';
 
 export type InitFlags = Options & ValuesOf<typeof newCluster.options>;
 
@@ -59,38 +60,6 @@ const unreachableError = (failed: readonly Failed[], total: number): KplayError 
     detail: failed.map(({ target, error }) => `${target.label}: ${error.message}`).join('\n'),
     hint: [...new Set(failed.flatMap(({ error }) => error.hint ?? []))].join('\n        ') || undefined,
   });
-
-/** The options that later runs need, as inventory variables. Passwords are never among them. */
-const connectionVariables = (flags: Options): Readonly<Record<string, string | undefined>> => ({
-  ansible_connection: flags.connection,
-  ansible_ssh_private_key_file: flags.privateKeyFile,
-  ansible_ssh_common_args: flags.sshCommonArgs,
-  ansible_ssh_extra_args: flags.sshExtraArgs,
-  ansible_become_method: flags.becomeMethod,
-  ansible_become_user: flags.becomeUser,
-});
-
-const needsBecomePassword = ({ becomeError }: Reached): boolean => becomeError?.hint?.includes('-K') === true;
-
-/** More exact than preflight's check `root`, which only sees who the tasks run as. */
-const becomeFindings = ({ hosts }: Layout, reached: readonly Reached[]): readonly Finding[] =>
-  reached.flatMap(({ becomeError }, i): readonly Finding[] => {
-    if (becomeError === undefined) return [];
-    const remedy = becomeError.hint ?? 'allow this user to run sudo, or log in as root';
-    return [{ host: hosts[i]!.name, check: 'root', severity: 'error', message: becomeError.message, remedy }];
-  });
-
-/** The options that later runs need and an inventory must not or cannot hold. */
-const repeatedOptions = (flags: Options, reached: readonly Reached[]): readonly string[] => {
-  const { askPass, passwordFile, askBecomePass, becomePasswordFile, timeoutMs } = flags;
-  const asksBecome = askBecomePass === true || reached.some(needsBecomePassword);
-  return [
-    ...(askPass === true ? ['-k'] : []),
-    ...(passwordFile === undefined ? [] : ['--connection-password-file', passwordFile]),
-    ...(becomePasswordFile === undefined ? (asksBecome ? ['-K'] : []) : ['--become-password-file', becomePasswordFile]),
-    ...(timeoutMs === undefined ? [] : ['-T', String(timeoutMs / 1000)]),
-  ];
-};
 
 const summary = (file: string, { hosts, kubeVersion, vip }: Layout, hasWarnings: boolean, options: readonly string[]): string => {
   const names = (chosen: Layout['hosts']): string =>

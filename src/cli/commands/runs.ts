@@ -1,67 +1,31 @@
 import { KplayError } from '../../model/errors.ts';
-import type { Event } from '../../model/event.ts';
 import { durationText } from '../../app/report/duration.ts';
-import { EXIT } from '../../app/exit-codes.ts';
 import { eventsIn } from '../../engine/journal/events.ts';
-import { isRunActive } from '../../engine/journal/lock.ts';
-import { type RecordedRun, recordedRuns, findRun, readInvocations } from '../../engine/journal/read.ts';
+import { recordedRuns, findRun, readInvocations } from '../../engine/journal/read.ts';
 import { journalDirectory } from '../../app/run/journal-settings.ts';
 import type { Options } from '../../app/settings/definitions/index.ts';
-import type { runsView } from '../../app/settings/definitions/run.ts';
-import type { ValuesOf } from '../../app/settings/option.ts';
 import { viewSettings } from '../../app/settings/settings.ts';
 import { withReports } from '../../app/output/reports.ts';
 import type { System } from '../../app/system.ts';
 import { escapeControls } from '../../model/text/controls.ts';
-
-type Search = ValuesOf<typeof runsView.options> & { readonly most: number };
+import { type FoundRun, type Search, searchRuns, stateOf } from '../../app/history/search.ts';
 
 /** `kplay runs`. */
 export const listRuns = async (words: readonly string[], search: Search, { env, stdout, stderr }: System): Promise<number> => {
-  const found: (RecordedRun & { readonly state: string })[] = [];
-  for (const run of recordedRuns(journalDirectory(env))) {
-    if (found.length === search.most || Date.parse(run.head.time) < Date.now() - (search.sinceMs ?? Infinity)) break;
-    try {
-      if (matches(run, words, search)) found.push({ ...run, state: await stateOf(run) });
-    } catch (error) {
-      if (!(error instanceof KplayError)) throw error;
-      stderr.write(`[WARNING]: skipped a journal: ${error.message}\n`);
-    }
-  }
+  const found = await searchRuns(journalDirectory(env), words, search, message => void stderr.write(`[WARNING]: ${message}\n`));
   if (search.asJson) for (const run of found) stdout.write(`${JSON.stringify(summaryOf(run))}\n`);
   else if (found.length > 0) stdout.write(escapeControls(tableOf([HEADINGS, ...found.map(rowOf)])));
   else stderr.write(`No matching runs in ${journalDirectory(env)}.\n`);
   return 0;
 };
 
-const STATES: Readonly<Record<number, string>> = { 0: 'ok', [EXIT.refused]: 'stopped', [EXIT.interrupted]: 'interrupted' };
-const stateOf = async ({ head, end, isTruncated }: RecordedRun): Promise<string> => {
-  if (end) return STATES[end.exitCode] ?? 'failed';
-  return (await isRunActive(head.run)) ? 'running' : isTruncated ? 'unknown' : 'killed';
-};
-
-/** Each word is in a playbook's path, or all the others are in one outcome: in its host, task, status or message. */
-const matches = (run: RecordedRun, words: readonly string[], { host, failed, changed }: Search): boolean => {
-  if (failed && run.end?.exitCode === 0) return false;
-  const about = [run.head.run, run.head.user, ...run.head.playbooks].join('\n').toLowerCase();
-  const others = words.map(word => word.toLowerCase()).filter(word => !about.includes(word));
-  if (others.length === 0 && host === undefined && !changed) return true;
-  const fits = (event: Event): boolean => {
-    if (event.type !== 'outcome' || (host ?? event.outcome.host) !== event.outcome.host) return false;
-    const { host: name, task, status, message, changes, result } = event.outcome;
-    const text = [name, task.role, task.name, task.action, status, message, result['stderr'], ...changes.map(({ path }) => path)];
-    return (!changed || status === 'changed') && others.every(word => text.join('\n').toLowerCase().includes(word));
-  };
-  return readInvocations(run).some(({ lines }) => [...eventsIn(lines)].some(fits));
-};
-
-const summaryOf = ({ path, head, end, state }: RecordedRun & { readonly state: string }): object => {
+const summaryOf = ({ path, head, end, state }: FoundRun): object => {
   const { run, time, command, user, controller, cwd, playbooks, check, version } = head;
   return { run, time, state, command, user, controller, cwd, playbooks, check, version, ...end, type: undefined, path };
 };
 
 const HEADINGS = ['RUN', 'STARTED (UTC)', 'STATE', 'DURATION', 'HOSTS', 'CHANGED', 'FAILED', 'PLAYBOOK'];
-const rowOf = ({ head, end, state }: RecordedRun & { readonly state: string }): readonly string[] => [
+const rowOf = ({ head, end, state }: FoundRun): readonly string[] => [
   head.run,
   head.time.slice(0, 16).replace('T', ' '),
   state,

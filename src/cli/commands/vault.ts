@@ -5,16 +5,15 @@ import { makeDirectory } from '../../model/files/make-directory.ts';
 import { KplayError } from '../../model/errors.ts';
 import { shlexSplit } from '../../ansible/value/text/shlex.ts';
 import { isVaulted } from '../../ansible/vault/envelope.ts';
-import { encrypt, type Secret, Vault } from '../../ansible/vault/vault.ts';
-import { type Config, loadConfig } from '../../app/settings/config.ts';
+import { encrypt, Vault } from '../../ansible/vault/vault.ts';
 import type { editing, rekeying, vaultOutput } from '../../app/settings/definitions/commands.ts';
 import type { Options } from '../../app/settings/definitions/index.ts';
 import type { ValuesOf } from '../../app/settings/option.ts';
 import type { System } from '../../app/system.ts';
 import { PRIVATE, replaceFile } from '../../model/files/replace-file.ts';
 import { editInEditor, readInput, resolveLinks } from '../../app/vault/files.ts';
-import { ASK_FOR_PASSWORD, readSecrets, passwordSources } from '../../app/settings/vault-passwords.ts';
 import { type StringFlags, encryptedStrings } from '../../app/vault/strings.ts';
+import { secretForEncryption, secretForRekeying, vaultForDecryption } from '../../app/vault/passwords.ts';
 
 type OutputFlags = ValuesOf<typeof vaultOutput.options>;
 
@@ -104,56 +103,16 @@ export const rekeyVaults = async (
   flags: Options & ValuesOf<typeof rekeying.options>,
   system: System,
 ): Promise<number> => {
-  const config = await loadConfig(system.cwd, system.env);
   const vault = await vaultForDecryption(flags, system);
-  const label = flags.encryptVaultId ?? config.encryptVaultId;
-  const { vaultIds = [], ...rest } = config;
-  const fresh = await freshSecrets(
-    {
-      ...(flags.newVaultId !== undefined && { vaultIds: [flags.newVaultId] }),
-      ...(flags.newVaultPasswordFile !== undefined && { vaultPasswordFiles: [flags.newVaultPasswordFile] }),
-      ...(flags.askVaultPass !== undefined && { askVaultPass: flags.askVaultPass }),
-    },
-    label === undefined ? rest : { ...rest, vaultIds },
-    system,
-  );
+  const secret = await secretForRekeying(flags, system);
   // All are decrypted before the first is written, so that a wrong password never leaves files with different passwords.
   const all = files.map(name => resolveLinks(name, system.cwd)).map(file => ({ file, plaintext: decryptFile(vault, file).plaintext }));
-  for (const { file, plaintext } of all) replaceFile(file, encrypt(plaintext, secretOfLabel(fresh, label)), 'old');
+  for (const { file, plaintext } of all) replaceFile(file, encrypt(plaintext, secret), 'old');
   system.stderr.write('Rekey successful\n');
   return 0;
 };
 
 const decryptFile = (vault: Vault, file: string): ReturnType<Vault['open']> => vault.open(readInput(file), file);
-
-/** With all given passwords; the user is asked if there are none. */
-const vaultForDecryption = async (flags: Options, system: System): Promise<Vault> => {
-  const config = await loadConfig(system.cwd, system.env);
-  const sources = passwordSources(flags, config, system.cwd);
-  return new Vault(await readSecrets(sources.length > 0 ? sources : [ASK_FOR_PASSWORD], system), { match: config.vaultIdMatch ?? false });
-};
-
-/** The only password, or the one with the label that was asked for. */
-const secretForEncryption = async (flags: Options, system: System): Promise<Secret> => {
-  const config = await loadConfig(system.cwd, system.env);
-  const label = flags.encryptVaultId ?? config.encryptVaultId;
-  const secrets = await freshSecrets(flags, config, system);
-  if (secrets.length > 1 && label === undefined)
-    throw new KplayError('E_USAGE', `several vault IDs are available: ${labelsOf(secrets)}`, {
-      hint: 'choose one with --encrypt-vault-id',
-    });
-  return secretOfLabel(secrets, label);
-};
-const freshSecrets = async (flags: Options, config: Config, system: System): Promise<readonly Secret[]> => {
-  const sources = passwordSources(flags, config, system.cwd);
-  return await readSecrets(sources.length > 0 ? sources : [ASK_FOR_PASSWORD], system, true);
-};
-const secretOfLabel = (secrets: readonly Secret[], label: string | undefined): Secret => {
-  const secret = label === undefined ? secrets[0] : secrets.find(one => one.label === label);
-  if (secret) return secret;
-  throw new KplayError('E_VAULT', `no password was given for the vault ID ${label}`, { hint: `available vault IDs: ${labelsOf(secrets)}` });
-};
-const labelsOf = (secrets: readonly Secret[]): string => secrets.map(({ label }) => label).join(', ');
 
 const orStdin = (files: readonly string[], what: string, { stderr }: System): readonly string[] => {
   if (files.length > 0) return files;
