@@ -40,7 +40,7 @@ describe('what is asked for', () => {
       'an option that a web page has spoilt',
       ['run', '\u2013limit', 'web'],
       1,
-      expect.stringMatching(/\n {2}hint: \u2013limit begins with a dash: options begin with hyphens\n$/),
+      expect.stringMatching(/\n {2}hint: \u2013limit starts with a typographic dash: retype the option with hyphens \(-\)\n$/),
     ],
     ['an unknown command', ['rnu', 'site.yml'], 2, "error: unknown command 'rnu'\n(Did you mean run?)\n(run with --help for usage)\n"],
     [
@@ -260,7 +260,7 @@ describe('a config file', () => {
       ANSIBLE_CONFIG: 'no.cfg',
     });
     expect(code).toBe(0);
-    expect(stderr).toContain('there is no ./no.cfg, which');
+    expect(stderr).toContain('ignoring ANSIBLE_CONFIG: ./no.cfg does not exist');
   });
 });
 

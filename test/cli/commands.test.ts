@@ -48,7 +48,7 @@ describe('exec', () => {
     expect(await ask('exec', 'c', '--tree', 'x', '-m', 'ping')).toMatchObject({
       code: 5,
       stdout: '',
-      stderr: 'ERROR! --tree is not supported\n  hint: there is --json\n',
+      stderr: 'ERROR! --tree is not supported\n  hint: use --json for machine-readable results\n',
     });
   });
   test('a command without words is wrong usage', async () => {

@@ -20,8 +20,8 @@ test.for([
   [['prod', '127.0.0.1:1', '--kube-version', '1.37'], 'give a full version'],
   [['prod', '127.0.0.1:1', '--kube-version', '1.20.0'], 'is not a supported Kubernetes release'],
   [['prod', '127.0.0.1:1', 'ops@127.0.0.1:1'], '127.0.0.1:1 is given more than once'],
-  [['prod', '127.0.0.1:70000'], 'is not a host'],
-  [['prod', 'root:hunter2@127.0.0.1'], "'root:…@127.0.0.1' is not a host"],
+  [['prod', '127.0.0.1:70000'], 'is not a valid host'],
+  [['prod', 'root:hunter2@127.0.0.1'], "'root:…@127.0.0.1' is not a valid host"],
 ] as const)('init %j is refused', async ([args, why]) => {
   const cwd = folder({});
   expect(await kplayHere(cwd, ['init', ...args], {})).toMatchObject({ code: 5, stderr: expect.stringContaining(why) });
@@ -74,7 +74,7 @@ describe.skipIf(!canRunSshd)('with a host', () => {
     const cwd = folder({ 'clusters/.gitignore': 'pki/\n' });
     const ran = await init(cwd, 'prod', '--directory', 'clusters');
     expect(ran.code).toBe(0);
-    expect(ran.stderr.replaceAll('\n', ' ')).toContain('clusters/.gitignore was left as it is. Add backups/ *.conf');
+    expect(ran.stderr.replaceAll('\n', ' ')).toContain('clusters/.gitignore already exists and was not changed. Add backups/ *.conf');
     expect(readFileSync(join(cwd, 'clusters/.gitignore'), 'utf8')).toBe('pki/\n');
   });
 

@@ -247,5 +247,5 @@ test('what is there is listed with its version', async () => {
   expect(await list('list')).toEqual({ code: 0, stdout: roles + collections, stderr: '' });
   expect(await list('role', 'list')).toMatchObject({ stdout: roles });
   expect(await list('collection', 'list', 'acme.tools')).toMatchObject({ stdout: expect.stringMatching(/^.*\n- acme.tools, 2.0.1\n$/) });
-  expect(await list('list', 'acme.none')).toMatchObject({ code: 1, stderr: expect.stringContaining('acme.none is not in') });
+  expect(await list('list', 'acme.none')).toMatchObject({ code: 1, stderr: expect.stringContaining('acme.none is not installed in') });
 });

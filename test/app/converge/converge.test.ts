@@ -89,7 +89,7 @@ b                          : ok=2    changed=1    unreachable=0    failed=0    s
     expect(await nightly(look)).toMatchObject({
       code: 2,
       stdout: expect.stringContaining('fatal: [c]: FAILED!'),
-      stderr: expect.stringMatching(/^\[WARNING\]: the drift check failed, [^]*: nothing was changed\n$/),
+      stderr: expect.stringMatching(/^\[WARNING\]: the drift check failed, [^]*:\snothing\swas\schanged\n$/),
     });
     expect(existsSync(mark(look, 'b'))).toBe(false);
     const repair = site(['b'], failing.replace('WHEN', 'not ansible_check_mode'));
@@ -122,7 +122,7 @@ test('what a guard would refuse is refused before anything is changed', async ()
   );
   const dir = site(['a'], text, inventory(`[all:vars]\netcd_client_port=${await sickCluster()}`, '[etcds]', 'a', 'b', 'c'));
   const { code, stdout, stderr } = await nightly(dir, '-l', 'a');
-  expect({ code, stderr }).toEqual({ code: 6, stderr: '[WARNING]: a guard would refuse: nothing was changed\n' });
+  expect({ code, stderr }).toEqual({ code: 6, stderr: '[WARNING]: a guard would refuse the repair: nothing was changed\n' });
   expect(stdout).toContain('taking etcd on a down would leave 0 of 3');
   expect(readdirSync(dir).filter(name => name.startsWith('a.'))).toEqual([]);
   // A plain check asks no guard.
@@ -240,7 +240,7 @@ describe('the logs', () => {
     const dir = site(['a']);
     expect(await nightly(dir, '--log-dir', 'hosts/logs')).toMatchObject({
       code: 1,
-      stderr: expect.stringContaining('log folder ./hosts/logs'),
+      stderr: expect.stringContaining('log directory ./hosts/logs'),
     });
     expect(existsSync(mark(dir, 'a'))).toBe(false);
   });

@@ -89,7 +89,7 @@ test('members of a guarded group go down one at a time, and all shards go on beh
 test.for<[string, Data, Data?]>([
   ['rolling', { ping: {} }, { rolling: { batch: 1 } }],
   ['strategy: free', { ping: {} }, { strategy: 'free' }],
-  ['order: shuffle', { ping: {} }, { assignment: 'shuffle' }],
+  ['order: shuffle', { ping: {} }, { order: 'shuffle' }],
   ['vars_prompt', { ping: {} }, { vars_prompt: [{ name: 'x' }] }],
   ['a task on the controller', { ping: {} }, { hosts: 'localhost' }],
   ['a task on the controller', { block: [{ ping: {} }], delegate_to: 'localhost' }],

@@ -23,11 +23,11 @@ test('refuses what is missing, too large, or in a folder of the image', () => {
   const dir = folder({ large: '' });
   truncateSync(join(dir, 'large'), 200 << 20);
   expect(() => bundleFiles([join(dir, 'none')])).toThrow(expect.objectContaining({ code: 'E_FILE' }));
-  expect(() => bundleFiles([dir])).toThrow(/more than 128 MiB/);
+  expect(() => bundleFiles([dir])).toThrow(/exceed 128 MiB/);
   expect(() => bundleFiles(['/etc/passwd'])).toThrow(/would hide/);
 });
 
-test('the doorman writes it, starts the program on the same connection, lets nobody else in, and ends with the connection', async () => {
+test('the bootstrap script writes it, starts the program on the same connection, lets nobody else in, and ends with the connection', async () => {
   const odd = `it's "$(a)"\n\u2028name`;
   const [from, to, port] = [
     folder({ [odd]: 'ü\0', 'bin/echo.js': 'console.log("here"); process.stdin.pipe(process.stdout)' }),
@@ -35,8 +35,8 @@ test('the doorman writes it, starts the program on the same connection, lets nob
     await freePort(),
   ];
   chmodSync(join(from, odd), 0o751);
-  const doorman = spawn(process.execPath, ['-e', POD_BOOTSTRAP.replace(String(PORT), String(port))], { stdio: 'inherit' });
-  onTestFinished(() => void doorman.kill('SIGKILL'));
+  const bootstrap = spawn(process.execPath, ['-e', POD_BOOTSTRAP.replace(String(PORT), String(port))], { stdio: 'inherit' });
+  onTestFinished(() => void bootstrap.kill('SIGKILL'));
   const knock = async (): Promise<Socket> => {
     const socket = connect(port, '127.0.0.1');
     await once(socket, 'data');
@@ -50,12 +50,12 @@ test('the doorman writes it, starts the program on the same connection, lets nob
   socket.write('again');
   expect(String(await once(socket, 'data'))).toBe('again');
   socket.destroy();
-  expect(await once(doorman, 'exit')).toEqual([0, null]);
+  expect(await once(bootstrap, 'exit')).toEqual([0, null]);
 });
 
 test.for([
   [['--shards', '2'], 5, '--shards requires --shard-image'],
-  [['--shard-image', 'node'], 5, 'need --shards'],
+  [['--shard-image', 'node'], 5, 'require --shards'],
   [['--shards', '0'], 2, '--shards'],
   [['--shards', '2', '--resume'], 2, 'cannot be used with'],
   [['--shards', '2', '--shard-image', 'node'], 5, 'your whole home directory'],

@@ -149,7 +149,7 @@ test('a journal that is damaged, or of a later format, is refused', async () => 
   await site.run();
   const text = readFileSync(site.journal, 'utf8');
   writeFileSync(site.journal, text.replace('{"type":"act"', '\0'));
-  expect(await site.resume()).toMatchObject({ code: 1, stderr: expect.stringContaining('is damaged') });
+  expect(await site.resume()).toMatchObject({ code: 1, stderr: expect.stringContaining('is corrupt') });
   writeFileSync(site.journal, text.replace('"format":1', '"format":2'));
   expect(await site.resume()).toMatchObject({ code: 1, stderr: expect.stringContaining('has the newer format 2') });
   expect(site.log()).toEqual(['one', 'tries']);

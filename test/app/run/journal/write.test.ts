@@ -32,7 +32,7 @@ test('no secret is in a journal, and a resumed run has them all again', async ()
     2,
   );
   site.write('fixed');
-  expect(await site.resume()).toMatchObject({ code: 5, stderr: expect.stringContaining('had given from -e') });
+  expect(await site.resume()).toMatchObject({ code: 5, stderr: expect.stringContaining('set given with -e') });
   expect((await site.start(['run', '--resume', '-e', 'given=hush-given'], env).ran).code).toBe(0);
   expect(site.log()).toEqual(['first', 'hush-file hush-inline hush-given 987654321 hush-file aHVzaC1maWxl hush-key']);
   expect(readFileSync(site.journal, 'utf8').match(/.{0,60}(hush|hsuh|aHVzaC|987654321)/g)).toBeNull();
@@ -62,7 +62,7 @@ test('a run goes on where its journal cannot be continued, and is never resumed'
   const env = { PATH: process.env['PATH'], HOME: site.dir, XDG_STATE_HOME: join(site.dir, 'state'), NODE_DISABLE_COMPILE_CACHE: '1' };
   const line = ['-c', 'ulimit -f 4; exec "$0" run site.yml', join(import.meta.dirname, '../../../../bin/kplay')];
   const { status, stderr } = spawnSync('sh', line, { cwd: site.dir, env, encoding: 'utf8' });
-  expect([status, stderr, site.log().length]).toEqual([2, expect.stringMatching(/ends\s+here/), 9]);
+  expect([status, stderr, site.log().length]).toEqual([2, expect.stringMatching(/stopped writing the journal/), 9]);
   expect(await site.resume()).toMatchObject({ code: 5, stderr: expect.stringContaining('has an incomplete journal') });
 });
 
