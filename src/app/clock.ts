@@ -1,10 +1,11 @@
 import type { Clock } from '../model/clock.ts';
 
-/** The machine's own time. */
+/** The system clock. */
 export const realClock: Clock = {
   now: () => new Date(),
   tick: () => performance.now(),
-  // What node:timers/promises rejects with is a new error with a stack, and hides why: too much for what nearly every look on a host ends with.
+  // Not node:timers/promises: it rejects with a new error that captures a stack and hides the reason, and nearly every probe ends by
+  // aborting a wait.
   wait: (durationMs, signal) =>
     new Promise((resolve, reject) => {
       if (signal?.aborted) return reject(signal.reason as Error);

@@ -2,7 +2,7 @@ import { withRuntimeLimits } from '../model/limits/limits.ts';
 import { type ErrorCode, KplayError } from '../model/errors.ts';
 import { EXIT } from './exit-codes.ts';
 
-/** As ansible-playbook has them (ansible/errors, ansible/cli). */
+/** The same as ansible-playbook's (ansible/errors, ansible/cli). */
 const EXIT_BY_ERROR: Partial<Record<ErrorCode, number>> = {
   E_USAGE: EXIT.wrongSetting,
   E_YAML: EXIT.doesNotParse,
@@ -15,7 +15,7 @@ const EXIT_BY_ERROR: Partial<Record<ErrorCode, number>> = {
 
 export const exitCodeOf = (error: KplayError): number => EXIT_BY_ERROR[error.code] ?? EXIT.error;
 
-/** Anything but a KplayError is a bug, and is thrown on with its stack. */
+/** Anything but a KplayError is a bug, and is rethrown with its stack. */
 export const asKplayError = (thrown: unknown): KplayError => {
   const error = withRuntimeLimits(thrown);
   if (error instanceof KplayError) return error;

@@ -7,9 +7,9 @@ export const EXIT = {
   unreachable: 4,
   doesNotParse: 4,
   wrongSetting: 5,
-  /** Something would have been changed and was not, on purpose. */
+  /** kplay declined to make a change. */
   refused: 6,
   interrupted: 130,
-  /** As of a program that SIGPIPE ended. */
+  /** The code of a program that was ended by SIGPIPE. */
   outputNotRead: 141,
 } as const;

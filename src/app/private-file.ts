@@ -2,8 +2,8 @@ import { closeSync, fchmodSync, fstatSync, openSync, writeFileSync } from 'node:
 import { PRIVATE } from '../model/files/replace-file.ts';
 
 /**
- * Opens a file that may hold a secret. One that exists already is made private too, if it is this user's and no device: a log that
- * another user owns was set up to be shared.
+ * Opens a file that may contain a secret. An existing regular file is made private too if this user owns it; a log that another user owns
+ * was set up to be shared.
  */
 export const openPrivately = (path: string, flags: string): number => {
   const file = openSync(path, flags, PRIVATE);

@@ -4,7 +4,7 @@ import { EXIT } from './exit-codes.ts';
 interface Interruption {
   /** Aborted by the first SIGINT, SIGTERM or SIGHUP, or when the output is lost, with E_INTERRUPTED as its reason. */
   readonly signal: AbortSignal;
-  /** Gives the signals their usual meaning again. */
+  /** Restores the default signal handling. */
   dispose(): void;
 }
 
@@ -17,8 +17,8 @@ export interface Signals {
 export const STOP_SIGNALS: readonly NodeJS.Signals[] = ['SIGINT', 'SIGTERM', 'SIGHUP'];
 
 /**
- * The first signal stops the run in order: what runs on hosts is killed there and reported. A second one ends kplay at once, except for SIGHUP, of which a
- * closing terminal may send several. An error of `output` counts as a signal: nobody would see how the run goes on.
+ * The first signal stops the run gracefully: running tasks are killed on the hosts and reported. A second one exits immediately, except for
+ * SIGHUP, which a closing terminal may send several times. An error of `output` counts as a signal, because the run could not be watched.
  */
 export const listenForInterruption = (
   signals: Signals,

@@ -4,28 +4,28 @@ import type { Signals } from './signals.ts';
 
 export type Env = Readonly<Record<string, string | undefined>>;
 
-/** What a command sees of its process. Tests and the daemon give it another one. */
+/** A command's view of its process. Tests and the daemon provide their own. */
 export interface System {
   readonly env: Env;
   readonly cwd: string;
   readonly stdout: NodeJS.WriteStream;
   readonly stderr: NodeJS.WriteStream;
-  /** The package's own folder. */
+  /** The package's own directory. */
   readonly home: string;
   readonly version: string;
   readonly signals: Signals;
   readonly terminal: Terminal;
   processUsage(): ProcessUsage;
-  /** Set where the daemon runs the command. */
+  /** Set if the daemon runs the command. */
   readonly daemon?: DaemonContext;
 }
 
-/** Where the user who typed the command can be asked. */
+/** The user's terminal. */
 export interface Terminal {
   /** Whether stdin and stderr are terminals. */
   readonly stdin: boolean;
   readonly stderr: boolean;
-  /** By the next line of stdin where there is no terminal; fails with E_FILE where there is none either. */
+  /** Reads the next line of stdin if there is no terminal. Fails with E_FILE at the end of stdin. */
   ask(question: string, hidden: boolean, end?: PromptOptions): Promise<string>;
 }
 
@@ -38,6 +38,6 @@ export interface ProcessUsage {
 interface DaemonContext {
   /** Connects the command to the connections that this daemon holds. */
   readonly createClient: CreateDaemonClient;
-  /** Ends the command before it has done anything: the process that handed it over then runs it itself. */
+  /** Ends the command before it has done anything; the client then runs it in its own process. */
   decline(): never;
 }

@@ -3,7 +3,7 @@ const { existsSync, readFileSync, writeSync } = process.getBuiltinModule('node:f
 
 const argv = process.argv.slice(2);
 
-/** Help pages are files that the build writes: people wait for them, so nothing else is loaded. */
+/** Help pages are prebuilt files, so that printing one loads nothing else. */
 const helpPage = (): string | undefined => {
   const typed = argv.slice(0, 2).join(' ');
   const name = /^(?:(\w+) )?(?:-h|--help)$/.exec(typed);

@@ -14,7 +14,7 @@ const DAEMON_COMMANDS = ['run', 'exec'];
 
 /** Runs the command line of this process, here or in the daemon, and gives its exit code. */
 export const start = async (argv: readonly string[]): Promise<number> => {
-  // Scripts ask for it often, so nothing is loaded.
+  // Scripts call this often, so nothing is loaded.
   if (argv.length === 1 && argv[0] === '--version') {
     writeSync(1, `kplay ${packageInfo().version}\n`);
     return 0;
@@ -35,7 +35,7 @@ const currentSystem = (load: ReturnType<typeof bundleLoader>): System => ({
   env: process.env,
   cwd: process.cwd(),
   stdout: ignoreWriteErrors(process.stdout),
-  // When stderr cannot be written to, there is nobody to tell.
+  // A write error on stderr cannot be reported anywhere.
   stderr: ignoreWriteErrors(process.stderr),
   signals: process,
   terminal: {
@@ -50,7 +50,7 @@ const currentSystem = (load: ReturnType<typeof bundleLoader>): System => ({
   processUsage: processUsageSince(),
 });
 
-/** Runs listen for write errors themselves, and stop in order (signals.ts). Other commands go on. */
+/** Runs listen for write errors themselves and stop gracefully (signals.ts). Other commands continue. */
 const ignoreWriteErrors = (stream: NodeJS.WriteStream): NodeJS.WriteStream => stream.on('error', () => undefined);
 
 /** The command's exit code, or another one when it succeeded but its output could not be written. */

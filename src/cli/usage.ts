@@ -1,4 +1,4 @@
-// What the table of commands says in commander's notation, taken apart.
+// Parses the commander notation of the command definitions.
 import type { CommandDefinition } from './command.ts';
 import type { Option } from '../app/settings/option.ts';
 
@@ -13,9 +13,9 @@ export interface Flag {
   /** The option's name in its group. */
   readonly key: string;
   readonly option: Option;
-  /** As `--help` shows it: `-i`, `--inventory`. None of a hidden one. */
+  /** The spellings that `--help` shows, such as `-i` and `--inventory`. Empty for a hidden option. */
   readonly shown: readonly string[];
-  /** All that are understood. */
+  /** All accepted spellings. */
   readonly spellings: readonly string[];
   readonly value: Placeholder | undefined;
 }

@@ -7,13 +7,13 @@ import type { Become, Connection } from '../../model/session.ts';
 import { realClock } from '../clock.ts';
 
 interface TunnelOptions {
-  /** What messages call the machine at its other end. */
+  /** The name of the remote host, for messages. */
   readonly host: string;
   readonly become?: Become | undefined;
   readonly signal: AbortSignal;
 }
 
-/** A way to an API through a connection, apart from any task. */
+/** A tunnel to an HTTP API through a connection, for use outside of a task. */
 export const tunnelOver = (connection: Connection, { host, become, signal }: TunnelOptions): ApiTunnel => ({
   run: randomBytes(6).toString('hex'),
   host,

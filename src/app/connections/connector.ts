@@ -9,7 +9,7 @@ import type { Settings } from '../settings/settings.ts';
 import type { CreateDaemonClient } from '../../hosts/transport/daemon-client.ts';
 import { SocketDaemonClient } from '../daemon/connections/client.ts';
 
-/** Connects to hosts as the settings say. */
+/** The connector for these settings. */
 export const connectorOf = (settings: Settings, { emit, terminal, daemon }: Pick<Io, 'emit' | 'terminal' | 'daemon'>): Connector =>
   connector({
     clock: realClock,

@@ -14,7 +14,7 @@ export interface HostLink {
 
 const noKeyword = (): undefined => undefined;
 
-/** Connections apart from any play. Each opens when it is first needed, and anew after a failure. */
+/** Connections to hosts outside of a play. Each opens on first use, and reopens after a failure. */
 export class HostLinks implements AsyncDisposable {
   readonly #connector: Connector;
   readonly #addresses: Addresses;

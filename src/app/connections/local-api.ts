@@ -13,11 +13,11 @@ export type KubeconfigOptions = ValuesOf<typeof managementCluster.options> & { r
 
 const TIMEOUT_MS = 10_000;
 
-/** kubectl's own order. */
+/** The same precedence as kubectl's. */
 export const kubeconfigOf = ({ kubeconfig }: Pick<KubeconfigOptions, 'kubeconfig'>, env: Env): string =>
   kubeconfig ?? (env['KUBECONFIG'] || join(homedir(), '.kube/config'));
 
-/** Does some work with the API that has Clusters and Machines, reached from this machine. */
+/** Runs `work` with a Kubernetes API that is reached directly from the controller. */
 export const withLocalApi = async <T>(kubeconfig: string, signal: AbortSignal, work: (api: Kubernetes) => Promise<T>): Promise<T> => {
   const here = { name: 'this machine', connection: 'local', host: 'localhost', timeoutMs: TIMEOUT_MS } as const;
   const connection = await connectLocal(here, realClock);

@@ -12,9 +12,9 @@ import type { MaxChanged } from '../settings/value-types.ts';
 export interface ConvergeSettings {
   readonly run: RunSettings;
   readonly maxChanged: MaxChanged;
-  /** It starts after a random part of this. */
+  /** The maximum random delay before the start. */
   readonly jitterMs: number;
-  /** Path of a playbook that is told how it ended. */
+  /** Path of a playbook that runs at the end and receives the exit code. */
   readonly afterwards?: string;
 }
 
@@ -22,17 +22,17 @@ interface ConvergeDependencies {
   /** `kplay run`. */
   readonly run: (settings: RunSettings, io: Io) => Promise<number>;
   readonly clock: Clock;
-  /** A whole number from 0 up to this one. */
+  /** A random integer from 0 to `max`. */
   readonly random: (max: number) => number;
-  /** Gets every event, including those of the check, which are not shown. */
+  /** Receives every event, including those of the drift check, which are not printed. */
   readonly log?: Report;
-  /** Gets them too, and why nothing more was done as a `stopped` event. */
+  /** Also receives every event, and a `stopped` event if the repair was refused. */
   readonly shared?: Pick<Report, 'handle'>;
 }
 
 /**
- * `kplay converge`: checks what has drifted, and repairs it unless more hosts would change than may at once. A check that finds nothing prints nothing. After
- * one that fails, nothing is changed.
+ * `kplay converge`: checks for drift, and repairs it unless too many hosts would change. A check that finds no drift prints nothing. If the
+ * check fails, nothing is changed.
  */
 export const converge = async (settings: ConvergeSettings, io: Io, dependencies: ConvergeDependencies): Promise<number> => {
   await dependencies.clock.wait(dependencies.random(settings.jitterMs), io.signal);
@@ -51,7 +51,7 @@ const repairDrift = async (settings: ConvergeSettings, io: Io, dependencies: Con
   return repair.exitCode === 0 && repair.changed.size > 0 ? EXIT.repaired : repair.exitCode;
 };
 
-/** What it changes is no drift: it is shown only if it fails, and has no say in the exit code, with which the log ends. */
+/** Changes of this playbook are not drift: its output is printed only if it fails, and it affects neither the exit code nor the log. */
 const runAfterwards = async (
   { run, afterwards }: ConvergeSettings,
   exitCode: number,
@@ -79,7 +79,7 @@ const withoutWarnings = (io: Io): Io => ({
   diagnose: found => found.some(({ severity }) => severity === 'error') && io.diagnose(found),
 });
 
-/** Runs a check. Its output is shown only if nothing follows it, because it failed or too much has drifted. */
+/** Runs in check mode. The output is printed only if no repair follows, because the check failed or too many hosts have drifted. */
 const checkForDrift = async ({ run, maxChanged }: ConvergeSettings, io: Io, dependencies: ConvergeDependencies): Promise<RunSummary> => {
   const checkEvents: Event[] = [];
   const show = (): void => checkEvents.forEach(io.emit);
@@ -90,7 +90,7 @@ const checkForDrift = async ({ run, maxChanged }: ConvergeSettings, io: Io, depe
       throw error;
     },
   );
-  // Without an inventory, only plays for localhost make sense. Any other job would succeed for ever and check nothing.
+  // Without an inventory, only plays for localhost make sense. Any other job would always succeed and check nothing.
   if (checked.exitCode === 0 && checked.hosts.size === 0 && run.inventory.length === 0)
     throw new KplayError('E_INVENTORY', 'no inventory is configured, so no host was checked', {
       hint: 'pass an inventory with -i, or set one in ansible.cfg',
@@ -117,7 +117,7 @@ const tooManyChanges = ({ changed, hosts }: RunSummary, max: MaxChanged): string
 };
 
 interface RunSummary {
-  /** The run's, or 6 if guards refused and nothing else failed. */
+  /** The run's exit code, or 6 if guards refused and nothing else failed. */
   readonly exitCode: number;
   /** All hosts of the plays. */
   readonly hosts: ReadonlySet<string>;

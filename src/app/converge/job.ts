@@ -29,7 +29,7 @@ export const runJob = async (names: readonly string[], flags: ConvergeFlags, sys
   const files = [flags.becomePasswordFile ?? config.becomePasswordFile, flags.passwordFile].filter(file => file !== undefined);
   for (const file of [...files, ...passwordFilesOf(passwordSources(flags, config, system.cwd))])
     refuseWorldReadable(resolve(system.cwd, file));
-  // Nobody reads the warnings of a job: with half an inventory it does nothing.
+  // Warnings of an unattended job go unnoticed, so an inventory source that cannot be parsed is an error.
   const given = await runSettings(names, flags, config, system);
   const run = { ...given, anyUnparsedFails: true, ...(given.inventory.length > 0 && { allUnparsedFail: true }) };
   const settings: ConvergeSettings = {
@@ -45,7 +45,7 @@ export const runJob = async (names: readonly string[], flags: ConvergeFlags, sys
       return await converge(settings, io, {
         run: (one, to) => {
           for (const message of config.warnings) to.emit({ type: 'warning', message });
-          // Only the repair: the check changes nothing.
+          // Only the repair has a journal: the check changes nothing.
           return runPlaybooks(one === run ? withJournal(run, 'converge', flags, system) : one, to);
         },
         clock: realClock,

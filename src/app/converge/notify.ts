@@ -13,12 +13,18 @@ import { controllerIdentity } from '../run/origin.ts';
 import { type Listener, stoppedBy } from '../output/published-reports.ts';
 import { postJson, readWebhookUrl } from './webhook.ts';
 
-/** node-exporter is another user. */
-const FOR_EVERYBODY = 0o644;
-/** The ends that `--webhook-on` keeps quiet about. */
-const UNTOLD: Readonly<Record<string, readonly WebhookPayload['status'][]>> = { change: ['converged'], failure: ['converged', 'repaired'] };
+/** node-exporter runs as another user. */
+const WORLD_READABLE = 0o644;
+/** The results that are not posted, by value of `--webhook-on`. */
+const NOT_POSTED: Readonly<Record<string, readonly WebhookPayload['status'][]>> = {
+  change: ['converged'],
+  failure: ['converged', 'repaired'],
+};
 
-/** Does the job, and tells the textfile and the webhook how it ended, whatever ended it. Neither has a say in the exit code once the job has begun. */
+/**
+ * Runs the job and reports its result to the textfile and the webhook, even after an error. Once the job has started, a failure to report
+ * does not affect the exit code.
+ */
 export const withNotifications = async (
   playbooks: readonly string[],
   { textfile, webhookFile, webhookOn = 'end' }: ValuesOf<typeof jobReports.options>,
@@ -31,9 +37,9 @@ export const withNotifications = async (
   let url: URL | undefined;
   let exitCode: number = EXIT.error;
   try {
-    // Each of them is told if the other is wrong.
+    // If one of the two is misconfigured, the other still reports that.
     try {
-      if (textfile !== undefined) writeMetrics = reportFileWriter(textfile, warn, FOR_EVERYBODY);
+      if (textfile !== undefined) writeMetrics = reportFileWriter(textfile, warn, WORLD_READABLE);
     } finally {
       if (webhookFile !== undefined) url = readWebhookUrl(webhookFile);
     }
@@ -47,7 +53,7 @@ export const withNotifications = async (
     const ended = new Date().toISOString();
     const ending = builder.ending({ exitCode, playbooks, ...controllerIdentity(), version: system.version, started, ended });
     writeMetrics?.(metricsText(ending, basename(textfile!, '.prom')));
-    if (url && !UNTOLD[webhookOn]?.includes(ending.status)) {
+    if (url && !NOT_POSTED[webhookOn]?.includes(ending.status)) {
       useProxy(system);
       const why = await postJson(url, ending);
       if (why !== undefined) warn(`the webhook in ${webhookFile} failed: ${why}`);

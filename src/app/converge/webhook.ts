@@ -4,7 +4,7 @@ import { readPassword, refuseWorldReadable } from '../input/password.ts';
 
 const TIMEOUT_MS = 10_000;
 
-/** The URL is a secret, and is kept as passwords are. No error holds it. Fails with E_FILE or E_USAGE. */
+/** The URL is a secret: it is read like a password and appears in no error. Fails with E_FILE or E_USAGE. */
 export const readWebhookUrl = (file: string): URL => {
   if (/\/https?:\//.test(file))
     throw new KplayError('E_USAGE', '--webhook-file takes a file, not a URL', {
@@ -17,7 +17,7 @@ export const readWebhookUrl = (file: string): URL => {
   throw new KplayError('E_USAGE', `the webhook file ${file} does not contain a URL`, { hint: 'it must contain one line: https://…' });
 };
 
-/** Posts once, as a second try might tell it twice. Gives the reason if that failed, without any part of the URL. */
+/** Posts once, because a retry could notify twice. Returns the reason for a failure, without any part of the URL. */
 export const postJson = async (url: URL, body: object, signal = AbortSignal.timeout(TIMEOUT_MS)): Promise<string | undefined> => {
   const { username, password } = url;
   const { unescape } = process.getBuiltinModule('node:querystring');
@@ -27,7 +27,7 @@ export const postJson = async (url: URL, body: object, signal = AbortSignal.time
       method: 'POST',
       headers: { 'content-type': 'application/json', 'user-agent': 'kplay', ...login },
       body: JSON.stringify(body),
-      // Another server is not told, and most redirects would make a GET of it.
+      // The body must not reach another server, and most redirects would turn the POST into a GET.
       redirect: 'manual',
       signal,
     });

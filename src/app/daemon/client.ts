@@ -24,8 +24,8 @@ const WRITABLE_AGAIN = ['drain', 'error', 'close'] as const;
 const PER_PROCESS_FILE = /\/(?:dev|proc)\//;
 
 /**
- * Lets the daemon run a command, if there is one: it has already loaded and compiled what this process would have to. Resolves with the exit code. Resolves
- * with undefined if nothing was done yet and this process has to run the command itself.
+ * Hands a command to the daemon, which has already loaded and compiled the code. Resolves with the exit code, or with undefined if there is
+ * no daemon or it declined; this process then runs the command itself.
  */
 export const runInDaemon = async (argv: readonly string[], system: CommandSystem): Promise<number | undefined> => {
   if (argv.some(arg => PER_PROCESS_FILE.test(arg))) return undefined;

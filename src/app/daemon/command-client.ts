@@ -11,7 +11,10 @@ import { type ClientEvent, COMMAND_FRAMES, type CommandEnd, type TerminalInfo } 
 /** The contents of one frame. The client prints a frame only when all of it has arrived. */
 const MAX_FRAME_BYTES = 1 << 16;
 
-/** The process that was asked for a command, seen from the daemon. Its signals are the command's signals. If it ends, the command gets SIGHUP. */
+/**
+ * The daemon's view of the kplay process that sent a command. Its signals are forwarded to the command. If it exits, the command gets
+ * SIGHUP.
+ */
 export class CommandClient extends EventEmitter implements Signals {
   readonly #socket: Socket;
   #answer: PromiseWithResolvers<string> | undefined;
@@ -58,7 +61,7 @@ export class CommandClient extends EventEmitter implements Signals {
     const stream = new Writable({
       decodeStrings: true,
       write: (bytes: Buffer, _encoding, callback) => print(bytes, callback),
-      // Joins what was written meanwhile, because each frame costs both processes some work.
+      // Joins buffered writes, because each frame costs both processes some work.
       writev: (chunks, callback) => print(Buffer.concat(chunks.map(({ chunk }) => chunk as Buffer)), callback),
     });
     return Object.assign(stream, terminal) as unknown as NodeJS.WriteStream;

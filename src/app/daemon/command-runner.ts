@@ -8,10 +8,10 @@ import type { System } from '../system.ts';
 import { CommandClient } from './command-client.ts';
 import { COMMAND_FRAMES, type CommandEnd, type DaemonCommand, processContext } from './protocol.ts';
 
-/** A daemon that has grown larger than this runs no more commands. Starting them anew is better than keeping what they leave in memory. */
+/** Above this memory use, the daemon declines commands, which then run in their own process. */
 const MAX_RSS_BYTES = 1 << 29;
 
-/** Thrown when a command has to run in the process that was asked for it. Not a failure. */
+/** Thrown when a command has to run in the client's process. Not a failure. */
 class Declined extends Error {}
 
 /** The command line that the daemon runs for its clients. */
@@ -21,7 +21,7 @@ export interface Program extends Pick<System, 'home' | 'version'> {
   preload(): Promise<unknown>;
 }
 
-/** Runs commands for other processes, one at a time, each with the environment, folder and terminal of its process. */
+/** Runs commands for other processes, one at a time, each with the environment, directory and terminal of its process. */
 export class DaemonCommandRunner implements CommandRunner {
   readonly #program: Program;
   #isBusy = false;
@@ -89,7 +89,7 @@ export class DaemonCommandRunner implements CommandRunner {
   }
 }
 
-/** Returns whether the folder could be entered. */
+/** Returns whether the directory could be entered. */
 const changeFolder = (folder: string): boolean => {
   try {
     process.chdir(folder);

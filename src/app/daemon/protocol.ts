@@ -2,9 +2,8 @@ import type { PromptOptions } from '../../model/prompt.ts';
 import { readlinkSync, statSync } from 'node:fs';
 
 /**
- * A command that the daemon should run. It is part of the first line on a socket (transport/daemon/protocol.ts). Then the process that was asked for the
- * command sends a `ClientEvent` for each thing that happens there, one JSON object a line. The daemon answers in frames: what to print, what to ask the
- * user, and how the command ended.
+ * A command for the daemon to run, sent in the first line on a socket (connections/protocol.ts). The client then sends each `ClientEvent`
+ * as one line of JSON. The daemon replies in frames: output, prompts, and the command's result.
  */
 export interface DaemonCommand {
   readonly argv: readonly string[];
@@ -29,7 +28,10 @@ export type ClientEvent =
   | { readonly type: 'answer'; readonly answer: string }
   | { readonly type: 'noAnswer'; readonly message: string };
 
-/** Kinds of frames, in addition to those for stdout and stderr: the command starts, a `Question`, and a `CommandEnd`, which is the last frame. */
+/**
+ * Kinds of frames, in addition to those for stdout and stderr: the command starts, a `Question`, and a `CommandEnd`, which is the last
+ * frame.
+ */
 export const COMMAND_FRAMES = { start: 4, question: 5, end: 6 } as const;
 export interface Question {
   readonly question: string;
@@ -46,8 +48,8 @@ export const terminalInfo = ({ isTTY, columns, rows }: NodeJS.WriteStream): Term
 const NAMESPACES = ['cgroup', 'ipc', 'mnt', 'net', 'pid', 'user', 'uts'];
 
 /**
- * What a process cannot take over from another one: user, groups, namespaces(7) and the root folder. The daemon only runs commands of processes that have the
- * same as itself.
+ * What a process cannot adopt from another one: user, groups, namespaces(7) and the root directory. The daemon only runs the commands of
+ * clients whose context equals its own.
  */
 export const processContext = (): string => {
   const { dev, ino } = statSync('/');

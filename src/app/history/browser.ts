@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { KplayError } from '../../model/errors.ts';
 import type { System } from '../system.ts';
 
-/** Starts the user's browser, which goes on by itself. Throws E_FILE where there is none. */
+/** Starts the user's browser, detached. Throws E_FILE if it cannot be started. */
 export const openInBrowser = async (page: string, { env }: System): Promise<void> => {
   const program = env['BROWSER'] || (process.platform === 'darwin' ? 'open' : 'xdg-open');
   const browser = spawn(program, [page], { env, detached: true, stdio: 'ignore' });

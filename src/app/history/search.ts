@@ -36,7 +36,7 @@ export const stateOf = async ({ head, end, isTruncated }: RecordedRun): Promise<
   return (await isRunActive(head.run)) ? 'running' : isTruncated ? 'unknown' : 'killed';
 };
 
-/** Each word is in a playbook's path, or all the others are in one outcome: in its host, task, status or message. */
+/** Words that are not in the run's ID, user or playbooks must all occur in one task result: in its host, task, status or message. */
 const matches = (run: RecordedRun, words: readonly string[], { host, failed, changed }: Search): boolean => {
   if (failed && run.end?.exitCode === 0) return false;
   const about = [run.head.run, run.head.user, ...run.head.playbooks].join('\n').toLowerCase();

@@ -4,7 +4,7 @@ import { KplayError } from '../../model/errors.ts';
 import { type PromptOptions, CTRL_C } from '../../model/prompt.ts';
 import { LineEditor, openTerminal } from './password.ts';
 
-/** Asks on the terminal itself for what ends otherwise than a line does. Fails with E_USAGE without a terminal. */
+/** Prompts on the terminal for an answer that ends with a key press or a timeout. Fails with E_USAGE without a terminal. */
 export const askKeys = async (question: string, hidden: boolean, { limitMs, keys }: PromptOptions): Promise<string> => {
   const terminal = openTerminal();
   if (terminal === undefined) throw new KplayError('E_USAGE', `cannot prompt for "${question.trim()}" without a terminal`);
@@ -21,7 +21,7 @@ export const askKeys = async (question: string, hidden: boolean, { limitMs, keys
     if (!hidden && limitMs === undefined) writeSync(terminal, shown(before, typed.text));
   };
   try {
-    // Before the question, as otherwise Ctrl-C that is typed at once would end the run.
+    // Before the prompt is printed; otherwise an immediate Ctrl-C would end the run.
     input.setRawMode(true);
     input.setEncoding('utf8');
     input.on('error', reject);
@@ -36,6 +36,6 @@ export const askKeys = async (question: string, hidden: boolean, { limitMs, keys
   }
 };
 
-/** What the terminal has to print for a line to change so. */
+/** The output that changes the line on the terminal from `before` to `after`. */
 const shown = (before: string, after: string): string =>
   after.startsWith(before) ? after.slice(before.length) : '\b \b'.repeat(before.length - after.length);

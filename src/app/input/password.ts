@@ -8,10 +8,10 @@ import { sh } from '../../hosts/shell/sh.ts';
 import { STOP_SIGNALS } from '../signals.ts';
 import type { System } from '../system.ts';
 
-/** Asks on the terminal itself, so that stdin and stdout stay free. What is typed is not shown. Without a terminal the next line of stdin is the answer. */
+/** Prompts on /dev/tty without echo, so that stdin and stdout stay free. Without a terminal, it reads the next line of stdin. */
 export const askPassword = (question: string): Promise<string> => ask(question, true);
 
-/** The same, with what is typed shown. */
+/** Like `askPassword`, with echo. */
 export const askLine = (question: string): Promise<string> => ask(question, false);
 
 const ask = async (question: string, hidden: boolean): Promise<string> => {
@@ -19,7 +19,7 @@ const ask = async (question: string, hidden: boolean): Promise<string> => {
   if (terminal === undefined) return lineOfStdin(question);
   const input = new ReadStream(terminal);
   try {
-    // Before the question, as otherwise an answer that is typed at once would be shown, and Ctrl-C not heard.
+    // Before the prompt is printed; otherwise an immediate answer would be echoed, and Ctrl-C missed.
     if (hidden) input.setRawMode(true);
     const line = readLine(input);
     writeSync(terminal, question);
@@ -41,7 +41,10 @@ export const openTerminal = (): number | undefined => {
   }
 };
 
-/** As Python's getpass: `echo PASSWORD | kplay run --ask-vault-pass` works where nobody sits. Byte by byte, as the next line may answer another question. */
+/**
+ * Like Python's getpass, so that `echo PASSWORD | kplay run --ask-vault-pass` works unattended. Reads byte by byte, because the next line
+ * may answer another prompt.
+ */
 const lineOfStdin = (question: string): string => {
   writeSync(2, question);
   const [line, byte]: [number[], Buffer] = [[], Buffer.alloc(1)];
@@ -57,7 +60,7 @@ const readLine = (input: ReadStream): Promise<string> =>
   new Promise((done, fail) => {
     const typed = new LineEditor();
     const interrupt = (): void => fail(new KplayError('E_INTERRUPTED', 'interrupted at a prompt'));
-    // Where what is typed is shown, the terminal makes a signal of Ctrl-C.
+    // With echo on, the terminal turns Ctrl-C into a signal.
     for (const name of STOP_SIGNALS) process.once(name, interrupt);
     input.once('close', () => STOP_SIGNALS.forEach(name => process.off(name, interrupt)));
     input.setEncoding('utf8');
@@ -89,27 +92,30 @@ export class LineEditor {
   }
 }
 
-/** As in Ansible: the trimmed content of the file, the output of the program if it is executable, or stdin for `-`; without the mark of UTF-8. Fails with E_FILE. */
+/**
+ * As in Ansible: the trimmed content of the file, its output if it is executable, or stdin for `-`. A UTF-8 byte order mark is removed.
+ * Fails with E_FILE.
+ */
 export const readPassword = (file: string): string => new TextDecoder().decode(readSecret(file));
 
-/** Only the process that the user started has stdin, and a terminal on which a password program may ask. So a daemon hands such a command back to it. */
+/** The daemon has no stdin and no terminal for a password script to prompt on, so it hands such a command back to the client. */
 export const declineInDaemon = ({ daemon }: System, files: readonly (string | undefined)[]): void => {
   if (daemon && files.some(file => file !== undefined && (file === '-' || isExecutable(file)))) daemon.decline();
 };
 
-/** The same in bytes. A program gets `args`. */
+/** Like `readPassword`, as bytes. A script receives `args`. */
 export const readSecret = (file: string, args: readonly string[] = []): Buffer => {
-  const said = file === '-' ? readFileSync(0) : isExecutable(file) ? runForPassword(file, args) : trimBlanks(readBytes(file));
-  const secret = trimLineEnds(said);
+  const input = file === '-' ? readFileSync(0) : isExecutable(file) ? runForPassword(file, args) : trimBlanks(readBytes(file));
+  const secret = trimLineEnds(input);
   if (secret.length === 0) throw new KplayError('E_FILE', `the password file ${file} is empty`);
   return secret;
 };
 export const trimLineEnds = (bytes: Buffer): Buffer => replaceBytes(bytes, /^[\r\n]+|[\r\n]+$/g);
 const trimBlanks = (bytes: Buffer): Buffer => replaceBytes(bytes, /^[ \t-\r]+|[ \t-\r]+$/g);
-/** By way of latin1, as a password need not be UTF-8. */
+/** Uses latin1, because a password need not be UTF-8. */
 const replaceBytes = (bytes: Buffer, blanks: RegExp): Buffer => Buffer.from(bytes.toString('latin1').replaceAll(blanks, ''), 'latin1');
 
-/** Fails with E_FILE if everybody may read the password file. Programs are fine: the password is not in them. */
+/** Fails with E_FILE if the password file is world-readable. Scripts are allowed, because they do not contain the password. */
 export const refuseWorldReadable = (file: string): void => {
   const mode = fileAt(file)?.mode ?? 0;
   if ((mode & 0o004) === 0 || isExecutable(file)) return;

@@ -19,7 +19,9 @@ while [ ! -e "$file" ]; do file=$(dirname "$file"); done
 [ -d "$file" ] && [ -x "$file" ] && exit ${String(MISSING)}
 exit ${String(DENIED)}`;
 
-/** From the first control plane node that has an admin.conf. It is read outside of any play, so the key reaches no journal and no report. */
+/**
+ * From the first control plane node that has an admin.conf. It is read outside of any play, so the key reaches no journal and no report.
+ */
 export const fetchAdminAccess = async (project: Project, settings: Settings, io: Io, cwd: string): Promise<AdminAccess> => {
   const hosts = project.inventory.groups.has('masters') ? project.inventory.match('masters', project.limit).hosts : [];
   if (hosts.length === 0)

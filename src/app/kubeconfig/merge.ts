@@ -8,7 +8,7 @@ import { fileAt } from '../../model/files/file-at.ts';
 import { PRIVATE, replaceFile } from '../../model/files/replace-file.ts';
 import type { System } from '../system.ts';
 
-const MOST_LINKS = 40;
+const MAX_LINKS = 40;
 
 /** Adds or updates the cluster in the user's kubeconfig, and returns that file and the current context that was set before, if any. */
 export const mergeKubeconfig = (
@@ -27,7 +27,7 @@ export const mergeKubeconfig = (
   const text = mergedKubeconfig(configs[files.indexOf(file)]!, access, current === undefined);
   const target = writing(file, () => {
     const path = linkTarget(file);
-    // Before the key is in it. The new file then takes over this mode, and the owner.
+    // Before the key is written. The new file inherits this mode and the owner.
     if (fileAt(path)) chmodSync(path, PRIVATE);
     return path;
   });
@@ -48,9 +48,9 @@ const textOf = (file: string): string => {
   }
 };
 
-/** Also of a link whose target does not exist yet. */
+/** Also resolves a link whose target does not exist yet. */
 const linkTarget = (path: string, depth = 0): string =>
-  depth < MOST_LINKS && lstatSync(path, { throwIfNoEntry: false })?.isSymbolicLink()
+  depth < MAX_LINKS && lstatSync(path, { throwIfNoEntry: false })?.isSymbolicLink()
     ? linkTarget(resolve(realpathSync(dirname(path)), readlinkSync(path)), depth + 1)
     : path;
 

@@ -84,7 +84,7 @@ const sourceOf = (host: string, project: Project, links: HostLinks, folder: stri
   };
 };
 
-/** Through the first master that reaches the API. Says why where there is none. */
+/** Connects through the first control plane node that reaches the API. Warns with the reason if none does. */
 const firstAccess = async (masters: readonly LogSource[], io: Io): Promise<StoreAccess | undefined> => {
   let why = 'the inventory has no hosts in the group masters';
   for (const master of masters)

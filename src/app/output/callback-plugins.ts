@@ -10,13 +10,13 @@ import type { Settings } from '../settings/settings.ts';
 import type { System } from '../system.ts';
 import type { PluginUse } from './callbacks.ts';
 
-/** Tells the run to callback plugins. Undefined, with a warning, where there is no ansible-core. */
+/** Sends the run's events to Python callback plugins. Returns undefined, with a warning, if ansible-core is not installed. */
 export const openPlugins = (
   settings: Settings,
   { lines, folders }: PluginUse,
   { env, stdout, stderr, daemon }: System,
 ): Report | undefined => {
-  // What plugins do besides printing is done where kplay was typed.
+  // Plugins may have side effects, which must happen in the user's process and not in the daemon.
   daemon?.decline();
   const warn = (message: string): void => void stderr.write(`[WARNING]: ${escapeControls(message)}\n`);
   const { python } = new InstalledAnsible(env, settings.ansiblePython);
@@ -25,7 +25,7 @@ export const openPlugins = (
     return undefined;
   }
   const plugins = new CallbackPlugins(python, { ...env, ...(settings.color && stdout.isTTY === true && { ANSIBLE_FORCE_COLOR: '1' }) });
-  // A plugin's colours cannot be told from a host's, and are the only controls that pass.
+  // A plugin's colors cannot be distinguished from those in a host's output. They are the only control sequences that pass.
   const escaped = (text: string): string =>
     text
       .split(COLOR)
@@ -49,7 +49,7 @@ export const openPlugins = (
   };
 };
 
-/** Of a change that kplay's own module has made, plugins are told the differences as Ansible's module would return them. */
+/** Adds the `diff` that Ansible's module would return to the result of a built-in module. */
 const withDiff = (outcome: Outcome, wanted: boolean): Outcome => {
   const { changes, result, task, status, diff = wanted } = outcome;
   if (!diff || status !== 'changed' || 'diff' in result || changes.length === 0) return outcome;

@@ -33,33 +33,43 @@ const formatOf = ({ stdoutCallback, resultFormat, prettyResults }: Settings): Re
   return resultFormat === 'yaml' ? asYaml(writeYaml, prettyResults) : asJson(prettyResults);
 };
 
-/** The callbacks that kplay has itself: those that print a run's lines, and those that tell something besides. */
-const OWN_LINES: readonly string[] = ['default', 'yaml', 'debug', 'skippy', 'default_without_diff', 'minimal', 'oneline', 'json', 'null'];
-const OWN: readonly string[] = ['timer', 'profile_tasks', 'profile_roles', 'junit', 'log_plays'];
+/** The built-in callbacks: stdout callbacks, then additional ones. */
+const STDOUT_CALLBACKS: readonly string[] = [
+  'default',
+  'yaml',
+  'debug',
+  'skippy',
+  'default_without_diff',
+  'minimal',
+  'oneline',
+  'json',
+  'null',
+];
+const BUILT_IN_CALLBACKS: readonly string[] = ['timer', 'profile_tasks', 'profile_roles', 'junit', 'log_plays'];
 
-/** Where Ansible looks for others, if it is told nothing else. */
-const PLUGINS: readonly string[] = [fromHome('~/.ansible/plugins/callback'), '/usr/share/ansible/plugins/callback'];
+/** Ansible's default search path for callback plugins. */
+const DEFAULT_PLUGIN_PATH: readonly string[] = [fromHome('~/.ansible/plugins/callback'), '/usr/share/ansible/plugins/callback'];
 
 export interface PluginUse {
-  /** A plugin prints the run's lines. */
+  /** A plugin is the stdout callback. */
   readonly lines: boolean;
-  /** Folders of playbooks, which may have some. */
+  /** Playbook directories, which may contain `callback_plugins`. */
   readonly folders: readonly string[];
 }
 
-/** Which callbacks need Ansible's own Python; undefined where none does. `isRun`: not an ad-hoc command. */
+/** Which callbacks need ansible-core; undefined if none does. `isRun` is false for an ad hoc command. */
 export const pluginUse = (settings: Settings & { readonly playbooks?: readonly string[] }, isRun: boolean): PluginUse | undefined => {
-  const { stdoutCallback, callbacksEnabled, callbackPlugins = PLUGINS, loadsCallbacks, json, playbooks = [] } = settings;
+  const { stdoutCallback, callbacksEnabled, callbackPlugins = DEFAULT_PLUGIN_PATH, loadsCallbacks, json, playbooks = [] } = settings;
   if (!isRun && !loadsCallbacks) return undefined;
   const folders = [...new Set(playbooks.map(file => dirname(file)))];
   const additional =
-    callbacksEnabled.some(name => !OWN.includes(name)) ||
+    callbacksEnabled.some(name => !BUILT_IN_CALLBACKS.includes(name)) ||
     [...callbackPlugins, ...folders.map(folder => join(folder, 'callback_plugins'))].some(hasPlugins);
-  const lines = !json && !OWN_LINES.includes(stdoutCallback);
+  const lines = !json && !STDOUT_CALLBACKS.includes(stdoutCallback);
   return lines || additional ? { lines, folders } : undefined;
 };
 
-/** What Ansible's settings say of the lines of a run. */
+/** Output options from Ansible's settings. */
 export const lineOptions = (settings: Settings): Omit<PlainOptions, 'verbosity' | 'diff' | 'color'> => {
   const hidden: readonly (Status | false)[] = [
     (!settings.displaySkippedHosts || settings.stdoutCallback === 'skippy') && 'skipped',
@@ -75,12 +85,15 @@ export const lineOptions = (settings: Settings): Omit<PlainOptions, 'verbosity' 
   };
 };
 
-/** The reports that Ansible's settings ask for besides the lines themselves: callbacks, a log, a file of hosts to try again. `isRun`: not an ad-hoc command. `tells`: no plugin does what callbacks do. */
-export const openCallbacks = (settings: Settings, isRun: boolean, tells: boolean, system: System): readonly Report[] => {
+/**
+ * The additional reports that Ansible's settings enable: callbacks, the log file and the retry file. `isRun` is false for an ad hoc
+ * command. `usesBuiltIn` is false if Python plugins run the callbacks.
+ */
+export const openCallbacks = (settings: Settings, isRun: boolean, usesBuiltIn: boolean, system: System): readonly Report[] => {
   const { callbacksEnabled, json, logPath, logVerbosity, retryFilesEnabled, retryFilesFolder: folder, verbosity, diff, secrets } = settings;
   const { stdout, stderr } = system;
   const write = terminalWriter(json ? stderr : stdout, false);
-  // As in Ansible, what cannot be written is no error.
+  // As in Ansible, a file that cannot be written is only a warning.
   const attempt = <T>(what: string, work: () => T): T | undefined => {
     try {
       return work();
@@ -108,13 +121,13 @@ export const openCallbacks = (settings: Settings, isRun: boolean, tells: boolean
       : attempt(logPath, () => logFile(logPath, message => void stderr.write(`[WARNING]: ${message}\n`), 'a'));
   const logOptions = { verbosity: Math.max(verbosity, logVerbosity), diff, user: controllerUser(), pid: process.pid };
   return [
-    ...(isRun && tells ? callbacksEnabled.flatMap(name => open[name]?.() ?? []) : []),
+    ...(isRun && usesBuiltIn ? callbacksEnabled.flatMap(name => open[name]?.() ?? []) : []),
     ...(log ? [redacted([logReport(log, logOptions)], secrets)] : []),
     ...(isRun && retryFilesEnabled ? [retryReport(write, { writeFile: save, ...(folder !== undefined && { folder }) })] : []),
   ];
 };
 
-/** Its settings are variables of the environment only. */
+/** The junit callback is configured only through environment variables. */
 const junit = ({ env }: System, save: (path: string, text: string) => void): Report => {
   const flag = (name: string, otherwise = 'no'): boolean => yesNo.fromText!(env[name] ?? otherwise, '', name);
   const folder = env['JUNIT_OUTPUT_DIR'] ?? fromHome('~/.ansible.log');

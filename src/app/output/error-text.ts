@@ -2,11 +2,11 @@ import { KplayError } from '../../model/errors.ts';
 import { place } from '../../model/source.ts';
 import { sourceExcerpt } from '../report/diagnostics.ts';
 
-/** Why, unless the message says it itself. */
+/** The cause's message, unless the error's own message includes it. */
 const causeOf = (message: string, cause: unknown): string =>
   cause instanceof Error && !message.includes(cause.message) ? cause.message : '';
 
-/** A known error for people: short text, as Ansible begins it, place, everything known, what to do. */
+/** Formats an error: the message with Ansible's prefix, the source location, details and the hint. */
 export const errorText = ({ message, at, detail, hint, cause }: KplayError, read: (file: string) => string | undefined): string =>
   [
     `ERROR! ${message}`,

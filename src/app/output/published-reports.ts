@@ -10,13 +10,16 @@ import { reportFileWriter } from './report-file.ts';
 
 export type Listener = Pick<Report, 'handle'>;
 
-/** The reports that others read, as one. They learn of errors as a `stopped` event, lest yesterday's green file stand for today's run. */
+/**
+ * The HTML and JUnit reports and a listener, as one report. Errors reach them as a `stopped` event, so that a successful report from a
+ * previous run is never left in place.
+ */
 export interface PublishedReports extends Report {
   diagnosed(diagnostics: readonly Diagnostic[]): void;
   failed(error: unknown): void;
 }
 
-/** Neither they nor the `listener` see a secret that kplay knows. Fails with E_FILE. */
+/** All known secrets are redacted, also for the `listener`. Fails with E_FILE. */
 export const openPublishedReports = async (settings: Settings, { stderr }: System, listener?: Listener): Promise<PublishedReports> => {
   const { report, junit } = settings;
   const warn = (message: string): void => void stderr.write(`[WARNING]: ${message}\n`);
@@ -25,7 +28,7 @@ export const openPublishedReports = async (settings: Settings, { stderr }: Syste
     ...(junit === undefined ? [] : [(await import('../report/published/junit.ts')).junitReport(reportFileWriter(junit, warn))]),
   ];
   const show = (event: Event): void => {
-    // Once more: a colour code may have stood in the middle of a secret.
+    // Redact again: a color code may have split a secret.
     const shown = mapTexts(event, text =>
       text.includes('\u001b') ? settings.secrets.redact(withoutControls(text)) : withoutControls(text),
     );
@@ -45,7 +48,7 @@ export const openPublishedReports = async (settings: Settings, { stderr }: Syste
   };
 };
 
-/** Without its detail, which may be all that a password program printed. */
+/** Omits the error's detail, which may contain the output of a password script. */
 export const stoppedBy = (error: unknown): Event =>
   stoppedEvent(error instanceof KplayError ? { message: error.message, hint: error.hint, at: error.at } : { message: String(error) });
 

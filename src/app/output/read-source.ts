@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { decodeText } from '../../model/text/decode-text.ts';
 import { isVaulted } from '../../ansible/vault/envelope.ts';
 
-/** A file's text, to show lines of it beside errors. Undefined when it is gone, never was a file (`-e` on the command line) or is encrypted. */
+/** A file's text, for excerpts in errors. Undefined if the file is missing or encrypted, or the source is the command line (`-e`). */
 export const readSource = (file: string): string | undefined => {
   try {
     const bytes = readFileSync(file);
@@ -13,7 +13,7 @@ export const readSource = (file: string): string | undefined => {
   }
 };
 
-/** Of a file in an unknown encoding: as much as can be read. */
+/** Decodes an unknown encoding as far as possible. */
 const textOf = (bytes: Buffer, file: string): string => {
   try {
     return decodeText(bytes, file);

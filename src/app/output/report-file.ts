@@ -5,8 +5,8 @@ import type { Write } from '../report/report.ts';
 import { PRIVATE, replaceFile } from '../../model/files/replace-file.ts';
 
 /**
- * Replaces the file in one step, so that no reader gets half of it. Fails at once with E_FILE if it cannot be written; a disk that is full by the end of the
- * run is only warned of.
+ * Returns a function that replaces the file atomically. Fails with E_FILE right away if the path is not writable; a write that fails at the
+ * end of the run is only a warning.
  */
 export const reportFileWriter = (name: string, warn: (message: string) => void, mode = PRIVATE): Write => {
   const file = writableFile(name);
@@ -19,7 +19,7 @@ export const reportFileWriter = (name: string, warn: (message: string) => void, 
   };
 };
 
-/** A link is followed, and no device is replaced by a file. */
+/** Follows a symlink, and refuses to replace a device. */
 const writableFile = (name: string): string => {
   const message = `the report ${name} cannot be written`;
   const exists = existsSync(name);

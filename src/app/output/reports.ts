@@ -14,14 +14,14 @@ import { readSource } from './read-source.ts';
 import type { Listener } from './published-reports.ts';
 
 /**
- * `lines`: as of a run; `changes`: only what changed or failed; `messages`: only those of debug tasks; `results`: as of an ad-hoc command; `result lines`: the
- * same, each on one line; `none`: nothing but what the command itself prints.
+ * `lines`: as of a run; `changes`: only what changed or failed; `messages`: only those of debug tasks; `results`: as of an ad-hoc command;
+ * `result lines`: the same, each on one line; `none`: nothing but what the command itself prints.
  */
 export type OutputStyle = 'lines' | 'changes' | 'messages' | 'results' | 'result lines' | 'none';
 
 /**
- * Opens the reports, does the work, and closes them even if it fails. In the style `changes` not all events are emitted, so the work itself tells them to
- * `shared`: the reports that others read, and the `listener`.
+ * Opens the reports, does the work, and closes them even if it fails. In the style `changes` not all events are emitted, so the work itself
+ * tells them to `shared`: the reports that others read, and the `listener`.
  */
 export const withReports = async (
   settings: Settings,

@@ -15,8 +15,8 @@ import { logName } from '../../engine/journal/retention.ts';
 type LogOptions = Pick<PlainOptions, 'verbosity' | 'diff'> & { readonly secrets: Secrets };
 
 /**
- * Logs all runs of one command: every event in `<name>.ndjson`, and uncoloured lines in `<name>.log`. Only their owner may read them. They are named for the first
- * run. A full disk ends the log and not the run. Throws E_FILE when the folder cannot be written to.
+ * Logs all runs of one command: events in `<name>.ndjson` and plain output in `<name>.log`, named after the first run and readable only by
+ * their owner. A full disk stops the log but not the run. Throws E_FILE if the directory is not writable.
  */
 export const runLog = (dir: string, { secrets, ...options }: LogOptions, warn: (message: string) => void): Report => {
   try {

@@ -41,7 +41,7 @@ interface PlanRequest {
 /** The settings to apply a plan with. The command line overrides the options stored in the plan. */
 export const settingsForPlan = async ({ path, plan, names, flags }: PlanRequest, config: Config, system: System): Promise<RunSettings> => {
   refuseApplied(path, plan);
-  refuseUnfit(
+  requireMatchingArguments(
     path,
     plan,
     names.map(name => playbookPath(name, flags, config, system)),
@@ -54,7 +54,7 @@ export const settingsForPlan = async ({ path, plan, names, flags }: PlanRequest,
   return { ...rest, ...(journaling && { journaling: { ...journaling, run: runIdOf(plan) } }) };
 };
 
-const refuseUnfit = (path: string, plan: PlanFile, playbooks: readonly string[], { extraVars = [] }: Options): void => {
+const requireMatchingArguments = (path: string, plan: PlanFile, playbooks: readonly string[], { extraVars = [] }: Options): void => {
   if (playbooks.length > 0 && playbooks.join('\0') !== plan.playbooks.join('\0'))
     throw new KplayError('E_USAGE', `${path} is a plan for ${plan.playbooks.join(', ')}`, {
       hint: 'omit the playbook when you use --plan',

@@ -8,19 +8,22 @@ import { followed, PRIVATE, replaceFile } from '../../model/files/replace-file.t
 
 export const writePlan = (path: string, plan: PlanFile): void => replaceFile(followed(path), planJson(plan), PRIVATE);
 
-/** The id of a plan's run follows from the plan, so the journal and its lock also recognise a copy of the file. */
+/** The run ID is derived from the plan, so the journal and its lock also recognize a copy of the file. */
 export const runIdOf = ({ salt }: PlanFile): string => hash('sha256', salt).slice(0, 12);
 
-/** Throws E_PLAN if the plan was run. `journals`: their directory, if any are kept. */
+/** Throws E_PLAN if the plan was already applied. `journals` is their directory, if journals are enabled. */
 export const refuseApplied = (path: string, plan: PlanFile, journals?: string): void => {
   const [run] = journals === undefined ? [] : recordedRuns(journals, runIdOf(plan));
   const time = plan.appliedAt ?? run?.head.time;
   if (time !== undefined) throw refusal(`${path} was already applied at ${time}`);
 };
 
-/** Marks the plan as run. Of several processes exactly one succeeds, also across machines that share the directory; the others get E_PLAN. */
+/**
+ * Marks the plan as applied. Of several processes exactly one succeeds, also across machines that share the directory; the others get
+ * E_PLAN.
+ */
 export const markPlanApplied = (path: string, plan: PlanFile, journals: string | undefined): void => {
-  // Named for the plan: a lock that a killed process left does not block the next plan.
+  // Named after the plan, so that a lock left by a killed process does not block the next plan.
   const lock = join(dirname(followed(path)), `.kplay-plan-${runIdOf(plan)}.lock`);
   try {
     mkdirSync(lock);

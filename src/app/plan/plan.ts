@@ -15,9 +15,11 @@ import type { RunSettings } from '../settings/settings.ts';
 import { runPlaybooks } from '../run/playbooks.ts';
 import { markPlanApplied } from './plan-lock.ts';
 
-const MOST_DEVIATIONS = 5;
+const MAX_DEVIATIONS_SHOWN = 5;
 
-/** Runs playbooks in check mode for a plan; there is none if they do not parse, or the user has stopped it. Only warnings are reported. */
+/**
+ * Runs playbooks in check mode to build a plan, reporting only warnings. There is no plan if they do not parse or the run is interrupted.
+ */
 export const makePlan = async (
   { journaling: _journalling, ...settings }: RunSettings,
   options: PlannerOptions,
@@ -33,7 +35,7 @@ export const makePlan = async (
   const oversee = ({ ask: _ask, config: { factCache, ...config }, ...given }: InterceptedOptions): InterceptedOptions => ({
     ...given,
     interceptor: planner,
-    // Facts that the plan kept would be there for the run, which then gathers none.
+    // Planning must not write the fact cache: the run would then skip gathering facts, and differ from the plan.
     config: {
       ...config,
       ...(factCache && { factCache: { read: host => factCache.read(host), write: () => undefined, remove: () => undefined } }),
@@ -52,11 +54,11 @@ export const makePlan = async (
     );
   });
   if (hosts === undefined || exitCode === EXIT.interrupted) return { exitCode };
-  // The screen may show a version that `-e` gave; the file has no value of `-e`.
+  // The screen may show a version given with `-e`; the file contains no `-e` value.
   return { exitCode, plan: planner.plan(hosts, settings.secrets.redactAll), shown: planner.plan(hosts, hide) };
 };
 
-/** `kplay run --plan`: plans once more, and only if that gives the same plan does it run, task by task held to it. */
+/** `kplay run --plan`: plans again, and runs only if the result equals the saved plan. Each task is then checked against the plan. */
 export const applyPlan = async (
   path: string,
   plan: PlanFile,
@@ -65,15 +67,15 @@ export const applyPlan = async (
   io: Io,
   cwd: string,
 ): Promise<number> => {
-  // What vars_prompt asks is answered once, for the look and for the run.
+  // vars_prompt is answered once, for both the planning pass and the run.
   const answers: string[] = [];
-  const noting: Io['terminal']['ask'] = async (...question) => answers[answers.push(await io.terminal.ask(...question)) - 1]!;
-  const repeating: Io['terminal']['ask'] = async (...question) => answers.shift() ?? io.terminal.ask(...question);
+  const recording: Io['terminal']['ask'] = async (...question) => answers[answers.push(await io.terminal.ask(...question)) - 1]!;
+  const replaying: Io['terminal']['ask'] = async (...question) => answers.shift() ?? io.terminal.ask(...question);
   const diagnose: Io['diagnose'] = found => found.some(({ severity }) => severity === 'error') && io.diagnose(found);
   const now = await makePlan(
     settings,
     { ...plan, inputs },
-    { ...io, diagnose, emit: () => undefined, terminal: { ...io.terminal, ask: noting } },
+    { ...io, diagnose, emit: () => undefined, terminal: { ...io.terminal, ask: recording } },
   );
   if (!now.plan) return now.exitCode;
   const deviations = deviationsOf(plan, now.plan);
@@ -95,16 +97,16 @@ export const applyPlan = async (
   const run = (): Promise<number> =>
     runPlaybooks(
       { ...settings, oversee: options => ({ ...options, interceptor }) },
-      { ...io, emit, terminal: { ...io.terminal, ask: repeating } },
+      { ...io, emit, terminal: { ...io.terminal, ask: replaying } },
     );
   return await (plan.inputs ? withReadListener(inputs.rejectUnplannedChanges(plan.inputs, plan.madeAt), run) : run());
 };
 
 const refusal = (path: string, deviations: readonly Deviation[], changed: readonly string[], cwd: string): KplayError => {
-  const inputs = changed.slice(0, MOST_DEVIATIONS).map(name => `changed on the controller: ${showInvisible(name)}`);
+  const inputs = changed.slice(0, MAX_DEVIATIONS_SHOWN).map(name => `changed on the controller: ${showInvisible(name)}`);
   if (changed.length > inputs.length) inputs.push(`and ${changed.length - inputs.length} more inputs`);
-  const left = deviations.slice(MOST_DEVIATIONS).flatMap(({ hosts }) => hosts).length;
-  const lines = deviations.slice(0, MOST_DEVIATIONS).flatMap(deviation => deviationLines(deviation, cwd));
+  const left = deviations.slice(MAX_DEVIATIONS_SHOWN).flatMap(({ hosts }) => hosts).length;
+  const lines = deviations.slice(0, MAX_DEVIATIONS_SHOWN).flatMap(deviation => deviationLines(deviation, cwd));
   return new KplayError('E_PLAN', `the plan ${path} is out of date; nothing was changed`, {
     detail: [...lines, ...(left > 0 ? [`and ${left} more hosts`] : []), ...inputs].join('\n'),
     hint: 'create a new plan with kplay plan; use --limit to exclude hosts',

@@ -19,16 +19,16 @@ export type InventoryView =
 export type InventoryFormat = 'json' | 'yaml' | 'toml';
 
 interface Output {
-  /** Without a playbook folder, the playbook is thought to be here. */
+  /** The playbook directory if `--playbook-dir` is not given. */
   readonly cwd: string;
   readonly warn: (message: string) => void;
-  /** For what -v tells of the sources. */
+  /** For the messages that -v prints about inventory sources. */
   readonly write: (line: string) => void;
 }
 
 /**
- * `kplay inventory`: what ansible-inventory prints, byte for byte. As there, merged variables are those of a playbook in the current folder unless there is a
- * `playbookDir`.
+ * `kplay inventory`: what ansible-inventory prints, byte for byte. As there, merged variables are those of a playbook in the current
+ * directory unless there is a `playbookDir`.
  */
 export const inventoryText = (settings: InventorySettings, view: InventoryView, format: InventoryFormat, output: Output): string => {
   const { export: exported = false, playbookDir } = settings;

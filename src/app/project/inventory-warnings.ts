@@ -7,7 +7,7 @@ const EMPTY = "provided hosts list is empty, only localhost is available. Note t
 
 type Output = Pick<Io, 'emit' | 'write'>;
 
-/** What reading its sources had to say. */
+/** Reports the warnings and verbose messages from parsing the inventory sources. */
 export const reportInventoryMessages = ({ remarks }: Inventory, verbosity: number, { emit, write }: Output): void => {
   for (const { message, at, verbosity: wanted } of remarks) {
     if (wanted === 0) emit({ type: 'warning', message, ...(at && { at }) });
@@ -15,7 +15,7 @@ export const reportInventoryMessages = ({ remarks }: Inventory, verbosity: numbe
   }
 };
 
-/** The same before hosts are chosen by `pattern`. */
+/** Also warns if the inventory is empty and `pattern` is not localhost. */
 export const reportInventoryWarnings = (
   inventory: Inventory,
   pattern: string,

@@ -1,6 +1,6 @@
 import { readdirSync } from '../../model/files/reads.ts';
 
-/** Are there plugins for Ansible in it? Most projects have no such folder. */
+/** Whether the directory exists and contains Python plugins. */
 export const hasPlugins = (folder: string): boolean => {
   try {
     return readdirSync(folder).some(name => name.endsWith('.py') && name !== '__init__.py');

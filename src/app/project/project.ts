@@ -55,7 +55,7 @@ export class Project {
   readonly #variables = new Map<string, HostVariables>();
   /** Whether a pattern matches a local host, by the inventory's revision and the pattern. Cached, as it is needed for every task. */
   readonly #matchesLocalHost = new Map<string, boolean>();
-  /** Inventory plugins may lie in these folders of playbooks. `onPython` is called before anything in Python is started. */
+  /** `folders` are playbook directories, which may contain inventory plugins. `onPython` is called before any Python process starts. */
   constructor(
     {
       inventory,
@@ -129,10 +129,10 @@ export class Project {
     this.catalog = withoutRejectedModules(known, reading.pluginFilters);
   }
 
-  /** Those that are written for Ansible. */
+  /** The Python vars plugins for a playbook directory. */
   readonly varsPlugins: (folder: string) => VarsPlugins | undefined;
 
-  /** Ends what was started for it. */
+  /** Stops the project's Python processes. */
   close(): void {
     this.#ansibleCore.close();
   }
@@ -152,7 +152,7 @@ export class Project {
     );
   }
 
-  /** The variables of a host's tasks, without those that the host would have to be asked for. */
+  /** A host's variables, without facts. */
   hostScope(host: Host, folder: string): Scope {
     const scopeOf = (one: Host, hostvars?: HostVars): LayeredScope =>
       layeredScope(
@@ -182,7 +182,7 @@ export class Project {
     });
   }
 
-  /** The variables of inventory, group_vars and host_vars, for plays in this folder. Each file is read once. */
+  /** The variables of inventory, group_vars and host_vars, for plays in this directory. Each file is read once. */
   #hostVariables(folder: string): HostVariables {
     let known = this.#variables.get(folder);
     if (!known)
@@ -193,7 +193,7 @@ export class Project {
     return known;
   }
 
-  /** Tells whether a variable is defined for at least one host. */
+  /** Returns a test for whether a variable is defined for at least one host. */
   isDefined(folder: string): (name: string) => boolean {
     let names: Set<string> | undefined;
     const collect = (): Set<string> => {

@@ -5,7 +5,7 @@ import { parseYaml } from '../../ansible/yaml/parse.ts';
 
 const FILE = '/etc/ansible/plugin_filters.yml';
 
-/** The modules that may be used on this machine: all but those that Ansible's file of rejected ones names. E_USAGE where that has `stat`, as in Ansible. */
+/** The catalog without the modules in Ansible's `module_rejectlist`. As in Ansible, rejecting `stat` fails with E_USAGE. */
 export const withoutRejectedModules = (catalog: Catalog, file = FILE): Catalog => {
   const rejected = existsSync(file) ? namesIn(file) : [];
   if (rejected.includes('stat'))

@@ -9,7 +9,7 @@ interface VarsSettings {
   readonly varsPluginsEnabled: readonly string[];
 }
 
-/** Vars plugins for playbooks of a folder; undefined where there are none but host_group_vars, which kplay has itself. */
+/** The vars plugins for a playbook directory; undefined if there is only host_group_vars, which is built in. */
 export const varsPlugins = (core: AnsibleCore, settings: VarsSettings, folder: string): VarsPlugins | undefined => {
   const folders = [join(folder, 'vars_plugins'), ...settings.varsPlugins.map(fromHome)];
   const isEnabled = settings.varsPluginsEnabled.some(name => !/^(?:ansible\.builtin\.)?host_group_vars$/.test(name));

@@ -5,7 +5,7 @@ import type { Settings } from '../settings/settings.ts';
 
 type FactSettings = Pick<Settings, 'factCaching' | 'factCacheFolder' | 'factCachePrefix' | 'factCacheMaxAgeMs' | 'secrets'>;
 
-/** Where facts are kept from run to run, if they are. As in Ansible, one that cannot be had is no error. */
+/** The fact cache, if one is configured. As in Ansible, an unusable configuration is only a warning. */
 export const openFactCache = (settings: FactSettings, emit: Emit): { readonly factCache?: FactCache } => {
   const warn = (message: string): void => emit({ type: 'warning', message });
   const kind = settings.factCaching.replace(/^ansible\.builtin\./, '');

@@ -4,14 +4,12 @@ import type { Server } from 'node:net';
 import { KplayError } from '../../model/errors.ts';
 import { heldLocks, lockHolder, tryLock } from '../../model/socket-lock.ts';
 
-/** `converge` takes the inventory for itself; several `run`s may share it. */
+/** `converge` locks an inventory exclusively; several `run`s may share it. */
 export type Holder = 'converge' | 'run';
 
 /**
- * Does the work while no other kplay on this machine excludes it from the same inventory. Fails with E_BUSY.
- *
- * The lock is an abstract socket for each source (unix(7)). The kernel removes it with its process, so no stale lock is ever left, and whoever connects is told
- * who holds it. Each process opens its own socket before it looks for others, so of two that start together at least one sees the other.
+ * Runs `work` with a lock on each inventory source, against other kplay processes on this machine. Fails with E_BUSY. Each process takes
+ * its own lock before it checks for others, so of two that start together at least one sees the other.
  */
 export const withInventoryLock = async <T>(sources: readonly string[], holder: Holder, work: () => Promise<T>): Promise<T> => {
   // Only Linux has abstract sockets.
@@ -42,7 +40,7 @@ const lockSource = async (source: string, holder: Holder): Promise<Server> => {
   return server;
 };
 
-/** Who works on an inventory now. */
+/** A description of a process that holds a lock on the inventory, if any. */
 export const inventoryLockHolder = async (source: string): Promise<string | undefined> => {
   const prefix = socketPrefixOf(source);
   for (const name of heldLocks(prefix)) {

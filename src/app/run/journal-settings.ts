@@ -12,7 +12,7 @@ import type { JournalSettings, ResumedRun } from '../settings/journal.ts';
 export const journalDirectory = ({ XDG_STATE_HOME: state = '', HOME: home }: Env): string =>
   join(isAbsolute(state) ? state : join(home || homedir(), '.local/state'), 'kplay/runs');
 
-/** The same settings for a run that writes a journal, unless none are kept. */
+/** Adds a journal to the settings, unless journals are disabled. */
 export const withJournal = (
   settings: RunSettings,
   command: Head['command'],
@@ -28,8 +28,8 @@ export const withJournal = (
   };
 };
 
-/** Options for one sitting alone: what is shown, and what somebody takes upon themselves. */
-const NOT_KEPT: ReadonlySet<string> = new Set([
+/** Options that a resumed run does not inherit: output options, and decisions that the user must make each time. */
+const NOT_STORED: ReadonlySet<string> = new Set([
   'resume',
   'runAgain',
   'takeAsDone',
@@ -46,16 +46,16 @@ const NOT_KEPT: ReadonlySet<string> = new Set([
   'extraVars',
 ] satisfies (keyof Options)[]);
 
-/** Whether all of `-e` is files that can be read again. Anything else may be a secret, and is not written. */
+/** Whether every `-e` is a file that can be read again. Other values may be secret, and are not stored. */
 export const isInFiles = ({ extraVars = [] }: Pick<Options, 'extraVars'>): boolean =>
   extraVars.every(given => /^@(?!\/dev\/(?!shm)|\/proc\/)/.test(given));
 
 export const storedFlags = (flags: Options): Options => ({
-  ...Object.fromEntries(Object.entries(flags).filter(([name, value]) => !NOT_KEPT.has(name) && !/sshpass/.test(String(value)))),
+  ...Object.fromEntries(Object.entries(flags).filter(([name, value]) => !NOT_STORED.has(name) && !/sshpass/.test(String(value)))),
   ...(flags.extraVars && isInFiles(flags) && { extraVars: flags.extraVars }),
 });
 
-/** Throws E_USAGE where a resumed run lacks what `-e` gave it before. */
+/** Throws E_USAGE if a resumed run lacks a variable that `-e` set in the original run. */
 export const requireExtraVars = ({ run, resuming }: JournalSettings, given: ReadonlyMap<string, unknown>): void => {
   const missing = resuming?.invocations.at(-1)?.head.extraNames.filter(name => !given.has(name)) ?? [];
   if (missing.length > 0)

@@ -24,7 +24,7 @@ import type { JournalSettings, ResumedRun } from '../settings/journal.ts';
 type Journaled = RunSettings & { readonly journaling: JournalSettings };
 type Run = (options: RunOptions) => Promise<number>;
 
-/** Runs playbooks and writes their journal. A new run goes on without one where it cannot be written; a resumed one does not begin. */
+/** Runs playbooks and writes their journal. If the journal cannot be written, a new run continues without one and a resumed run fails. */
 export const runWithJournal = async (settings: Journaled, given: RunOptions, run: Run): Promise<number> => {
   const { run: id, resuming, folder } = settings.journaling;
   const options = { ...given, run: id };
@@ -45,7 +45,7 @@ export const runWithJournal = async (settings: Journaled, given: RunOptions, run
     warn(`resuming run ${id}, started ${resuming.invocations[0]!.head.time}: completed tasks are shown again but do not run again`);
   const journal = new Journal(file, given.secrets, resumed, journalKey(folder, warn));
   const work = (): Promise<number> => writing(file, head, { ...options, journal }, run);
-  // Who resumes has the lock since before reading.
+  // A resumed run took the lock before it read the journal.
   const exitCode = await (resuming ? work() : withRunLock(id, work));
   try {
     if (!resuming) removeOldLogs(folder, settings.keepRuns, new Date());
@@ -94,12 +94,12 @@ const headOf = ({ journaling, playbookNames, playbooks, check }: Journaled, { ve
 };
 
 const resumedOf = ({ invocations }: ResumedRun, { runAgain, takeAsDone }: RunSettings, { run, ask }: RunOptions): Resumed => ({
-  past: new RunHistory(invocations.map(pastOf)),
+  past: new RunHistory(invocations.map(invocationOf)),
   questions: new RerunPrompts({ run, answers: { again: runAgain, done: takeAsDone }, ask: ask && (question => ask(question, true)) }),
 });
 
 const UNFINISHED: readonly (number | undefined)[] = [undefined, EXIT.interrupted, EXIT.refused];
-const pastOf = ({ head, lines, end }: InvocationLines): Invocation => ({
+const invocationOf = ({ head, lines, end }: InvocationLines): Invocation => ({
   entries: lines.filter((line): line is Entry => !('time' in line)),
   isFinished: !UNFINISHED.includes(end?.exitCode),
   mayLackEnd: !end && (head.controller !== hostname() || Date.parse(head.time) < Date.now() - uptime() * 1000),

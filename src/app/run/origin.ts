@@ -2,10 +2,10 @@ import type { Origin } from '../../model/event.ts';
 import { controllerHost, controllerUser } from '../../model/identity.ts';
 import type { Settings } from '../settings/settings.ts';
 
-/** Who runs kplay, and where. */
+/** The user and the machine that run kplay. */
 export const controllerIdentity = (): Pick<Origin, 'user' | 'controller'> => ({ user: controllerUser(), controller: controllerHost() });
 
-/** Only settings that are named here: none of them holds a secret. Of `-e` that leaves the names. */
+/** An allow-list of settings that contain no secret. Of `-e`, only the variable names are included. */
 export const originOf = (settings: Settings, extraVars: Iterable<string>): Origin => {
   const { inventory, limit, tags, skipTags, startAtTask, forks, user, connection, become, becomeUser, overrides, semantics } = settings;
   const chosen = {

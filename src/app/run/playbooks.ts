@@ -32,7 +32,7 @@ export const runPlaybooks = async (settings: RunSettings, io: Io): Promise<numbe
   const start: Start = options => (journaling ? runWithJournal({ ...settings, journaling }, options, startRun) : startRun(options));
   let isCompiled = false;
   settings.secrets.resetNames();
-  // What Python says is seen where kplay was typed.
+  // Python's output must reach the user's terminal, so the daemon hands the command back.
   const project = new Project(settings, {
     folders: settings.playbooks.map(folderOf),
     onPython: () => void (isCompiled || io.daemon?.decline()),
@@ -77,7 +77,7 @@ const checkAndRun = async (settings: RunSettings, project: Project, io: Io, onCo
     );
   }
   const errors = diagnostics.filter(({ severity }) => severity === 'error');
-  // A wrong password is no mistake in a file.
+  // A wrong vault password is not a syntax error.
   if (errors.length > 0) return errors.every(({ code }) => code === 'E_VAULT') ? EXIT.error : EXIT.doesNotParse;
   const playbooks = compiled.map(({ playbook }) => playbook);
   if (settings.isListing) return listPlaybooks(settings, project, playbooks, io);
@@ -138,7 +138,7 @@ const refuseEmptyLimit = ({ limit }: Settings, { inventory, limit: parts }: Proj
   });
 };
 
-/** Inventories may lack a guarded group for good reasons, so there is a warning only if its name looks misspelt. */
+/** An inventory may lack a guarded group on purpose, so this warns only about a likely typo. */
 const unknownGuardGroups = (guards: Settings['guards'], { groups }: Inventory): readonly string[] =>
   Object.keys(guards === DEFAULT_GUARDS ? {} : guards).flatMap(group => {
     const meant = groups.has(group) ? undefined : nearest(group, groups.keys());
@@ -215,7 +215,7 @@ export const gatherFacts = (settings: Settings, host: string, io: Io): Promise<n
   return runTask(settings, host, { action: 'setup' }, { ...io, emit });
 };
 
-/** `kplay render`: with all variables that are known without asking the host. */
+/** `kplay render`: uses all variables that are known without connecting to the host. */
 export const renderFile = async (settings: Settings, file: string, hostName: string, io: Io): Promise<number> => {
   const project = new Project(settings);
   const host = project.inventory.host(hostName);

@@ -6,16 +6,16 @@ import { type RecordedRun, recordedRuns, findRun, readInvocations } from '../../
 import { journalDirectory } from './journal-settings.ts';
 import type { JournalSettings, ResumedRun } from '../settings/journal.ts';
 
-interface Typed {
+interface ResumeRequest {
   readonly names: readonly string[];
   readonly flags: Options;
-  /** The file of a playbook. */
+  /** Resolves a playbook name to its file. */
   readonly pathOf: (name: string) => string;
 }
 type Work = (names: readonly string[], flags: Options, resuming: ResumedRun) => Promise<number>;
 
-/** `kplay run --resume`: finds the run, and does the work with the command line that it had. What is typed now beats that. */
-export const resume = async ({ names: typed, flags, pathOf }: Typed, system: System, work: Work): Promise<number> => {
+/** `kplay run --resume`: finds the run and calls `work` with its original command line. Options given now take precedence. */
+export const resume = async ({ names: typed, flags, pathOf }: ResumeRequest, system: System, work: Work): Promise<number> => {
   const word = typeof flags.resume === 'string' ? flags.resume : undefined;
   const id = word !== undefined && /^[0-9a-f]{3,12}$/.test(word) ? word : undefined;
   // In `--resume site.yml` the word is a playbook.
@@ -23,7 +23,7 @@ export const resume = async ({ names: typed, flags, pathOf }: Typed, system: Sys
   const playbooks = names.map(pathOf);
   const folder = journalDirectory(system.env);
   const run = id === undefined ? latestRun(folder, system.cwd, playbooks) : findRun(folder, id);
-  refuseUnfit(run, system.cwd, playbooks);
+  requireResumable(run, system.cwd, playbooks);
   return await withRunLock(run.head.run, async () => {
     const invocations = readInvocations(run);
     const { head, end } = invocations.at(-1)!;
@@ -35,7 +35,7 @@ export const resume = async ({ names: typed, flags, pathOf }: Typed, system: Sys
   });
 };
 
-/** Unless the run ended before it began a journal. */
+/** Prints nothing if the run cannot be resumed. */
 export const printResumeHint = ({ folder, run }: JournalSettings, { stderr }: System): void => {
   const [kept] = recordedRuns(folder, run);
   if (!kept || kept.isTruncated || kept.head.check) return;
@@ -47,16 +47,16 @@ const merged = (before: Options, now: Options): Options => {
   return { ...before, ...now, extraVars };
 };
 
-const isOf = ({ head }: RecordedRun, playbooks: readonly string[]): boolean =>
+const matchesPlaybooks = ({ head }: RecordedRun, playbooks: readonly string[]): boolean =>
   playbooks.length === 0 || playbooks.join('\0') === head.playbooks.join('\0');
 
 const latestRun = (folder: string, cwd: string, playbooks: readonly string[]): RecordedRun => {
-  for (const run of recordedRuns(folder)) if (run.head.cwd === cwd && !run.head.check && isOf(run, playbooks)) return run;
+  for (const run of recordedRuns(folder)) if (run.head.cwd === cwd && !run.head.check && matchesPlaybooks(run, playbooks)) return run;
   const which = playbooks.length === 0 ? '' : ` of ${playbooks.join(', ')}`;
   throw new KplayError('E_USAGE', `nothing to resume: no run${which} was started in ${cwd}`, { hint: 'list runs with: kplay runs' });
 };
 
-const refuseUnfit = (run: RecordedRun, cwd: string, playbooks: readonly string[]): void => {
+const requireResumable = (run: RecordedRun, cwd: string, playbooks: readonly string[]): void => {
   const refuse = (why: string, hint: string): never => {
     throw new KplayError('E_USAGE', `run ${run.head.run} ${why}`, { hint });
   };
@@ -65,6 +65,6 @@ const refuseUnfit = (run: RecordedRun, cwd: string, playbooks: readonly string[]
   if (run.isTruncated) refuse('has an incomplete journal and cannot be resumed', 'run the playbook again without --resume');
   if (run.head.cwd !== cwd)
     refuse(`was started in ${run.head.cwd}`, 'resume it from that directory, because settings and paths are relative to it');
-  if (!isOf(run, playbooks))
+  if (!matchesPlaybooks(run, playbooks))
     refuse(`ran another playbook: ${run.head.playbookNames.join(', ')}`, 'omit the playbook when you resume a run by ID');
 };

@@ -4,13 +4,13 @@ import pLimit from 'p-limit';
 import { KplayError } from '../../model/errors.ts';
 import type { Io } from '../io.ts';
 
-/** `--step`: asks before each task, until the user wants to hear no more. Without a terminal the answers are the lines of stdin. */
+/** `--step`: prompts before each task until the user chooses to continue. Without a terminal, the answers are lines of stdin. */
 export class StepPrompt implements Disposable {
   readonly #io: Pick<Io, 'terminal' | 'write' | 'signal'>;
   readonly #lines: AsyncIterator<string> | undefined;
   readonly #close: () => void;
   #isOver = false;
-  /** Hosts of a `free` play come at the same time. */
+  /** With the `free` strategy, several hosts prompt at the same time. */
   readonly #inTurn = pLimit(1);
   constructor(io: Pick<Io, 'terminal' | 'write' | 'signal'>) {
     this.#io = io;
@@ -19,7 +19,7 @@ export class StepPrompt implements Disposable {
     this.#close = () => input?.close();
   }
 
-  /** Is this task to run? */
+  /** Resolves with whether to run the task. */
   readonly confirm = (task: string): Promise<boolean> =>
     this.#inTurn(async () => {
       if (this.#isOver) return true;

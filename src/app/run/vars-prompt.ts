@@ -7,7 +7,7 @@ interface Prompter {
   readonly given: { has(name: string): boolean };
   /** Renders the question, which may be a template. */
   text(question: string, play: Play): string;
-  /** What /etc/shadow would hold of it, by `encrypt`, `salt` and `salt_size`. Throws E_TEMPLATE. */
+  /** The password hash for `encrypt`, `salt` and `salt_size`. Throws E_TEMPLATE. */
   hash(secret: Value, prompt: Prompt): Value;
   /** Undefined without a terminal. */
   readonly ask: ((question: string, isShown: boolean) => Promise<string>) | undefined;
@@ -15,8 +15,8 @@ interface Prompter {
 }
 
 /**
- * Asks for the `vars_prompt` of all plays before the first one starts, so that a run does not stop halfway to ask. The answer is the default, or null if there
- * is none, when there is no terminal or nothing is typed.
+ * Asks for the `vars_prompt` of all plays before the first one starts, so that a run does not stop halfway. Without a terminal or with
+ * empty input, the answer is the default, or null.
  */
 export const askPrompts = async (plays: readonly Play[], prompter: Prompter): Promise<ReadonlyMap<Prompt, Value>> => {
   const answers = new Map<Prompt, Value>();
@@ -24,8 +24,8 @@ export const askPrompts = async (plays: readonly Play[], prompter: Prompter): Pr
     for (const prompt of play.varsPrompt) {
       if (prompter.given.has(prompt.name)) continue;
       const typed = await askPrompt(prompt, play, prompter);
-      const said = typed === '' ? (prompt.default ?? null) : typed;
-      const answer = prompt.encrypt === undefined ? said : prompter.hash(said, prompt);
+      const input = typed === '' ? (prompt.default ?? null) : typed;
+      const answer = prompt.encrypt === undefined ? input : prompter.hash(input, prompt);
       answers.set(prompt, prompt.unsafe ? markUnsafe(answer) : answer);
     }
   return answers;

@@ -10,14 +10,14 @@ import type { Dict } from '../../ansible/value/value.ts';
 import type { YamlEntry, YamlNode } from '../../ansible/yaml/node.ts';
 import { parseYaml } from '../../ansible/yaml/parse.ts';
 
-// The parts that files of scenarios are made of. Each fails with E_SYNTAX at its place; what is empty counts as not written.
+// Readers for the fields of scenario files. Each fails with E_SYNTAX at the field's location. An empty value counts as absent.
 
 type Field = YamlNode | undefined;
 
 export const syntaxError = ({ at }: Pick<YamlNode, 'at'>, message: string, hint?: string): KplayError =>
   new KplayError('E_SYNTAX', message, { at, hint });
 
-/** A key that is written twice is a mistake: it may be a host. */
+/** A duplicate key is an error, because it could drop a host. */
 export const readYaml = (file: string, prepare = (text: string): string => text): YamlNode =>
   parseYaml(prepare(decodeText(bytesOf(file), file)), file, {
     warn: twice => {
@@ -67,7 +67,7 @@ export const oneOf = <T extends string>(node: YamlNode, what: string, known: rea
 export const varsOf = (node: Field, what: string): Dict =>
   new Map(entriesOf(node, what).map(({ key, value }) => [textOf(key, 'the name of a variable'), value.value]));
 
-/** A host's own. */
+/** A host's variables, which must not override how the host is reached. */
 export const hostVarsOf = (node: Field): Dict => {
   const way = node?.entries().find(({ key }) => /^ansible_(connection|(ssh_)?(host|port))$/.test(str(key.value)));
   if (way) throw syntaxError(way.key, `${str(way.key.value)} cannot be set in a scenario`, 'remove it: scenarios always run on lab hosts');
@@ -91,17 +91,17 @@ export const requireHostCount = (node: YamlNode, count: number): void => {
     throw syntaxError(node, `a scenario must have 1 to ${MAX_HOSTS} hosts, not ${count}`);
 };
 
-/** A path, as seen from the file that it is written in. */
+/** Resolves a path relative to the file that contains it. */
 export const pathOf = (node: YamlNode, kind: 'playbook' | 'directory'): string => {
   const path = resolve(dirname(node.at.file), textOf(node, `the name of a ${kind}`));
   if (fileAt(path)?.isDirectory() !== (kind === 'directory')) throw syntaxError(node, `the ${kind} ${path} does not exist`);
   return path;
 };
 
-/** The file of this name, with either ending. */
+/** `name.yaml` or `name.yml`, if either exists. */
 export const yamlIn = (folder: string, name: string): string | undefined =>
   [`${name}.yaml`, `${name}.yml`].map(file => join(folder, file)).find(file => fileAt(file)?.isFile());
 
-/** The playbook that is named, or else the one that has the usual name. */
+/** The playbook that the field names, or else the one with the default name. */
 export const playbookOf = (node: Field, folder: string, usual: string): string | undefined =>
   isGiven(node) ? pathOf(node, 'playbook') : yamlIn(folder, usual);

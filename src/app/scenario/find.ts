@@ -9,10 +9,10 @@ import { readScenarioFile } from './scenario-file.ts';
 import { isRole } from './role.ts';
 import { defaultScenario, type Scenario } from './scenario.ts';
 
-/** Folders of a project that hold scenarios. */
+/** The subdirectories of a project that contain scenarios. */
 const SCENARIO_DIRECTORIES = ['scenarios', 'molecule'];
 
-/** Reads the scenarios of these names or paths; without any, all of the current folder. Fails with E_FILE where there is none. */
+/** Reads the scenarios with these names or paths, or all in the current directory. Fails with E_FILE if none is found. */
 export const findScenarios = (names: readonly string[], cwd: string, env: Env): readonly Scenario[] => {
   const folders = names.length === 0 ? foldersAt(cwd) : names.flatMap(name => foldersNamed(name, cwd));
   return withUniqueNames(
@@ -21,7 +21,7 @@ export const findScenarios = (names: readonly string[], cwd: string, env: Env): 
   );
 };
 
-/** Scenarios of one name, such as `default` of several roles, go by their paths. */
+/** Scenarios that share a name, such as `default` in several roles, are named by their paths. */
 const withUniqueNames = (found: readonly Scenario[], cwd: string): readonly Scenario[] =>
   found.map(one => (found.some(other => other !== one && other.name === one.name) ? { ...one, name: relative(cwd, one.folder) } : one));
 
@@ -31,12 +31,12 @@ const foldersIn = (home: string): readonly string[] =>
   (isFolder(home) ? readdirSync(home).toSorted() : []).map(name => join(home, name)).filter(fileIn);
 const foldersOf = (project: string): readonly string[] => SCENARIO_DIRECTORIES.flatMap(home => foldersIn(join(project, home)));
 
-/** The scenario itself, those of a project, or a role that has none. */
+/** The directory itself if it is a scenario or a role without scenarios; otherwise the scenarios of the project in it. */
 const foldersAt = (folder: string): readonly string[] => {
   if (fileIn(folder) !== undefined) return [folder];
   const inside = SCENARIO_DIRECTORIES.includes(basename(folder)) ? foldersIn(folder) : foldersOf(folder);
   if (inside.length > 0) return inside;
-  // Checks in a folder that lacks its file must not be passed over.
+  // A scenario directory without its scenario file is an error, so that its checks are not skipped silently.
   if (isRole(folder) && !SCENARIO_DIRECTORIES.some(home => isFolder(join(folder, home)))) return [folder];
   throw new KplayError('E_FILE', `no scenario was found in ${folder}`, {
     hint: 'create scenarios/NAME/scenario.yaml (docs/guides/test-playbooks.md)',

@@ -10,7 +10,7 @@ import { type Dict, Float, type Value } from '../../ansible/value/value.ts';
 import { VaultedText } from '../../ansible/value/vaulted.ts';
 import type { Scenario } from './scenario.ts';
 
-/** No configuration of the user's or the machine's is heeded: it may lead any name anywhere. */
+/** Ignores the user's and the system's SSH configuration, which could redirect any host name. */
 const sshArgsOf = (lab: Lab): readonly string[] => [
   '-F',
   'none',
@@ -20,9 +20,9 @@ const sshArgsOf = (lab: Lab): readonly string[] => [
 const dict = (fields: Readonly<Record<string, Value>>): Dict => new Map(Object.entries(fields));
 const namesOnly = (names: readonly string[]): Dict => new Map(names.map(name => [name, null]));
 
-/** The scenario's hosts, which are these of the lab in the same order, as a YAML inventory. */
+/** The scenario's hosts as a YAML inventory. `inLab` has the matching lab hosts in the same order. */
 export const inventoryText = ({ hosts, groupVars, children }: Scenario, inLab: readonly HostSpec[], lab: Lab): string => {
-  // As each host's own, they beat what the project's group_vars say of its real hosts.
+  // Set as host variables, so that they override the project's group_vars for its real hosts.
   const login = dict({
     ansible_connection: 'ssh',
     ansible_port: 22,
@@ -42,7 +42,7 @@ export const inventoryText = ({ hosts, groupVars, children }: Scenario, inLab: r
   return `${yamlText(new Map([...names].map(name => [name, groupOf(name)])))}\n`;
 };
 
-/** What was read from YAML, as YAML that reads the same. What is encrypted stays so. */
+/** Serializes a parsed value back to equivalent YAML. Vaulted values stay encrypted. */
 export const yamlText = (value: Value): string => {
   if (value instanceof VaultedText) return `!vault ${quoted(value.ciphertext)}`;
   if (value instanceof UnsafeText) return `!unsafe ${quoted(value.text)}`;
@@ -59,8 +59,8 @@ const quoted = (text: string): string =>
   );
 
 /**
- * Lets tasks reach the lab's hosts, by the lab's own way, and the controller as localhost. An inventory alone cannot see to that: host_vars beside a playbook,
- * add_host and delegate_to name real machines as well. Fails with E_ROUTE.
+ * Allows connections only to the lab's hosts, with the lab's SSH settings, and to the controller as localhost. The inventory alone cannot
+ * enforce that, because host_vars, add_host and delegate_to can name real machines. Fails with E_ROUTE.
  */
 export const restrictToLab =
   (hosts: readonly HostSpec[], lab: Lab) =>

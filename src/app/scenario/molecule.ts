@@ -9,9 +9,9 @@ import type { Env } from '../system.ts';
 import * as read from './fields.ts';
 import { defaultScenario, type Scenario, type ScenarioHost, type ScenarioLocation, type ScenarioStep, VARS_FOLDERS } from './scenario.ts';
 
-// What molecule.yml means is in https://docs.ansible.com/projects/molecule/configuration/.
+// The format of molecule.yml: https://docs.ansible.com/projects/molecule/configuration/
 
-/** Reads a molecule.yml. Whatever its driver, the hosts are the lab's. Fails with E_YAML or E_SYNTAX at the place in it. */
+/** Reads a molecule.yml. Its driver is ignored: the hosts are always lab hosts. Fails with E_YAML or E_SYNTAX. */
 export const readMolecule = (file: string, place: ScenarioLocation, outerEnv: Env): Scenario => {
   const ownEnv = {
     MOLECULE_FILE: file,
@@ -37,7 +37,7 @@ export const readMolecule = (file: string, place: ScenarioLocation, outerEnv: En
     steps: stepsOf(root, place.folder),
     rolesPath: rolesPath.filter(Boolean).map(path => resolve(place.folder, fromHome(path))),
     env: { ...ownEnv, ...env },
-    warnings: withoutEffect(root),
+    warnings: unsupportedSettings(root),
   };
 };
 
@@ -84,9 +84,9 @@ const childrenOf = (root: YamlNode): Scenario['children'] => {
 };
 
 const SEQUENCE = ['prepare', 'converge', 'idempotence', 'side_effect', 'verify', 'cleanup'] as const;
-/** The lab makes and removes hosts, and playbooks are always checked first. */
-const DONE_OTHERWISE = ['create', 'destroy', 'syntax', 'dependency', 'lint'] as const;
-const ACTIONS = [...SEQUENCE, 'check', ...DONE_OTHERWISE];
+/** Steps to skip: the lab creates and removes hosts, and playbooks always get a syntax check first. */
+const SKIPPED_STEPS = ['create', 'destroy', 'syntax', 'dependency', 'lint'] as const;
+const ACTIONS = [...SEQUENCE, 'check', ...SKIPPED_STEPS];
 const NOT_IN_TESTS = ['notest', 'molecule-notest'];
 
 const stepsOf = (root: YamlNode, folder: string): readonly ScenarioStep[] => {
@@ -103,14 +103,14 @@ const stepsOf = (root: YamlNode, folder: string): readonly ScenarioStep[] => {
     if (action === 'converge') return [step];
     if (action === 'check') return [{ ...step, check: true }];
     if (action === 'idempotence') return [{ ...step, isRepeat: true, skipTags: [...NOT_IN_TESTS, 'molecule-idempotence-notest'] }];
-    // One before converge is for hosts of an earlier test.
-    const isIdle = DONE_OTHERWISE.some(one => one === action) || (action === 'cleanup' && index < actions.indexOf('converge'));
+    // A cleanup before converge is meant for hosts left by an earlier test.
+    const isIdle = SKIPPED_STEPS.some(one => one === action) || (action === 'cleanup' && index < actions.indexOf('converge'));
     const playbook = isIdle ? undefined : playbookOf(action);
     return playbook === undefined ? [] : [{ ...step, playbook, isCleanup: action === 'cleanup' }];
   });
 };
 
-/** A scenario must not pass with its checks left out. */
+/** A scenario must not pass with its checks skipped. */
 const refuseOtherVerifier = (root: YamlNode, folder: string): void => {
   const name = root.get('verifier')?.get('name');
   if (!read.isGiven(name) || name.value === 'ansible') return;
@@ -123,8 +123,8 @@ const refuseOtherVerifier = (root: YamlNode, folder: string): void => {
   );
 };
 
-/** What changes how Ansible runs, or what is there before it does. */
-const withoutEffect = (root: YamlNode): readonly string[] => {
+/** Warnings for settings that would change how Ansible runs, and that kplay ignores. */
+const unsupportedSettings = (root: YamlNode): readonly string[] => {
   const provisioner = root.get('provisioner');
   const keysOf = (node: YamlNode | undefined, pattern: RegExp): readonly YamlNode[] =>
     (node?.entries() ?? []).map(({ key }) => key).filter(key => pattern.test(str(key.value)));

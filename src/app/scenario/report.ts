@@ -3,7 +3,7 @@ import { durationText } from '../report/duration.ts';
 import { painter } from '../report/paint.ts';
 import type { Write } from '../report/report.ts';
 
-/** A task that failed, or changed what it should not have. */
+/** A task that failed, or that changed something in the idempotence run. */
 export interface TaskFinding {
   readonly name: string;
   readonly at: Source;
@@ -12,10 +12,10 @@ export interface TaskFinding {
 
 export interface StepResult {
   readonly exitCode: number;
-  /** Absent where all went well. */
+  /** Absent on success. */
   readonly problem?: string;
   readonly tasks: readonly TaskFinding[];
-  /** Command lines that lead to hosts that are still up. */
+  /** Commands for reaching the hosts that were kept running. */
   readonly kept?: readonly string[];
 }
 
@@ -24,7 +24,7 @@ export interface ScenarioResult extends StepResult {
   readonly durationMs: number;
 }
 
-/** What `kplay test` says around its runs. */
+/** The output of `kplay test` between its runs. */
 export interface ScenarioReport {
   step(scenario: { readonly name: string }, step: string): void;
   readonly progress: (line: string) => void;

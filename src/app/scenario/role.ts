@@ -3,7 +3,7 @@ import { readYaml, yamlIn } from './fields.ts';
 
 export const isRole = (folder: string): boolean => yamlIn(join(folder, 'tasks'), 'main') !== undefined;
 
-/** What playbooks may call the role in a folder: by the folder, and as Galaxy would install it. */
+/** The names that playbooks may use for a role: its directory name and its Galaxy names. */
 export const roleNames = (folder: string): readonly string[] => {
   const meta = yamlIn(join(folder, 'meta'), 'main');
   const info = meta === undefined ? undefined : readYaml(meta).get('galaxy_info');

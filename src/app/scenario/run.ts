@@ -17,7 +17,7 @@ export interface TestContext {
   readonly signal: AbortSignal;
 }
 
-/** One scenario, from a lab of its own to the end of that lab. Hosts are never kept after an interruption. */
+/** Runs one scenario in its own lab. Hosts are never kept after an interruption. */
 export const runScenario = async (scenario: Scenario, context: TestContext): Promise<StepResult> => {
   const { settings, keeps, report, system, signal } = context;
   await using place = await reserveLab(system.env);
@@ -34,7 +34,7 @@ export const runScenario = async (scenario: Scenario, context: TestContext): Pro
   return keeps === 'always' || (keeps === 'failed' && result.exitCode !== 0) ? { ...result, kept: await keep(place, workspace) } : result;
 };
 
-/** Up to the first that fails. */
+/** Stops at the first failure, except for cleanup steps. */
 const runSteps = async (scenario: Scenario, workspace: Workspace, { keeps, report, system, signal }: TestContext): Promise<StepResult> => {
   let failure: StepResult | undefined;
   for (const step of scenario.steps) {
@@ -49,7 +49,7 @@ const runSteps = async (scenario: Scenario, workspace: Workspace, { keeps, repor
   return failure ?? { exitCode: 0, tasks: [] };
 };
 
-/** Gives what to type next. */
+/** Keeps the lab, and returns the commands for using and removing it. */
 const keep = async (place: TestLab, { hosts, inventory }: Workspace): Promise<readonly string[]> => {
   await place.keep();
   const inLab = sh`KPLAY_LAB_DIR=${place.lab.dir} kplay lab`;

@@ -15,14 +15,14 @@ export interface ScenarioStep {
   /** Absent: the scenario's role is applied to all hosts. */
   readonly playbook?: string;
   readonly check?: boolean;
-  /** A task that changes something fails the scenario. */
+  /** An idempotence run: any change fails the scenario. */
   readonly isRepeat?: boolean;
   /** It is run even after a failure. */
   readonly isCleanup?: boolean;
   readonly skipTags: readonly string[];
 }
 
-/** What `kplay test` runs, whichever kind of file has said it. Paths are absolute. */
+/** A test scenario, from either a scenario.yaml or a molecule.yml. Paths are absolute. */
 export interface Scenario {
   readonly name: string;
   readonly folder: string;
@@ -30,25 +30,25 @@ export interface Scenario {
   readonly project: string;
   readonly hosts: readonly ScenarioHost[];
   readonly groupVars: ReadonlyMap<string, Dict>;
-  /** Groups in groups. */
+  /** The child groups of each group. */
   readonly children: ReadonlyMap<string, readonly string[]>;
-  /** Folders that count as `group_vars` and `host_vars` of its inventory, by these names. */
+  /** The `group_vars` and `host_vars` directories of its inventory, by those names. */
   readonly varsFolders: ReadonlyMap<string, string>;
   readonly extraVars: Dict;
   readonly steps: readonly ScenarioStep[];
   readonly rolesPath: readonly string[];
   /** For lookups and programs on the controller. */
   readonly env: Readonly<Record<string, string>>;
-  /** What its file asks for and does not get. */
+  /** Warnings about unsupported settings in its file. */
   readonly warnings: readonly string[];
 }
 
-/** Where a scenario lies. */
+/** The name and location of a scenario. */
 export type ScenarioLocation = Pick<Scenario, 'name' | 'folder' | 'project'>;
 
 export const VARS_FOLDERS = ['group_vars', 'host_vars'] as const;
 
-/** One host, and the role on it twice. */
+/** One host, to which the role is applied twice. */
 export const defaultScenario = (place: ScenarioLocation): Scenario => ({
   ...place,
   hosts: [defaultHost('h1')],

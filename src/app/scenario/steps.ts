@@ -9,7 +9,7 @@ import { withReports } from '../output/reports.ts';
 import type { System } from '../system.ts';
 import type { ScenarioStep } from './scenario.ts';
 
-/** `--syntax-check`, which says nothing but errors: the run will tell the rest. */
+/** A syntax check that prints only errors; the run itself prints the warnings. */
 export const checkPlaybook = (settings: RunSettings, system: System): Promise<number> =>
   withReports(settings, 'none', system, io =>
     runPlaybooks(
@@ -23,7 +23,7 @@ export const checkPlaybook = (settings: RunSettings, system: System): Promise<nu
     ),
   );
 
-/** Runs a step's playbook, and judges it. Of a repeat only what changes is printed, with its differences. */
+/** Runs a step's playbook and evaluates the result. An idempotence run prints only what changed. */
 export const runStep = async (
   { name, isRepeat = false }: ScenarioStep,
   settings: RunSettings,
@@ -41,7 +41,7 @@ export const runStep = async (
   };
   const exitCode = await withReports(settings, isRepeat ? 'changes' : 'lines', system, io => {
     const emit = (event: Untimed<Event>): void => {
-      // The tags that are skipped are kplay's choice, and most playbooks lack them.
+      // kplay chose the skipped tags, and most playbooks do not use them.
       if (event.type === 'warning' && event.message.startsWith('no task has the tag')) return;
       watch(event);
       io.emit(event);
@@ -57,7 +57,7 @@ export const runStep = async (
 const findingsOf = (outcomes: readonly Outcome[]): readonly TaskFinding[] =>
   [...Map.groupBy(outcomes, ({ task }) => JSON.stringify([task.at, task.name])).values()].map(same => {
     const { name, role, at } = same[0]!.task;
-    // A role is found by a link in the lab's folder, which goes.
+    // Roles are found through symlinks in the lab's directory, which is removed afterward.
     const file = fileAt(at.file) ? realpathSync(at.file) : at.file;
     return {
       name: role === undefined ? name : `${role} : ${name}`,

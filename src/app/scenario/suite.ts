@@ -24,7 +24,7 @@ export const runSuite = async (
   const config = forLabs(await loadConfig(system.cwd, system.env));
   const settings = await hostSettings(flags, config, system);
   const report = scenarioReport(terminalWriter(system.stdout, settings.color), { color: settings.color, cwd: system.cwd });
-  // A run says itself that it stops.
+  // Each run prints its own interruption warning.
   const { signal, dispose } = listenForInterruption(system.signals, () => undefined, system.stdout);
   try {
     const stuck = await removeStaleLabs(system.env, { kept: false }, report.progress);
@@ -45,12 +45,12 @@ export const runSuite = async (
   }
 };
 
-/** An error of one scenario does not keep the others from running. */
+/** An error in one scenario does not stop the others. */
 const resultOf = async (scenario: Scenario, context: TestContext): Promise<ScenarioResult> => {
   const startedAt = performance.now();
   const result = await runScenario(scenario, context).catch((thrown: unknown) => {
     const error = asKplayError(thrown);
-    // Whatever failed then, failed for that.
+    // After an interruption, any error is a consequence of it.
     context.signal.throwIfAborted();
     context.system.stderr.write(escapeControls(errorText(error, readSource)));
     return { exitCode: exitCodeOf(error), problem: error.message, tasks: [] };
@@ -58,13 +58,13 @@ const resultOf = async (scenario: Scenario, context: TestContext): Promise<Scena
   return { ...result, name: scenario.name, durationMs: performance.now() - startedAt };
 };
 
-/** What a project says of its real hosts: which there are, how they are reached, and which tasks they get. */
-const OF_REAL_HOSTS: ReadonlySet<string> = new Set([
+/** Settings for the project's real hosts (inventory, connection, tags), which must not apply to lab hosts. */
+const REAL_HOST_SETTINGS: ReadonlySet<string> = new Set([
   ...Object.keys(connection.options).filter(name => !['forks', 'timeoutMs'].includes(name)),
   ...'inventory inventoryPlugins tags skipTags askBecomePass becomePasswordFile factCaching'.split(' '),
 ]);
 const forLabs = (config: Config): Config => ({
-  ...Object.fromEntries(Object.entries(config).filter(([name]) => !OF_REAL_HOSTS.has(name))),
+  ...Object.fromEntries(Object.entries(config).filter(([name]) => !REAL_HOST_SETTINGS.has(name))),
   user: 'root',
   warnings: config.warnings,
 });

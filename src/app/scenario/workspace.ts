@@ -8,14 +8,14 @@ import { restrictToLab, inventoryText, yamlText } from './inventory.ts';
 import { isRole, roleNames } from './role.ts';
 import type { Scenario, ScenarioStep } from './scenario.ts';
 
-/** A scenario as it is laid out in the folder of its lab. */
+/** The files of a scenario in its lab's directory. */
 export interface Workspace {
   readonly hosts: readonly HostSpec[];
   readonly inventory: string;
   settingsOf(step: ScenarioStep): RunSettings & Pick<ConnectionDefaults, 'fence'>;
 }
 
-/** Writes what the runs of a scenario read. Nothing is written into the project. */
+/** Writes the inventory and variables for a scenario's runs. Nothing is written into the project. */
 export const prepareWorkspace = async (scenario: Scenario, lab: Lab, settings: Settings): Promise<Workspace> => {
   const { project } = scenario;
   const hosts = scenario.hosts.map(({ name, system }, i) => ({
@@ -39,7 +39,7 @@ export const prepareWorkspace = async (scenario: Scenario, lab: Lab, settings: S
     ...settings,
     inventory: [inventory],
     extraVars: [`@${extraVars}`, ...settings.extraVars],
-    // The role under test comes before a copy of it that is installed.
+    // The role under test takes precedence over an installed copy.
     rolesPath: [...siblings, roles, join(project, 'roles'), ...scenario.rolesPath, ...settings.rolesPath],
     fence: restrictToLab(hosts, lab),
     isListing: false,

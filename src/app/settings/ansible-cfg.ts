@@ -3,8 +3,8 @@ import { KplayError } from '../../model/errors.ts';
 type Sections = ReadonlyMap<string, ReadonlyMap<string, string>>;
 
 /**
- * Sections and their keys, as Python's configparser reads ansible.cfg: `;` ends a value after a blank, `#` only starts a line.
- * Fails with E_USAGE at the line that is neither.
+ * Parses ansible.cfg like Python's configparser: `;` starts a comment after whitespace, `#` only at the start of a line. Fails with E_USAGE
+ * at an invalid line.
  */
 export const readIni = (text: string, file = 'ansible.cfg'): Sections => {
   const sections = new Map<string, Map<string, string>>();

@@ -10,33 +10,33 @@ import type { Option } from './option.ts';
 import { UNSUPPORTED } from './unsupported-settings.ts';
 import type { Env } from '../system.ts';
 
-/** What config files and the environment say; the command line overrides it. */
+/** Settings from config files and the environment. The command line overrides them. */
 export interface Config extends Options {
-  /** Folder of the config file that was found; playbooks are looked up beside it. */
+  /** Directory of the config file that was found; playbooks are looked up beside it. */
   readonly dir?: string;
-  /** That file. */
+  /** The config file that was found. */
   readonly file?: string;
   readonly warnings: readonly string[];
 }
 
-/** Environment over kplay.config.yaml over ansible.cfg. Fails with E_USAGE or E_YAML. */
+/** The environment overrides kplay.config.yaml, which overrides ansible.cfg. Fails with E_USAGE or E_YAML. */
 export const loadConfig = async (cwd: string, vars: Env): Promise<Config> => (await configWithOrigins(cwd, vars)).config;
 
-/** The same, and for each setting that is set the file or the variable that says so. */
+/** Like `loadConfig`, and also returns the file or variable that each setting comes from. */
 export const configWithOrigins = async (
   cwd: string,
   vars: Env,
 ): Promise<{ readonly config: Config; readonly origins: Readonly<Record<string, string>> }> => {
   const warnings: string[] = [];
   const cfg = findAnsibleCfg(cwd, vars, warnings);
-  const own = upwards(cwd, 'kplay.config.yaml');
+  const own = findUp(cwd, 'kplay.config.yaml');
   const env = inEnvironment(vars);
   const file = cfg === undefined ? () => undefined : inFile(readCfg(cfg), cfg);
   const fromCfg = cfg === undefined ? {} : optionsFrom(file, dirname(cfg));
-  const fromOwn = own === undefined ? {} : await readOwn(own);
+  const fromOwn = own === undefined ? {} : await readConfigFile(own);
   const fromEnv = optionsFrom(env, cwd);
   const found = own ?? cfg;
-  warnings.push(...lookForUnsupported(env, file));
+  warnings.push(...checkUnsupported(env, file));
   const all: Readonly<Record<string, Option>> = OPTIONS;
   const originsIn = (options: Options, originOf: (option: Option) => string | undefined): object =>
     Object.fromEntries(Object.keys(options).map(name => [name, originOf(all[name]!)]));
@@ -46,7 +46,7 @@ export const configWithOrigins = async (
   };
 };
 
-/** What ansible.cfg and the environment say of the Galaxy servers of these names, in their order. Fails with E_USAGE where one has no address. */
+/** The settings of the named Galaxy servers, from the environment and ansible.cfg. Fails with E_USAGE if one has no URL. */
 export const galaxyServers = (names: readonly string[], cwd: string, vars: Env): readonly ServerSettings[] => {
   const cfg = findAnsibleCfg(cwd, vars, []);
   const places = [inEnvironment(vars), ...(cfg === undefined ? [] : [inFile(readCfg(cfg), cfg)])];
@@ -72,7 +72,7 @@ export const galaxyServers = (names: readonly string[], cwd: string, vars: Env):
   });
 };
 
-const readOwn = async (file: string): Promise<Options> => {
+const readConfigFile = async (file: string): Promise<Options> => {
   const { readKplayConfig } = await import('./kplay-config.ts');
   return readKplayConfig(decodeText(readBytes(file), file), file);
 };
@@ -85,13 +85,13 @@ const readBytes = (file: string): Buffer => {
     throw new KplayError('E_USAGE', `the config file ${file} cannot be read`, { cause });
   }
 };
-/** A setting as it was written, if it was. */
-interface Written {
+/** The unparsed value of a setting. */
+interface RawValue {
   readonly text: string;
   /** For messages. */
   readonly name: string;
 }
-type Find = (setting: Pick<Option, 'ansible' | 'ansibleToo'>) => Written | undefined;
+type Find = (setting: Pick<Option, 'ansible' | 'ansibleFallback'>) => RawValue | undefined;
 
 const inEnvironment =
   (vars: Env): Find =>
@@ -102,8 +102,8 @@ const inEnvironment =
   };
 const inFile =
   (sections: ReturnType<typeof readIni>, file: string): Find =>
-  ({ ansible, ansibleToo }) => {
-    for (const [section, name] of [ansible, ansibleToo].filter(place => place !== undefined)) {
+  ({ ansible, ansibleFallback }) => {
+    for (const [section, name] of [ansible, ansibleFallback].filter(place => place !== undefined)) {
       const text = sections.get(section)?.get(name) ?? '';
       if (text !== '') return { text, name: `${name} in ${file}` };
     }
@@ -118,8 +118,8 @@ const optionsFrom = (find: Find, dir: string): Options =>
     }),
   );
 
-/** Refuses, or tells in one line, what was asked for and cannot be had. The environment overrides the file. */
-const lookForUnsupported = (env: Find, file: Find): readonly string[] => {
+/** Throws for a rejected setting, and returns one warning for all ignored ones. The environment overrides the file. */
+const checkUnsupported = (env: Find, file: Find): readonly string[] => {
   const without = UNSUPPORTED.flatMap(setting => {
     const written = env(setting) ?? file(setting);
     const isHarmless = (part: string): boolean => setting.harmless.includes(part.trim().toLowerCase());
@@ -130,7 +130,7 @@ const lookForUnsupported = (env: Find, file: Find): readonly string[] => {
   return without.length === 0 ? [] : [`ignoring unsupported settings (see docs/reference/settings.md): ${without.join(', ')}`];
 };
 
-/** ANSIBLE_CONFIG, then the nearest ansible.cfg at or above the current folder, then the user's, then the machine's. */
+/** ANSIBLE_CONFIG, then the nearest ansible.cfg at or above the current directory, then the user's, then the machine's. */
 const findAnsibleCfg = (cwd: string, env: Env, warnings: string[]): string | undefined => {
   const named = env['ANSIBLE_CONFIG'];
   if (named !== undefined && named !== '') {
@@ -139,16 +139,16 @@ const findAnsibleCfg = (cwd: string, env: Env, warnings: string[]): string | und
     if (existsSync(file)) return file;
     warnings.push(`ignoring ANSIBLE_CONFIG: ${file} does not exist`);
   }
-  const near = upwards(cwd, 'ansible.cfg');
-  // As Ansible: whoever can write here must not choose the user's inventory and keys.
+  const near = findUp(cwd, 'ansible.cfg');
+  // As in Ansible: another user who can write here must not choose this user's inventory and keys.
   if (near !== undefined && (statSync(dirname(near)).mode & 0o002) !== 0) {
     warnings.push(`${near} is ignored because its directory is world-writable; to use it anyway, set ANSIBLE_CONFIG to its path`);
   } else if (near !== undefined) return near;
   return [join(homedir(), '.ansible.cfg'), '/etc/ansible/ansible.cfg'].find(file => existsSync(file));
 };
 
-const upwards = (dir: string, name: string): string | undefined => {
+const findUp = (dir: string, name: string): string | undefined => {
   const file = join(dir, name);
   if (existsSync(file)) return file;
-  return dirname(dir) === dir ? undefined : upwards(dirname(dir), name);
+  return dirname(dir) === dir ? undefined : findUp(dirname(dir), name);
 };

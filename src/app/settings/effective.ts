@@ -27,7 +27,7 @@ export const effectiveSettings = (flags: Options, config: Config, origins: Reado
     });
 };
 
-/** As it is written in kplay.config.yaml, else in ansible.cfg. */
+/** The key in kplay.config.yaml, or else in ansible.cfg. */
 const nameOf = ({ config, ansible: [section, name] = ['', ''] }: Option): string => config ?? `[${section}] ${name}`;
 
 const textOf = (value: unknown, { type, isSecret = false }: Option): string => {
@@ -36,6 +36,6 @@ const textOf = (value: unknown, { type, isSecret = false }: Option): string => {
   const text = type.toConfig?.(value) ?? (Array.isArray(value) ? value.join(', ') : String(value));
   return withoutPasswords(text);
 };
-/** Addresses and arguments of ssh may hold some. */
+/** URLs and SSH arguments may contain passwords. */
 const withoutPasswords = (text: string): string =>
   withoutAnyUrlCredentials(text).replaceAll(/(sshpass\s+-p\s*)(?:'[^']*'|"[^"]*"|\S+)/g, '$1***');

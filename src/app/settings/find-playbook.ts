@@ -6,18 +6,18 @@ import { collectionPlaybooks } from '../../ansible/playbook/collection-playbook.
 
 interface Places {
   readonly cwd: string;
-  /** Folder of the config file in use. */
+  /** Directory of the config file in use. */
   readonly configDir?: string;
-  /** The package's own folder. */
+  /** The package's own directory. */
   readonly home: string;
-  /** Folders that hold `ansible_collections`. */
+  /** Directories that hold `ansible_collections`. */
   readonly collectionsPath: readonly string[];
 }
 const PLAYBOOK = /\.(ya?ml|json)$/;
 
 /**
- * Finds a playbook by its name in a collection, by its path, or by a bare name: in the current folder, in playbooks/ beside the config file, or among those that come with kplay. `.yml` and
- * `.yaml` may be left out. Fails with E_FILE, which names the folders that were searched.
+ * Finds a playbook by collection name, by path, or by bare name: in the current directory, in playbooks/ next to the config file, or among
+ * the built-in runbooks. The extension is optional. Fails with E_FILE, listing the directories searched.
  */
 export const findPlaybook = (name: string, { cwd, configDir, home, collectionsPath }: Places): string => {
   const bare = [cwd, ...(configDir === undefined ? [] : [join(configDir, 'playbooks')]), join(home, 'playbooks')];

@@ -2,7 +2,7 @@ import type { Options } from './definitions/index.ts';
 import type { Head } from '../../engine/journal/format.ts';
 import type { RecordedRun, InvocationLines } from '../../engine/journal/read.ts';
 
-/** A run that is gone on with. */
+/** The journal of a run that is being resumed. */
 export interface ResumedRun extends Pick<RecordedRun, 'path'> {
   readonly invocations: readonly InvocationLines[];
 }

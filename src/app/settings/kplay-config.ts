@@ -21,17 +21,17 @@ const BUILDER: SchemaBuilder = {
   union: z.union,
 };
 
-/** The options that kplay.config.yaml has, each with what checks its value. Paths are relative to `dir`. */
+/** The options of kplay.config.yaml with their schemas. Paths are relative to `dir`. */
 export const configOptions = (dir: string): readonly { name: string; key: string; option: Option; schema: z.ZodType }[] =>
   Object.entries<Option>(OPTIONS).flatMap(([name, option]) =>
     option.config === undefined ? [] : [{ name, key: option.config, option, schema: option.type.schema!(BUILDER, dir) }],
   );
 
-/** Reads kplay.config.yaml, whose paths are relative to it. Fails with E_YAML or E_USAGE at the place in the file. */
+/** Reads kplay.config.yaml. Paths are relative to the file. Fails with E_YAML or E_USAGE. */
 export const readKplayConfig = (text: string, file: string): Options => {
   const root = parseYaml(text, file);
   const options = configOptions(dirname(file));
-  // Unlike ansible.cfg it is kplay's own, so an unknown key is a mistake.
+  // Unlike ansible.cfg, this file is read only by kplay, so an unknown key is an error.
   const schema = z.strictObject(Object.fromEntries(options.map(option => [option.key, option.schema.optional()])));
   const read = schema.safeParse(toPlain(root.value) ?? {});
   if (!read.success) throw refused(read.error.issues[0], Object.keys(schema.shape), root);

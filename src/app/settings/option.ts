@@ -1,23 +1,23 @@
 import type { ValueType } from './value-types.ts';
 
-/** One option: every place where it may be set, and what is said of it there. */
+/** One option: where it can be set, and its documentation. */
 export interface Option<T = unknown> {
   readonly type: ValueType<T>;
   /** On the command line, as commander takes it: `-f, --forks <n>`. Of two long spellings the second is shown. */
   readonly flag?: string;
   /** Another long spelling, which help does not show. */
   readonly alias?: string;
-  /** What `--help` says. */
+  /** The text in `--help`. */
   readonly help?: string;
   /** Its key in kplay.config.yaml. */
   readonly config?: string;
-  /** Section and name in ansible.cfg, and the variable of the environment. */
+  /** The section and key in ansible.cfg, and the environment variable. */
   readonly ansible?: readonly [section: string, name: string, variable?: string];
-  /** Another place in ansible.cfg, read if it is not at the first. */
-  readonly ansibleToo?: readonly [section: string, name: string];
-  /** What docs/reference/settings.md says, where that is not what `--help` says. */
+  /** A fallback section and key in ansible.cfg. */
+  readonly ansibleFallback?: readonly [section: string, name: string];
+  /** The text in docs/reference/settings.md, if it differs from `help`. */
   readonly docs?: string;
-  /** What holds where it is set nowhere. */
+  /** The value if no source sets it. */
   readonly default?: T;
   /** A default of the command line alone, which `--help` shows. */
   readonly flagDefault?: T;
@@ -25,13 +25,13 @@ export interface Option<T = unknown> {
   readonly isHidden?: boolean;
   /** Never printed. */
   readonly isSecret?: boolean;
-  /** Ansible has it and kplay has not; why, or what there is instead. */
+  /** Marks an Ansible option that kplay rejects. The text gives the reason or an alternative. */
   readonly refused?: string;
-  /** Options, by their names here, that may not be given with it. */
+  /** The keys of options that cannot be combined with this one. */
   readonly conflicts?: readonly string[];
 }
 
-/** Options that stand together on a page of help, beneath the heading if there is one. */
+/** Options that `--help` lists together, under the heading if there is one. */
 export interface OptionGroup<O = Readonly<Record<string, Option>>> {
   readonly heading?: string;
   readonly options: O;
@@ -42,9 +42,9 @@ export const group = <const O extends Readonly<Record<string, Option>>>(options:
 });
 
 type ValueOf<O> = O extends { readonly type: ValueType<infer T> } ? T : never;
-/** What one place says of options; one that is not set there is absent. */
+/** The values from one source. Options that it does not set are absent. */
 export type ValuesOf<O> = { readonly [K in keyof O]?: ValueOf<O[K]> };
-/** The same once defaults are filled in. */
+/** The values after defaults are applied. */
 export type FilledIn<O> = ValuesOf<O> & {
   readonly [K in keyof O as O[K] extends { readonly default: unknown } ? K : never]: ValueOf<O[K]>;
 };

@@ -5,24 +5,24 @@ import { installedCore } from '../../ansible/python/installed-core.ts';
 import type { Env } from '../system.ts';
 import { semanticsIn } from './semantics-in-range.ts';
 
-/** Which ansible-core a project is written for, and what says so. */
+/** The ansible-core semantics that a project needs, and the file they were detected from. */
 export interface ProjectSemantics {
   readonly semantics: SemanticsVersion;
   readonly by: string;
 }
 
-/** What the project in a folder asks for; where it takes either, what the ansible-core is that is installed here. */
+/** The semantics that the project's requirements imply, or else those of the installed ansible-core. */
 export const projectSemantics = (folder: string, env: Env): ProjectSemantics | undefined => {
   for (const each of foldersOf(folder)) {
-    const said = askedIn(join(each, 'requirements.txt'), ofRequirement) ?? askedIn(join(each, 'meta/runtime.yml'), ofCollection);
-    if (said) return said;
+    const detected = detectIn(join(each, 'requirements.txt'), ofRequirement) ?? detectIn(join(each, 'meta/runtime.yml'), ofCollection);
+    if (detected) return detected;
   }
   const core = installedCore(env);
   const semantics = core && semanticsIn('ansible-core', `==${core.version}`);
   return semantics && { semantics, by: core.file };
 };
 
-/** From a folder up to that of its git repository; without one, itself only. */
+/** The directory and its parents up to the root of its git repository; outside a repository, only the directory. */
 const foldersOf = (folder: string): readonly string[] => {
   const above: string[] = [];
   for (let each = folder; ; each = dirname(each)) {
@@ -32,8 +32,8 @@ const foldersOf = (folder: string): readonly string[] => {
   }
 };
 
-/** The first line of a file that asks for one kind of semantics. */
-const askedIn = (file: string, semanticsOf: (line: string) => SemanticsVersion | undefined): ProjectSemantics | undefined => {
+/** Finds the first line of a file that implies one kind of semantics. */
+const detectIn = (file: string, semanticsOf: (line: string) => SemanticsVersion | undefined): ProjectSemantics | undefined => {
   for (const [index, line] of linesOf(file).entries()) {
     const semantics = semanticsOf(line);
     if (semantics) return { semantics, by: `${file}:${index + 1}` };
@@ -52,7 +52,7 @@ const linesOf = (file: string): readonly string[] => {
   try {
     return readFileSync(file, 'utf8').split('\n');
   } catch {
-    // Nothing else needs this file.
+    // The file is optional.
     return [];
   }
 };

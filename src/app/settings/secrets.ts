@@ -17,21 +17,21 @@ interface Sources {
   readonly extraVars: readonly string[];
 }
 
-/** A command's registry, with what is known before any file is parsed. */
+/** A command's registry of secrets, with those that are known before any file is parsed. */
 export const openSecrets = ({ vault, password, becomePassword, extraVars }: Sources): Secrets => {
   const secrets = withVault(new Secrets(), vault);
   secrets.add('password', password ?? null, 'given');
   secrets.add('become password', becomePassword ?? null, 'given');
-  // An error in `-e` may quote it.
+  // A syntax error in `-e` may quote the value.
   secrets.add('command line', extraVars.flatMap(namedValuesIn), 'guessed');
   return secrets;
 };
 
-/** Its passwords, and all that it decrypts, before and from now on. */
+/** Registers the vault's passwords and everything it has decrypted or will decrypt. */
 const withVault = (secrets: Secrets, vault: Vault): Secrets => {
   for (const { label, password } of vault.secrets) secrets.add(`vault password ${label}`, Buffer.from(password).toString(), 'given');
   vault.watch(({ digest, text, where }) => {
-    // By the ciphertext, so that a name stands for the same secret whenever it is known at all.
+    // Named by ciphertext, so that a name means the same secret in every run.
     const name = `vault ${digest.slice(0, 8)}`;
     secrets.add(name, text, 'given');
     if (typeof where === 'string') secrets.add(name, valuesIn(text, where), 'given');
@@ -39,7 +39,7 @@ const withVault = (secrets: Secrets, vault: Vault): Secrets => {
   return secrets;
 };
 
-/** Those of a file of variables; of any other file, what stands behind `=` or `:` in its lines. */
+/** The values in a variables file. For any other file, the text after `=` or `:` on each line. */
 const valuesIn = (text: string, file: string): Plain => {
   try {
     const { value } = parseYaml(text, file);
@@ -51,7 +51,7 @@ const valuesIn = (text: string, file: string): Plain => {
 };
 const plainOf = (value: Value): Plain => toPlain(withCiphertext(value));
 
-/** Any value that was typed after `-e` may be a secret; in files only what looks like one. */
+/** Any value typed after `-e` may be a secret. In files, only values that look like secrets are registered. */
 export const addExtraVars = (secrets: Secrets, extraVars: RunProject['extraVars'], isInFiles: boolean): void => {
   for (const [name, value] of extraVars) {
     const plain = plainOf(value);

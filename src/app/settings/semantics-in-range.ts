@@ -3,7 +3,7 @@ import type { SemanticsVersion } from '../../model/semantics.ts';
 /** The first release of each package that has the semantics of 2.19. */
 const CHANGED_IN: Readonly<Record<'ansible' | 'ansible-core', readonly number[]>> = { ansible: [12], 'ansible-core': [2, 19] };
 
-/** The semantics that all versions have which a range of Python's (PEP 440) allows. Undefined where it allows both kinds. */
+/** The semantics shared by all versions in a PEP 440 range. Undefined if the range allows both kinds. */
 export const semanticsIn = (name: keyof typeof CHANGED_IN, range: string): SemanticsVersion | undefined => {
   const change = CHANGED_IN[name];
   let [mayBeOld, mayBeNew] = [true, true];

@@ -17,47 +17,47 @@ import { fromHome } from './value-types.ts';
 
 type Merged = typeof DEFAULTS;
 
-/** All places merged, all paths absolute. */
+/** Settings from all sources, merged, with absolute paths. */
 export interface InventorySettings extends Omit<Merged, 'inventory' | 'rolesPath' | 'collectionsPath' | 'semantics'> {
   readonly semantics: SemanticsVersion;
-  /** What says so, if that is no setting of kplay's. */
+  /** The file that the semantics were detected from, unless a setting chose them. */
   readonly semanticsBy?: string;
   readonly rolesPath: readonly string[];
   readonly collectionsPath: readonly string[];
-  /** Absolute paths, or host lists that hold a comma; in the order given. Empty: only the implicit localhost. */
+  /** Absolute paths or comma-separated host lists, in the order given. Empty means only the implicit localhost. */
   readonly inventory: readonly string[];
   /** Holds the vault passwords. */
   readonly vault: Vault;
 }
 
-/** The same for a command that reaches hosts, all questions asked. */
+/** The settings of a command that connects to hosts, including prompted passwords. */
 export interface Settings extends InventorySettings {
-  /** Whether what is printed is coloured. */
+  /** Whether the output is colored. */
   readonly color: boolean;
   readonly password?: string;
   readonly becomePassword?: string;
-  /** The one registry of this command, for all that it stores or sends. */
+  /** The command's registry of secrets, used to redact everything it stores or sends. */
   readonly secrets: Secrets;
 }
 
 /** `kplay run`. */
 export interface RunSettings extends Settings {
   readonly playbooks: readonly string[];
-  /** The same as they were asked for. */
+  /** The playbooks as they were named on the command line. */
   readonly playbookNames: readonly string[];
-  /** Something is listed or checked, and nothing is run. */
+  /** Only a listing or a syntax check: no task runs. */
   readonly isListing: boolean;
-  /** A check asks guards too. */
+  /** Guards are consulted even in check mode. */
   readonly asksGuards?: boolean;
-  /** Puts a plan between the run and its tasks. */
+  /** Adjusts the engine's options, for a plan or a shard. */
   readonly oversee?: (options: InterceptedOptions) => InterceptedOptions;
-  /** Takes the place of the run in this process. */
+  /** Replaces the run in this process, for `--shards`. */
   readonly runElsewhere?: (options: InterceptedOptions) => Promise<number>;
-  /** Left out: it writes no journal. */
+  /** Absent if the run writes no journal. */
   readonly journaling?: JournalSettings;
 }
 
-/** Asks for passwords last, once all else is known to be right. */
+/** Prompts for passwords last, after the playbooks were found. */
 export const runSettings = async (names: readonly string[], flags: Options, config: Config, system: System): Promise<RunSettings> => {
   const isListing = [flags.listHosts, flags.listTasks, flags.listTags, flags.syntaxCheck].includes(true);
   const playbooks = names.map(name => playbookPath(name, flags, config, system));
@@ -71,7 +71,7 @@ export const playbookPath = (name: string, flags: Options, config: Config, syste
   return findPlaybook(name, places);
 };
 
-/** For every command that reaches hosts. Login passwords are read unless nothing will be run. `folder`: of the project. */
+/** For commands that connect to hosts. SSH and become passwords are read unless nothing will run. `folder` is the project's directory. */
 export const hostSettings = async (
   flags: Options,
   config: Config,
@@ -79,14 +79,14 @@ export const hostSettings = async (
   { readsPasswords = true, folder = system.cwd }: { readonly readsPasswords?: boolean; readonly folder?: string } = {},
 ): Promise<Settings> => {
   const merged = merge(flags, config);
-  // The daemon runs what asks for kept connections, and nothing else; --step may read stdin, which it has not.
+  // The daemon only runs commands that use persistent connections. It has no stdin, which --step may read.
   if (system.daemon && ((merged.keepMs ?? 0) === 0 || merged.step)) system.daemon.decline();
   const asked = readsPasswords ? await passwords(merged, flags, system) : {};
   const settings = { ...(await inventorySettings(flags, config, system, folder)), ...asked };
   return { ...settings, secrets: openSecrets(settings), color: isColored(merged, system) };
 };
 
-/** For showing a run that is over. No config has a say: its callbacks would tell of the run a second time. */
+/** For showing a finished run. Config files are ignored, because their callbacks would report the run a second time. */
 export const viewSettings = (flags: Options, system: System): Settings => {
   const merged = { ...DEFAULTS, ...flags };
   return {
@@ -100,7 +100,7 @@ export const viewSettings = (flags: Options, system: System): Settings => {
   };
 };
 
-/** Vault passwords are asked for whatever is to be done: nothing can be read without them. */
+/** Always reads the vault passwords, because the inventory may be encrypted. */
 export const inventorySettings = async (
   flags: Options,
   config: Config,
@@ -116,7 +116,7 @@ export const inventorySettings = async (
     vault: await openVault(flags, config, system),
   };
 };
-/** Whose semantics count: those that a setting names, else those of the project in the folder. kplay's own runbooks are written for 2.18. */
+/** The configured semantics, or else those detected from the project. The built-in runbooks always use 2.18. */
 export const semanticsOf = (
   { semantics }: Options,
   folder: string,
@@ -125,12 +125,12 @@ export const semanticsOf = (
   const project = semantics === undefined && !`${folder}/`.startsWith(`${home}/`) ? projectSemantics(folder, env) : undefined;
   return project ? { semantics: project.semantics, semanticsBy: project.by } : { semantics: semantics ?? '2.18' };
 };
-/** Where roles and collections are looked for; the first of each is where they are installed. */
+/** The search paths for roles and collections. The first entry of each is the installation directory. */
 export const galaxyPaths = ({ rolesPath, collectionsPath }: Options): Pick<InventorySettings, 'rolesPath' | 'collectionsPath'> => {
   const installed = (kind: string): readonly string[] => [fromHome(`~/.ansible/${kind}`), `/usr/share/ansible/${kind}`];
   return {
     rolesPath: rolesPath ?? [...installed('roles'), '/etc/ansible/roles'],
-    // Some name the folder itself that has the collections.
+    // Some configurations name the `ansible_collections` directory itself.
     collectionsPath: (collectionsPath ?? installed('collections')).map(path =>
       basename(path) === 'ansible_collections' ? dirname(path) : path,
     ),
@@ -139,7 +139,7 @@ export const galaxyPaths = ({ rolesPath, collectionsPath }: Options): Pick<Inven
 /** Ansible's default inventory, where there is one. */
 export const systemInventory = (): readonly string[] => ['/etc/ansible/hosts'].filter(file => existsSync(file));
 
-/** The command line beats what `config` has of the environment and of files. */
+/** The command line overrides the environment and config files. */
 export const merge = (flags: Options, config: Config): Merged => ({
   ...DEFAULTS,
   ...config,
@@ -147,14 +147,14 @@ export const merge = (flags: Options, config: Config): Merged => ({
   verbosity: (flags.verbosity ?? 0) + (config.verbosity ?? 0),
 });
 
-/** Ansible's order and wording: the login password first, which an empty answer to the second question repeats. */
+/** Ansible's order and wording: the SSH password comes first, and is reused if the become password is left empty. */
 const passwords = async (
   { askPass, passwordFile, becomePasswordFile, ...merged }: Merged,
   flags: Options,
   system: System,
 ): Promise<Pick<Settings, 'password' | 'becomePassword'>> => {
   declineInDaemon(system, [becomePasswordFile, passwordFile]);
-  // A password file beats a config that says to ask.
+  // A password file overrides a config setting to prompt.
   const asksBecome = flags.askBecomePass ?? (becomePasswordFile === undefined && merged.askBecomePass === true);
   const password = askPass ? await system.terminal.ask('SSH password: ', true) : read(passwordFile);
   const becomePassword = asksBecome

@@ -1,8 +1,8 @@
 /** An Ansible setting that would change a run's behavior and that kplay does not support. */
 export interface Unsupported {
-  /** Section and name in ansible.cfg, and the variable of the environment. */
+  /** The section and key in ansible.cfg, and the environment variable. */
   readonly ansible: readonly [section: string, name: string, variable: string];
-  /** Values that change nothing, in lower case; of a list with commas, each must be one. */
+  /** The accepted values, in lower case. In a comma-separated list, each item must be one of them. */
   readonly harmless: readonly string[];
   /** kplay refuses to run, because it would not do what the setting asks for. Otherwise it warns and ignores the setting. */
   readonly refused: boolean;

@@ -6,25 +6,27 @@ import { guardNames } from '../../cluster/guard/required-permits.ts';
 import { KplayError } from '../../model/errors.ts';
 import type { Retention } from '../../engine/journal/retention.ts';
 
-/** What schemas below use of zod. All of zod would have the build keep, and every start load, its messages in all languages. */
+/**
+ * The part of zod that the schemas below use. Importing all of zod would bundle, and load at every start, its messages in all languages.
+ */
 export type SchemaBuilder = Pick<
   typeof zod,
   'array' | 'boolean' | 'enum' | 'int' | 'number' | 'preprocess' | 'record' | 'string' | 'union'
 >;
 
-/** How the value of an option is written, in each place where it may be set. */
+/** How an option's value is parsed from each source. */
 export interface ValueType<T> {
-  /** An argument of the command line; `before` is the value so far of an option that is given twice. Without it: text, or nothing after a flag. */
+  /** Parses a command-line argument. `before` is the value so far of a repeated option. By default the value is the text itself. */
   fromArgument?(text: string, before: T | undefined, cwd: string): T;
-  /** A value in ansible.cfg or in the environment. Paths are relative to `dir`; `name` is the setting's, for messages. Fails with E_USAGE. */
+  /** Parses a value from ansible.cfg or the environment. Paths are relative to `dir`; `name` is for messages. Fails with E_USAGE. */
   fromText?(text: string, dir: string, name: string): T;
-  /** A value in kplay.config.yaml. zod is given, as only those who have such a file need to load it. */
+  /** The schema for kplay.config.yaml. zod is passed in, so that it is loaded only if that file exists. */
   schema?(z: SchemaBuilder, dir: string): zod.ZodType<T>;
-  /** What docs/reference/settings.md says of a value there. */
+  /** The type's description in docs/reference/settings.md. */
   readonly inConfig?: string;
-  /** Writes a value as it stands there, where it is kept in another unit. */
+  /** Formats a value for kplay.config.yaml, if it is stored in another unit. */
   toConfig?(value: T): string;
-  /** The only values that there are. */
+  /** The allowed values. */
   readonly choices?: readonly string[];
 }
 
@@ -127,7 +129,7 @@ export const duration: ValueType<number> = {
   ...inSeconds,
 };
 
-/** So long ago, or a time of ISO 8601; kept in milliseconds since 1970. */
+/** A duration before now, or an ISO 8601 timestamp; stored as milliseconds since 1970. */
 export const moment: ValueType<number> = {
   fromArgument(value) {
     const ms = /^\d{4}-\d\d-\d\d/.test(value) ? Date.parse(value) : Date.now() - (inMs(value) ?? Number.NaN);
@@ -159,7 +161,7 @@ export const paths = (separator: string): ValueType<readonly string[]> => ({
   schema: (z, dir) => z.union([z.string(), z.array(z.string())]).transform(value => [value].flat().map(one => resolve(dir, fromHome(one)))),
   inConfig: 'a path, or a list of paths',
 });
-/** A list of hosts, which has a comma, is no path. */
+/** A value with a comma is a host list, not a path. */
 export const inventories: ValueType<readonly string[]> = {
   ...paths(','),
   fromArgument: (value, before = [], cwd) => [...before, value.includes(',') ? value : resolve(cwd, value)],
@@ -181,7 +183,7 @@ export const vaultIds: ValueType<readonly string[]> = {
       return from === '' ? [] : [label + (from === 'prompt' ? from : expandPath(from, dir))];
     }),
 };
-/** `~` and `$VAR` count on the command line too. */
+/** `~` and `$VAR` are expanded on the command line too. */
 export const vaultPasswordFile: ValueType<string> = { fromArgument: (value, _before, cwd) => expandPath(value, cwd) };
 export const vaultPasswordFiles: ValueType<readonly string[]> = {
   fromArgument: (value, before = [], cwd) => [...before, expandPath(value, cwd)],
@@ -216,7 +218,7 @@ export const guardedHosts: ValueType<readonly string[]> = {
   },
 };
 
-/** How many hosts may change at once; of a percentage there is always one, unless it is 0. */
+/** How many hosts may change at once. A percentage other than 0 always allows at least one host. */
 export type MaxChanged = { readonly hosts: number } | { readonly percent: number };
 export const maxChanged: ValueType<MaxChanged> = {
   fromArgument(value) {
@@ -248,7 +250,7 @@ export const runRetention: ValueType<Retention> = {
   toConfig: keep => ('runs' in keep ? String(keep.runs) : `${keep.ageMs / UNITS_MS.d}d`),
 };
 
-/** Of an option whose argument may be left out. */
+/** For an option whose argument is optional. */
 export const textOrNone: ValueType<string | true> = {};
 export const taskPlaces: ValueType<readonly string[]> = {
   fromArgument(value, before = []) {

@@ -12,7 +12,7 @@ interface PasswordSource {
   readonly label: string;
   readonly from: { readonly file: string } | Question;
 }
-/** Worded exactly as Ansible's, as programs answer them. */
+/** Worded exactly like Ansible's prompts, because scripts match on them. */
 interface Question {
   readonly once: string;
   readonly twice: readonly [string, string];
@@ -52,8 +52,8 @@ export const openVault = async (flags: Options, config: Config, system: System):
   new Vault(await readSecrets(passwordSources(flags, config, system.cwd), system), { match: config.vaultIdMatch ?? false });
 
 /**
- * Reads all passwords. As in Ansible, a file that cannot be read is only a warning if there is another password, and a password file may be encrypted with a
- * password that came before it. The user is asked twice for a `fresh` password.
+ * Reads all passwords. As in Ansible, a file that cannot be read is only a warning if there is another password, and a password file may be
+ * encrypted with a password that came before it. The user is asked twice for a `fresh` password.
  */
 export const readSecrets = async (sources: readonly PasswordSource[], system: System, fresh = false): Promise<readonly Secret[]> => {
   declineInDaemon(system, passwordFilesOf(sources));
@@ -75,7 +75,7 @@ export const readSecrets = async (sources: readonly PasswordSource[], system: Sy
   return secrets;
 };
 
-/** Programs called `…-client` are told the label of the wanted password. */
+/** A script named `…-client` receives the vault ID. */
 const readFromFile = (file: string, label: string, vault: Vault): Buffer => {
   const isClient = /-client(?:\.[^./]*)?$/.test(file);
   const secret = readSecret(file, isClient ? ['--vault-id', label] : []);

@@ -2,17 +2,17 @@ import type { Shard } from '../../engine/shard.ts';
 import { KplayError } from '../../model/errors.ts';
 import type { FromShard, ToShard, MessageStream } from './protocol.ts';
 
-/** What a shard is told of its place among the others. */
+/** A shard's index and its hosts. */
 export interface Partition {
   readonly index: number;
   readonly hosts: readonly string[];
 }
 
-/** A shard's end of the wire. */
+/** A shard's connection to the controller. */
 export class ControllerClient<Assignment extends Partition> {
-  /** Aborted when the user interrupts the run, or the controller is gone: what runs on hosts is then ended. */
+  /** Aborted when the user interrupts the run or the controller is lost. Running tasks are then stopped. */
   readonly signal: AbortSignal;
-  /** Undefined where the controller is gone before it has sent one. */
+  /** Undefined if the controller was lost before it sent one. */
   readonly assignment: Promise<Assignment | undefined>;
   readonly #channel: MessageStream<FromShard, ToShard>;
   #barrier: PromiseWithResolvers<readonly object[]> | undefined;
@@ -30,13 +30,13 @@ export class ControllerClient<Assignment extends Partition> {
 
   shardOf({ index, hosts }: Partition): Shard {
     const own = new Set(hosts);
-    return { index, owns: host => own.has(host), meet: async said => (await this.#meet(said)) as readonly (typeof said)[] };
+    return { index, owns: host => own.has(host), meet: async data => (await this.#meet(data)) as readonly (typeof data)[] };
   }
 
-  async #meet(said: object): Promise<readonly object[]> {
+  async #meet(data: object): Promise<readonly object[]> {
     if (this.#stopped) throw this.#stopped;
     this.#barrier = Promise.withResolvers();
-    this.#channel.send({ type: 'meet', said });
+    this.#channel.send({ type: 'meet', data });
     return await this.#barrier.promise;
   }
 
@@ -48,7 +48,7 @@ export class ControllerClient<Assignment extends Partition> {
     };
     for await (const message of this.#channel.messages())
       if (message.type === 'assignment') onAssignment(message.assignment as Assignment);
-      else if (message.type === 'met') this.#barrier?.resolve(message.said);
+      else if (message.type === 'met') this.#barrier?.resolve(message.data);
       else if (message.type === 'stop') stop('another shard has ended');
       else interruption.abort(stop('the run was interrupted'));
     interruption.abort(stop('the connection to the controller was lost'));

@@ -22,7 +22,7 @@ import { inventoryDigest, type Assignment } from './assignment.ts';
 export type ShardFlags = ValuesOf<typeof sharding.options>;
 type Controller = Pick<System, 'cwd' | 'env' | 'home'>;
 
-/** `kplay run --shards`, once the playbooks are known to be right. */
+/** `kplay run --shards`, after the playbooks were validated. */
 export const runInShards = async (
   flags: ShardFlags,
   settings: RunSettings,
@@ -56,7 +56,7 @@ export const runInShards = async (
   );
 };
 
-/** Over a stream to each part's `kplay __shard`. */
+/** Coordinates the run over one stream to each `kplay __shard` process. */
 export const coordinateOverStreams = async (
   streams: readonly Duplex[],
   parts: readonly Partition[],
@@ -65,7 +65,7 @@ export const coordinateOverStreams = async (
   { cwd, env }: Controller,
 ): Promise<number> => {
   const common: Omit<Assignment, keyof Partition> = {
-    // Connections that a pod kept would end with it.
+    // Persistent connections would end with the pod.
     settings: { ...settings, keepMs: 0 },
     vaultPasswords: vault.secrets.map(({ label, password }) => ({ label, base64: Buffer.from(password).toString('base64') })),
     cwd,
@@ -91,7 +91,7 @@ export const coordinateOverStreams = async (
   }
 };
 
-/** The folder that it is run in, those of playbooks, inventories with their variables, roles and collections, and the files of `-e`. */
+/** The paths to copy: the working directory, playbook directories, inventories with their variables, roles, collections and `-e` files. */
 const projectPaths = ({ playbooks, inventory, rolesPath, collectionsPath, extraVars }: RunSettings, cwd: string): readonly string[] => {
   const variables = inventory.flatMap(source => ['group_vars', 'host_vars'].map(name => join(dirname(source), name)));
   const given = extraVars.flatMap(text => (text.startsWith('@') ? [resolve(cwd, text.slice(1))] : []));

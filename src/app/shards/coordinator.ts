@@ -7,27 +7,27 @@ import type { Partition } from './controller-client.ts';
 import { MergedEvents } from './merged-events.ts';
 import type { FromShard, ToShard, MessageStream } from './protocol.ts';
 
-/** A shard as the controller has it. */
+/** The controller's handle on one shard. */
 export interface ShardHandle {
   readonly channel: MessageStream<ToShard, FromShard>;
   readonly assignment: Partition;
 }
 export interface CoordinatorOptions extends Pick<RunOptions, 'run' | 'origin' | 'project' | 'emit' | 'clock' | 'signal' | 'secrets'> {
-  /** A shard has decrypted something, which reports must hide. */
+  /** Called when a shard has decrypted a value, which reports must redact. */
   readonly onDecrypted: (opened: OpenedText) => void;
 }
 
 /**
- * The controller's part of a run in shards: it hands on what they say at their meetings, and tells one run of their events. Where one ends before the others,
- * those end their task and begin no other. Gives the exit code; throws what has ended the first such shard, after the recap.
+ * The controller's side of a sharded run: it relays data between shards at each barrier, and merges their events into one run. If a shard
+ * ends early, the others finish their current task and stop. Returns the exit code, or throws the first shard's error after the recap.
  */
 export const coordinate = async (shards: readonly ShardHandle[], options: CoordinatorOptions): Promise<number> => {
   const { clock, signal } = options;
   const { inventory } = options.project;
-  const began = clock.tick();
-  let hasBegun = false;
+  const startedAt = clock.tick();
+  let hasStarted = false;
   const stats = collectStats(event => {
-    hasBegun ||= event.type === 'run-start';
+    hasStarted ||= event.type === 'run-start';
     options.emit(event.type === 'run-start' ? { ...event, run: options.run, ...(options.origin && { origin: options.origin }) } : event);
   });
   const inOrder = (counts: ReadonlyMap<string, Counts>): Record<string, Counts> =>
@@ -42,10 +42,10 @@ export const coordinate = async (shards: readonly ShardHandle[], options: Coordi
     signal.removeEventListener('abort', interrupt),
   );
   const exitCode = coordinator.failure?.exitCode ?? Math.max(...exitCodes);
-  if (hasBegun) {
+  if (hasStarted) {
     const custom = stats.totals();
     emit({ type: 'recap', hosts: inOrder(coordinator.events.counts), ...(Object.keys(custom).length > 0 && { custom }) });
-    emit({ type: 'run-end', exitCode, durationMs: clock.tick() - began });
+    emit({ type: 'run-end', exitCode, durationMs: clock.tick() - startedAt });
   }
   if (coordinator.failure) throw coordinator.failure.error;
   return exitCode;
@@ -56,7 +56,7 @@ class Coordinator {
   failure: { readonly error: KplayError; readonly exitCode: number } | undefined;
   readonly #shards: readonly ShardHandle[];
   readonly #options: CoordinatorOptions;
-  readonly #said = new Map<ShardHandle, object>();
+  readonly #data = new Map<ShardHandle, object>();
 
   constructor(shards: readonly ShardHandle[], events: MergedEvents, options: CoordinatorOptions) {
     this.#shards = shards;
@@ -68,7 +68,7 @@ class Coordinator {
     for (const { channel } of this.#shards) channel.send(message);
   }
 
-  /** Until it has ended; gives its exit code. */
+  /** Handles a shard's messages until it ends, and returns its exit code. */
   async listenTo(shard: ShardHandle): Promise<number> {
     const { channel, assignment } = shard;
     for await (const message of channel.messages()) {
@@ -78,16 +78,16 @@ class Coordinator {
       else if (message.type === 'event') this.events.handle(assignment.index, message.event);
       else if (message.type === 'decrypted') this.#options.onDecrypted(message.opened);
       else if (message.type === 'secret') this.#options.secrets.add(message.name, message.value, message.origin);
-      else this.#meet(shard, message.said);
+      else this.#meet(shard, message.data);
     }
     return this.#end(1, lost(assignment));
   }
 
-  #meet(shard: ShardHandle, said: object): void {
-    if (this.#said.set(shard, said).size < this.#shards.length) return;
+  #meet(shard: ShardHandle, data: object): void {
+    if (this.#data.set(shard, data).size < this.#shards.length) return;
     this.events.met();
-    this.broadcast({ type: 'met', said: this.#shards.map(one => this.#said.get(one)!) });
-    this.#said.clear();
+    this.broadcast({ type: 'met', data: this.#shards.map(one => this.#data.get(one)!) });
+    this.#data.clear();
   }
 
   #end(exitCode: number, error: KplayError | undefined): number {

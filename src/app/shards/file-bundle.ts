@@ -2,18 +2,18 @@ import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from 'n
 import { dirname, join } from 'node:path';
 import { KplayError } from '../../model/errors.ts';
 
-/** Files that each pod gets, at the paths that they have here. */
+/** The files that are copied to each pod, at the same paths as on the controller. */
 export interface FileBundle {
-  /** The outermost folders that they are in. */
+  /** The top-level directories that contain the files. */
   readonly roots: readonly string[];
   readonly files: readonly { readonly path: string; readonly mode: number; readonly mtimeMs: number; readonly bytes: Buffer }[];
 }
 
-/** Every pod holds them in its memory. */
+/** Every pod holds the files in memory. */
 const MAX_BYTES = 128 << 20;
 const EXCLUDED: ReadonlySet<string> = new Set(['.git', 'node_modules']);
 
-/** Of files and folders, with symlinks followed. Throws E_FILE, and E_USAGE where they are too large. */
+/** Reads files and directories, following symlinks. Throws E_FILE, or E_USAGE if they are too large. */
 export const bundleFiles = (paths: readonly string[]): FileBundle => {
   const files = new Map<string, FileBundle['files'][number]>();
   let sizeBytes = 0;

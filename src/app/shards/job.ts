@@ -13,18 +13,18 @@ export interface JobSpec {
   readonly namespace: string;
   readonly image: string;
   readonly shards: number;
-  /** Folders that the pods get. */
+  /** The directories that are mounted in the pods. */
   readonly roots: readonly string[];
 }
 
 const JOBS = { apiVersion: 'batch/v1', kind: 'Job', plural: 'jobs', namespaced: true } as const;
 const START_MS = 300_000;
-/** For whoever wants to see why a pod ended. */
+/** Long enough to inspect a failed pod. */
 const TTL_SECONDS = 600;
 const REMOVE_MS = 10_000;
 const NOBODY = 65_534;
 
-/** It holds no secret and no file. https://kubernetes.io/docs/concepts/workloads/controllers/job/#completion-mode */
+/** The manifest contains no secret and no file. https://kubernetes.io/docs/concepts/workloads/controllers/job/#completion-mode */
 const jobOf = ({ name, namespace, image, shards, roots }: JobSpec): Manifest => {
   const labels = { 'app.kubernetes.io/name': 'kplay', 'app.kubernetes.io/instance': name };
   const container = {
@@ -33,7 +33,7 @@ const jobOf = ({ name, namespace, image, shards, roots }: JobSpec): Manifest => 
     command: ['node', '-e', POD_BOOTSTRAP],
     volumeMounts: roots.flatMap((root, at) => [
       { name: `files-${at}`, mountPath: writablePathOf(at) },
-      // What a playbook wrote there would be lost with the pod.
+      // Read-only, because files that a playbook wrote there would be lost with the pod.
       { name: `files-${at}`, mountPath: root, readOnly: true },
     ]),
     securityContext: { readOnlyRootFilesystem: true, allowPrivilegeEscalation: false, capabilities: { drop: ['ALL'] } },
@@ -48,7 +48,7 @@ const jobOf = ({ name, namespace, image, shards, roots }: JobSpec): Manifest => 
     containers: [container],
     volumes: roots.map((_, at) => ({ name: `files-${at}`, emptyDir: { medium: 'Memory' } })),
   };
-  // A pod that fails must not take the others with it in the middle of a task, and is never replaced.
+  // A failed pod is never replaced, and must not terminate the others in the middle of a task.
   const indexed = { completionMode: 'Indexed', completions: shards, parallelism: shards, backoffLimitPerIndex: 0 };
   return {
     apiVersion: JOBS.apiVersion,
@@ -58,7 +58,10 @@ const jobOf = ({ name, namespace, image, shards, roots }: JobSpec): Manifest => 
   };
 };
 
-/** Does the work with a stream to each pod of a new Job, by index. The Job is removed, unless a shard was lost. Throws E_TIMEOUT, and what the API says. */
+/**
+ * Creates a Job and calls `work` with a stream to each pod, by index. The Job is deleted afterward, unless a shard was lost. Throws
+ * E_TIMEOUT and API errors.
+ */
 export const withJob = async <T>(
   api: Kubernetes,
   spec: JobSpec,
@@ -82,7 +85,7 @@ export const withJob = async <T>(
   }
 };
 
-/** Also after an interruption. A connection that has been idle for a whole run may be gone, so it is asked again. */
+/** Also runs after an interruption. It retries, because a connection that was idle during the run may have been dropped. */
 const remove = async (api: Kubernetes, ref: ObjectRef): Promise<unknown> =>
   await pollUntil(api.withLimits({ signal: new AbortController().signal }), { timeoutMs: REMOVE_MS, pauseMs: 500 }, async limited => {
     await limited.remove(ref, { propagationPolicy: 'Background' });
@@ -98,7 +101,7 @@ const podState = z.object({
 });
 const FATAL_REASONS = /ImagePullBackOff|InvalidImageName|CreateContainer(?:Config)?Error/;
 
-/** Connects to the pods that run by now; gives all streams once there is one for each. */
+/** Connects to the pods that are running. Returns the streams once every pod has one. */
 const connect = async (api: Kubernetes, spec: JobSpec, job: Manifest, streams: Map<number, Duplex>): Promise<Duplex[] | undefined> => {
   const { name, namespace, shards } = spec;
   const pods = await api.list(PODS, { namespace, labelSelectors: [`app.kubernetes.io/instance=${name}`] });
@@ -115,7 +118,7 @@ const connect = async (api: Kubernetes, spec: JobSpec, job: Manifest, streams: M
 };
 
 const GREETING_MS = 30_000;
-/** Not where Node.js is still starting. */
+/** False while Node.js is still starting in the pod. */
 const isListening = async (stream: Duplex, signal: AbortSignal): Promise<boolean> => {
   try {
     await once(stream, 'readable', { signal: AbortSignal.any([signal, AbortSignal.timeout(GREETING_MS)]) });

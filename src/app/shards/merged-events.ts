@@ -2,19 +2,19 @@ import type { Counts, Emit, Event, TaskInfo, Untimed } from '../../model/event.t
 
 type ShardEvent = Untimed<Event>;
 
-/** Makes the events of all shards the stream of one run, but for its recap and its end. */
+/** Merges the events of all shards into the stream of one run, except for the recap and the end. */
 export class MergedEvents {
-  /** Of the hosts of all shards that have sent their recap. */
+  /** The recap counts received so far, by host. */
   readonly counts = new Map<string, Counts>();
   readonly #shards: number;
   readonly #emit: Emit;
-  /** What all shards tell alike is told when the last one has. None goes on before that: they meet first. */
+  /** Events that every shard sends are emitted once, when the last shard has sent them. A barrier keeps the others from going ahead. */
   readonly #common = new Map<string, ShardEvent[]>();
   readonly #warnings = new Set<string>();
-  /** By shard and its own number. */
+  /** By shard and the shard's own task ID. */
   readonly #tasks = new Map<string, TaskInfo>();
-  /** Tasks that were begun since the last meeting, with the shards that take part. */
-  #begun: { readonly key: string; readonly task: TaskInfo; readonly shards: Set<number> }[] = [];
+  /** Tasks that started since the last barrier, with the shards that run them. */
+  #started: { readonly key: string; readonly task: TaskInfo; readonly shards: Set<number> }[] = [];
   #lastId = 0;
 
   constructor(shards: number, emit: Emit) {
@@ -23,7 +23,7 @@ export class MergedEvents {
   }
 
   met(): void {
-    this.#begun = [];
+    this.#started = [];
   }
 
   handle(shard: number, event: ShardEvent): void {
@@ -54,15 +54,15 @@ export class MergedEvents {
     this.#emit(event.type === 'playbook-end' ? { ...event, hosts: Object.fromEntries(recaps) } : event);
   }
 
-  /** Between two meetings, what two shards begin at one place of a playbook, and with the same first host, is one task. */
+  /** Between two barriers, tasks that shards start at the same playbook location and with the same first host are one task. */
   #taskOf(shard: number, own: TaskInfo, firstHost?: string): { readonly task: TaskInfo; readonly isNew: boolean } {
     const known = this.#tasks.get(`${shard} ${own.id}`);
     if (known) return { task: known, isNew: false };
     const key = JSON.stringify([own.play, own.at, own.handler, firstHost]);
-    const same = this.#begun.find(begun => begun.key === key && !begun.shards.has(shard));
+    const same = this.#started.find(started => started.key === key && !started.shards.has(shard));
     const task = same?.task ?? { ...own, id: (this.#lastId += 1) };
     if (same) same.shards.add(shard);
-    else this.#begun.push({ key, task, shards: new Set([shard]) });
+    else this.#started.push({ key, task, shards: new Set([shard]) });
     this.#tasks.set(`${shard} ${own.id}`, task);
     return { task, isNew: same === undefined };
   }

@@ -4,8 +4,8 @@ import { everyTask, isSelected } from '../../ansible/playbook/select.ts';
 import type { Partition } from './controller-client.ts';
 
 /**
- * The hosts of a run in at most so many parts of about one size, in the inventory's order. Those of guarded groups are all in the first, where they queue for
- * permits as in any run.
+ * Splits the hosts into at most `most` partitions of similar size, in inventory order. All hosts of guarded groups go into the first, so
+ * that they queue for permits as in any run.
  */
 export const partitionHosts = (
   { project: { inventory }, selection: { limit }, guards }: Pick<RunOptions, 'project' | 'selection' | 'guards'>,
@@ -22,7 +22,7 @@ export const partitionHosts = (
   return parts.map((part, index) => ({ index, hosts: part }));
 };
 
-/** Throws E_USAGE for the first thing that shards could not do as one process does. What includes bring is seen only in its turn. */
+/** Throws E_USAGE for the first feature that needs a single process. Included tasks are only checked when they run. */
 export const requireShardable = ({ project: { playbooks, catalog }, selection, config }: RunOptions): void => {
   if (config.factCache) throw unsupportedInShards('the fact cache (fact_caching)');
   for (const play of playbooks.flatMap(({ plays }) => plays)) {

@@ -2,14 +2,14 @@ import { relative } from 'node:path';
 import type { FileBundle } from './file-bundle.ts';
 import { lineOf } from './protocol.ts';
 
-/** On the pod's own loopback, which only the API server's port forwarding reaches. */
+/** On the pod's loopback interface, which only the API server's port forwarding reaches. */
 export const PORT = 7200;
-/** A volume is written here, and read at its root's own path. */
+/** Where a volume is mounted writable. It is also mounted read-only at its original path. */
 export const writablePathOf = (volume: number): string => `/.kplay/${volume}`;
 
 /**
- * What a pod begins with, for any Node.js: it greets the first who connects, writes the files that it is sent, a line each, and starts the program of the last
- * line on that connection. Nobody gets a second one, so no shard runs twice.
+ * The pod's entry point, for any Node.js. It accepts one connection, writes the files it receives (one per line), and starts the program
+ * named in the last line on that connection. It accepts no second connection, so no shard runs twice.
  */
 export const POD_BOOTSTRAP = `
 const fs = require('fs');
@@ -39,7 +39,7 @@ const server = require('net').createServer(socket => {
 }).listen(${PORT}, '127.0.0.1');
 `;
 
-/** What the doorman is sent. `start`: the arguments of Node.js. */
+/** The input for `POD_BOOTSTRAP`. `start` has the arguments for Node.js. */
 export const bootstrapPayload = ({ roots, files }: FileBundle, start: readonly string[], placeOf = writablePathOf): Buffer => {
   const lines = files.map(({ path, bytes, ...about }) => {
     const volume = roots.findIndex(root => path.startsWith(`${root}/`));

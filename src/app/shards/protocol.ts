@@ -7,15 +7,15 @@ import { parseJson, parsePlain } from '../../model/json.ts';
 import type { OpenedText } from '../../ansible/vault/vault.ts';
 import type { AddedSecret } from '../../model/secrets.ts';
 
-/** From the controller. `stop`: another shard has ended, so there is no next meeting. */
+/** `met` releases a barrier. `stop` means that another shard has ended, so there is no next barrier. */
 export type ToShard =
   | { readonly type: 'assignment'; readonly assignment: object }
-  | { readonly type: 'met'; readonly said: readonly object[] }
+  | { readonly type: 'met'; readonly data: readonly object[] }
   | { readonly type: 'stop' | 'interrupt' };
 export type FromShard =
   | { readonly type: 'ready' }
   | { readonly type: 'event'; readonly event: Untimed<Event> }
-  | { readonly type: 'meet'; readonly said: object }
+  | { readonly type: 'meet'; readonly data: object }
   | ({ readonly type: 'secret' } & AddedSecret)
   | { readonly type: 'decrypted'; readonly opened: OpenedText }
   | { readonly type: 'end'; readonly exitCode: number; readonly error?: SerializedError };
@@ -24,15 +24,15 @@ export interface SerializedError extends Pick<ErrorFacts, 'at' | 'detail' | 'hin
   readonly message: string;
 }
 
-/** To node:readline, Unicode's own separators end a line, too. */
+/** Escapes Unicode's line separators, which node:readline also treats as line ends. */
 export const lineOf = (message: object): string =>
   `${JSON.stringify(message).replaceAll('\u2028', '\\u2028').replaceAll('\u2029', '\\u2029')}\n`;
 
 const HEARTBEAT_MS = 10_000;
-/** Templates for thousands of hosts may keep either side from speaking for a while. */
+/** Rendering templates for thousands of hosts can block either side for a while. */
 const MAX_MISSED_HEARTBEATS = 12;
 
-/** Messages as lines of JSON. Both sides send an empty line now and then, as a link that breaks does not always say so. */
+/** Messages as lines of JSON. Both sides send empty lines as heartbeats, because a broken connection is not always reported. */
 export class MessageStream<Sent extends object, Received extends object> implements Disposable {
   readonly #output: Writable;
   readonly #lines: AsyncIterable<string>;
@@ -55,13 +55,13 @@ export class MessageStream<Sent extends object, Received extends object> impleme
     if (this.#output.writable) this.#output.write(lineOf(message));
   }
 
-  /** Until the other side is gone, however that came about. */
+  /** Ends when the connection closes or times out. */
   async *messages(): AsyncGenerator<Received> {
     try {
       for await (const line of this.#lines) {
         if (line === '') continue;
         const message = parseJson(line, parsePlain);
-        // Half a line is the last thing that a broken link gives.
+        // A truncated line means that the connection broke.
         if (message === undefined) return;
         yield message as Received;
       }

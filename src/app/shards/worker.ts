@@ -27,7 +27,7 @@ export const serveAsShard = async ({ stdout, version }: System): Promise<number>
   } finally {
     process.stdin.destroy();
   }
-  // What has become of hosts is the controller's to tell, and no failure of the Job.
+  // The controller reports failed hosts. They must not fail the Job.
   return 0;
 };
 
@@ -44,12 +44,13 @@ const runAssignment = (
   const vault = new Vault(passwords, { match: settings.vaultIdMatch ?? false });
   vault.watch(opened => channel.send({ type: 'decrypted', opened }));
   const secrets = openSecrets({ ...settings, vault });
-  // The controller writes the reports. It has what was given, and each secret reaches it before the first event that holds it.
+  // The controller writes the reports and already has the given secrets. Every other secret is sent before the first event that contains
+  // it.
   secrets.watch(added => added.origin !== 'given' && channel.send({ type: 'secret', ...added }));
-  // What is said before the run, the controller has said itself.
-  let hasBegun = false;
+  // The controller has already printed the warnings that precede the run.
+  let hasStarted = false;
   const emit: Io['emit'] = event => {
-    if ((hasBegun ||= event.type === 'run-start')) channel.send({ type: 'event', event });
+    if ((hasStarted ||= event.type === 'run-start')) channel.send({ type: 'event', event });
   };
   const oversee = (options: InterceptedOptions): InterceptedOptions => {
     if (inventoryDigest(options.project.inventory) !== assignment.inventoryDigest)

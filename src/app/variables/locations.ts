@@ -23,7 +23,10 @@ interface Definition {
   readonly at: Source;
 }
 
-/** Finds the line that defines a variable. Variables do not remember it, so the files are read again, and only when there is a mistake to report. */
+/**
+ * Finds the line that defines a variable. Variables do not remember it, so the files are read again, and only when there is a mistake to
+ * report.
+ */
 export class VariableLocations {
   readonly #inventory: Inventory;
   readonly #sources: readonly string[];

@@ -33,7 +33,8 @@ const typedProject = (project: RunProject, vault: Vault): RunProject => {
       project.refreshInventory?.();
       coerceInventory();
     },
-    // The engine reads group_vars and host_vars itself. What a vars plugin returns as `after` overrides them at their own level of precedence.
+    // The engine reads group_vars and host_vars itself. What a vars plugin returns as `after` overrides them at their own level of
+    // precedence.
     varsPlugins: playDirectory => {
       const plugins = project.varsPlugins?.(playDirectory);
       return (directory, kind, name) => {

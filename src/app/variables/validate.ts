@@ -28,8 +28,8 @@ interface Given {
 interface Finding extends Given, Mistake {}
 
 /**
- * Checks `-e` and the variables of the cluster's hosts against the schema. With `kube_defaults: 2` it fails with E_ARGS, listing all mistakes. With 1 they
- * are warnings, because such an inventory may have worked all along.
+ * Checks `-e` and the variables of the cluster's hosts against the schema. With `kube_defaults: 2` it fails with E_ARGS, listing all
+ * mistakes. With 1 they are warnings, because such an inventory may have worked all along.
  */
 export const validateVariables = (project: Project, plays: readonly Play[], settings: Settings, emit: Emit): void => {
   const directories = [...new Set(plays.map(({ folder }) => folder))];
@@ -77,7 +77,10 @@ const hostValues = ({ inventory, extraVars, vault }: Project, directories: reado
   return values;
 };
 
-/** A file that cannot be read or decrypted fails the run where the host's variables are needed, which may be never: `--limit`, `--syntax-check`. */
+/**
+ * A file that cannot be read or decrypted fails the run where the host's variables are needed, which may be never: `--limit`,
+ * `--syntax-check`.
+ */
 const layersOf = (variables: HostVariables, host: Host): readonly Vars[] => {
   try {
     return variables.layers(host);
@@ -87,7 +90,7 @@ const layersOf = (variables: HostVariables, host: Host): readonly Vars[] => {
   }
 };
 
-/** Whether the user has declared a name as their own. */
+/** Whether the user has listed a name in `kube_custom_variables`. */
 const customNames = (all: readonly Given[], schema: VariableSchema): ((name: string) => boolean) => {
   const { type } = schema.get('kube_custom_variables')!;
   const names = all.filter(({ name }) => name === 'kube_custom_variables').flatMap(({ value }) => coerce(type, value));

@@ -30,8 +30,8 @@ const isWritable = (folder: string): boolean => {
 };
 
 /**
- * Lets the user edit a text in an editor and returns the result. The private file for it has the same extension, and is removed in any case. Fails with E_FILE
- * when the editor cannot be run or fails.
+ * Lets the user edit a text and returns the result. The temporary file is private, has the same extension, and is always removed. Fails
+ * with E_FILE if the editor cannot be run or fails.
  */
 export const editInEditor = async (before: Uint8Array, file: string, editor: readonly string[]): Promise<Buffer> => {
   const folder = mkdtempSync(join(isWritable(MEMORY_FOLDER) ? MEMORY_FOLDER : tmpdir(), 'kplay-vault-'));

@@ -5,7 +5,7 @@ import type { ValuesOf } from '../../app/settings/option.ts';
 import type { System } from '../../app/system.ts';
 import { effectiveSettings } from '../../app/settings/effective.ts';
 
-/** `kplay config dump`: what can be set elsewhere than on the command line, and what a run with these options would take. */
+/** `kplay config dump`. */
 export const dumpConfig = async (
   flags: Options & ValuesOf<typeof configDump.options>,
   { cwd, env, stdout, stderr }: System,

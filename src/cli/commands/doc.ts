@@ -10,7 +10,7 @@ import type { ValuesOf } from '../../app/settings/option.ts';
 import { galaxyPaths } from '../../app/settings/settings.ts';
 import type { System } from '../../app/system.ts';
 
-/** `kplay doc`: what docs/reference/modules.md says, in a terminal, or what a module that others wrote says of itself. */
+/** `kplay doc`: prints the reference of a built-in or third-party module. */
 export const printDocs = async (
   names: readonly string[],
   { list = false }: ValuesOf<typeof docs.options>,
@@ -20,7 +20,7 @@ export const printDocs = async (
   const modules = catalog();
   if (list === names.length > 0)
     throw new KplayError('E_USAGE', 'specify either a module or --list', { hint: 'for example: kplay doc copy' });
-  // A line for each where another program reads it.
+  // One line per module if the output is not a terminal.
   if (list) {
     const all = modules.names().map(name => modules.get(name)!);
     stdout.write(listOf(all, stdout.columns ?? Infinity));
@@ -68,7 +68,7 @@ const argumentText = ({ names, isRequired, default: given, description, choices 
 };
 const plain = (markdown: string): string => markdown.replaceAll('`', '');
 
-/** Lines of at most `width`, each after so many blanks. */
+/** Wraps text to `width` columns and indents each line. */
 const wrapped = (text: string, width: number, indent: number): string => {
   const lines: string[] = [];
   for (const word of text.split(/\s+/).filter(Boolean)) {

@@ -29,7 +29,7 @@ export const installFromGalaxy = async (
   }
 };
 
-/** `kplay galaxy list`, of one kind or both: lines that can be searched for, as ansible-galaxy prints them for roles. */
+/** `kplay galaxy list`, in the format that ansible-galaxy uses for roles. */
 export const listInstalled = async (
   name: string | undefined,
   kind: Kind | undefined,

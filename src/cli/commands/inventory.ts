@@ -27,7 +27,7 @@ export const printInventory = async (group: string | undefined, flags: Inventory
     warn: message => warnings.print(message),
     write: line => void system.stdout.write(line),
   });
-  // As in Ansible, an empty text is a failure: no host is left that TOML could tell of.
+  // As in Ansible, empty output is a failure: TOML has no hosts left to list.
   if (text === '') return 1;
   if (flags.output !== undefined) writeOutput(flags.output, text);
   else system.stdout.write(text.endsWith('\n') ? text : `${text}\n`);

@@ -39,13 +39,13 @@ export const labDown = async (hosts: readonly string[], system: System): Promise
   return 0;
 };
 
-/** `kplay lab images`: the names to pull them by. */
+/** `kplay lab images`: prints the image references. */
 export const labImages = async (set: ImageSet, system: System): Promise<number> => {
   for (const name of await images(progressTo(system), set)) system.stdout.write(`${name}\n`);
   return 0;
 };
 
-/** `kplay lab packages`: the URL it is served at. */
+/** `kplay lab packages`: prints the repository's URL. */
 export const labPackages = async (system: System): Promise<number> => {
   system.stdout.write(`${await packages(progressTo(system))}\n`);
   return 0;

@@ -10,7 +10,7 @@ import { withReports } from '../../app/output/reports.ts';
 import type { System } from '../../app/system.ts';
 import { type LogFlags, TAIL, warn, withLogReader } from '../../app/logs/open-reader.ts';
 
-/** Shorter than for runs: somebody waits, and hosts may be off. */
+/** Shorter than for runs: the user is waiting, and hosts may be down. */
 const CONNECT_MS = 5000;
 const PAUSE_MS = 1000;
 

@@ -4,7 +4,7 @@ import { KplayError } from '../../model/errors.ts';
 import { type KubeconfigOptions, kubeconfigOf, withLocalApi } from '../../app/connections/local-api.ts';
 import type { System } from '../../app/system.ts';
 
-/** `kplay machines`: an inventory script's answer to --list, with the variables of all hosts, so that nobody asks for those of one. */
+/** `kplay machines`: the output of an inventory script's --list. It includes all host variables, so --host is never needed. */
 export const printMachines = async (name: string, flags: KubeconfigOptions, system: System): Promise<number> => {
   const { namespace } = flags;
   const { signal } = new AbortController();

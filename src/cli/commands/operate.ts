@@ -14,7 +14,7 @@ import { escapeControls } from '../../model/text/controls.ts';
 
 type OperateFlags = Options & ValuesOf<typeof operating.options> & KubeconfigOptions;
 
-/** `kplay operate`: until it is stopped. */
+/** `kplay operate`: runs until it is interrupted. */
 export const operateClusters = async (flags: OperateFlags, system: System): Promise<number> => {
   const config = await loadConfig(system.cwd, system.env);
   const settings = await hostSettings(flags, config, system);

@@ -40,7 +40,7 @@ export const planPlaybooks = async (
     return exitCode === 0 && plan.tasks.some(({ prospects }) => prospects.some(isRefused)) ? EXIT.refused : exitCode;
   });
 };
-/** `kplay run --plan`. What is given on the command line beats what the plan has kept, and must come to the same. */
+/** `kplay run --plan`. */
 export const runPlan = async (path: string, names: readonly string[], flags: Options, system: System): Promise<number> => {
   const plan = readPlan(path);
   const inputs = new Inputs(plan.salt, path);

@@ -50,13 +50,13 @@ const runWith = async (
     const work = (): Promise<number> => app.runPlaybooks(settings, io);
     return await (settings.check || settings.isListing ? work() : withInventoryLock(settings.inventory, 'run', work));
   });
-  // For people only: scripts expect what Ansible prints.
+  // Only on a terminal: scripts expect Ansible's output.
   if (exitCode !== 0 && exitCode !== EXIT.refused && system.terminal.stderr && settings.journaling)
     (await import('../../app/run/resume.ts')).printResumeHint(settings.journaling, system);
   return exitCode;
 };
 
-/** Without a journal: what each host has done is known only in its shard. */
+/** A sharded run has no journal, because each host's progress is known only to its shard. */
 const inShards = (settings: RunSettings, flags: ShardFlags, system: System): RunSettings => {
   system.daemon?.decline();
   const runElsewhere: RunSettings['runElsewhere'] = async options =>

@@ -46,7 +46,7 @@ const tableOf = (rows: readonly (readonly string[])[]): string => {
     .join('');
 };
 
-/** `kplay runs show`: the last sitting, which tells all that the ones before it did. */
+/** `kplay runs show`: prints the last invocation, which replays everything that earlier ones did. */
 export const showRun = async (id: string | undefined, flags: Options & { readonly open?: boolean }, system: System): Promise<number> => {
   const folder = journalDirectory(system.env);
   const [run] = id === undefined ? recordedRuns(folder) : [findRun(folder, id)];
@@ -55,7 +55,7 @@ export const showRun = async (id: string | undefined, flags: Options & { readonl
   const state = await stateOf(run);
   const page = flags.report ?? (flags.open ? run.path.replace(/\.ndjson$/, '.html') : undefined);
   const settings = viewSettings({ ...flags, ...(page !== undefined && { report: page }) }, system);
-  // Nothing is live about it.
+  // Disables the live view.
   const still = { ...system, env: { ...system.env, CI: 'true' } };
   await withReports(settings, page === undefined ? 'lines' : 'none', still, async io => {
     if (!settings.json)

@@ -4,7 +4,7 @@ import { type Config, loadConfig } from '../../app/settings/config.ts';
 import { galaxyPaths, merge, semanticsOf } from '../../app/settings/settings.ts';
 import type { System } from '../../app/system.ts';
 
-/** `--version` of a command, as Ansible's programs answer: scripts look for the core's version and for the folders. */
+/** `--version` of a command, in Ansible's format: scripts parse the core version and the paths. */
 export const printVersion = async (command: string, system: System): Promise<number> => {
   system.stdout.write(versionText(command, await loadConfig(system.cwd, system.env), system));
   return 0;
@@ -26,7 +26,7 @@ const versionText = (command: string, config: Config, system: VersionOf): string
   return `${lines.join('\n')}\n`;
 };
 
-/** What Ansible's programs begin with: -v names the file of settings, -vv the version too. */
+/** Ansible's opening lines: -v prints the config file, and -vv also the version. */
 export const openingText = (command: string, verbosity: number, config: Config, system: VersionOf): string =>
   [
     verbosity > 1 ? versionText(command, config, system) : '',

@@ -7,7 +7,7 @@ import { descriptionOf, EXAMPLES, EXIT_CODES, PURPOSE } from './about.ts';
 import { withoutLinks } from './plain-text.ts';
 import { defaultOf, textOf } from './settings-docs.ts';
 
-/** A command that does something, with all the words that lead to it. */
+/** A runnable command with its full name, such as `kplay vault edit`. */
 interface Command {
   readonly name: string;
   readonly definition: CommandDefinition;
@@ -16,7 +16,7 @@ interface Command {
 /** An option that at least this many commands have is described once. */
 const COMMON_FROM = 4;
 
-/** kplay(1) in man(7), from the tables that the command line and settings are read by. */
+/** kplay(1) in man(7) format, generated from the definitions of commands and settings. */
 export const manualPage = (definitions: readonly CommandDefinition[], { version, env }: Pick<System, 'version' | 'env'>): string => {
   const commands = commandsIn(definitions, 'kplay');
   const uses = Map.groupBy(
@@ -27,7 +27,7 @@ export const manualPage = (definitions: readonly CommandDefinition[], { version,
   const options: readonly Option[] = Object.values(OPTIONS);
   return `${[
     `.TH KPLAY 1 ${dateOf(env)} "kplay ${version}" "User Commands"`,
-    // Options and paths are not to be stretched or broken.
+    // No hyphenation or justification, which would break options and paths.
     '.nh\n.ad l',
     ...section('NAME', [`kplay \\- ${text(PURPOSE[0]!.toLowerCase() + PURPOSE.slice(1, -1))}`]),
     ...section('SYNOPSIS', [`${bold('kplay')} ${italic('command')} [${italic('options')}] [${italic('arguments')}]`]),
@@ -121,7 +121,7 @@ const placeholder = ({ name, isRequired, isRepeated }: Placeholder): string => {
 const bold = (plain: string): string => `\\fB${escaped(plain)}\\fR`;
 const italic = (plain: string): string => `\\fI${escaped(plain)}\\fR`;
 
-/** One line of roff from the Markdown of the tables. A full stop at its beginning would make it a request. */
+/** Converts Markdown to one line of roff. A leading period would make it a request. */
 const text = (markdown: string): string =>
   withoutLinks(markdown)
     .replaceAll(/\s+/g, ' ')
@@ -130,7 +130,7 @@ const text = (markdown: string): string =>
     .join('')
     .replace(/^\./, '\\&.');
 
-/** What roff would read as its own, or set as a character that cannot be pasted into a shell. */
+/** Characters that roff would interpret, or typeset in a form that cannot be pasted into a shell. */
 const ESCAPES: Readonly<Record<string, string>> = { '\\': '\\e', '-': '\\-', "'": '\\(aq', '"': '\\(dq', '~': '\\(ti', '^': '\\(ha' };
 const escaped = (plain: string): string =>
   plain.replaceAll(

@@ -1,14 +1,14 @@
 import * as z from 'zod';
 import type { ModuleDefinition } from '../../model/catalog.ts';
 
-/** What is said of an argument, from the schema that checks it. */
+/** The documentation of an argument, from its schema. */
 export interface ArgumentDocs {
-  /** Its name, then others that it goes by. */
+  /** Its name, then its aliases. */
   readonly names: readonly string[];
   readonly isRequired: boolean;
   readonly default?: string;
   readonly description: string;
-  /** The only values that there are; empty where there are others. */
+  /** The allowed values; empty if any value is allowed. */
   readonly choices: readonly string[];
 }
 
@@ -46,7 +46,7 @@ const choicesOf = (schema: unknown): readonly string[] => {
   return Object.values(schema).flatMap(choicesOf);
 };
 
-/** What else there is to know of a module, in Markdown. */
+/** Additional notes on a module, in Markdown. */
 export const moduleNotes = (task: ModuleDefinition): readonly string[] => {
   const { collections = [], freeForm } = task;
   return [

@@ -2,7 +2,7 @@ import { OPTIONS } from '../../app/settings/definitions/index.ts';
 import type { Option } from '../../app/settings/option.ts';
 import { UNSUPPORTED, type Unsupported } from '../../app/settings/unsupported-settings.ts';
 
-/** docs/reference/settings.md: kplay.config.yaml and Ansible's settings, from the tables they are read by. */
+/** docs/reference/settings.md, generated from the definitions of settings. */
 export const settingsDocs = (): string =>
   [
     '# Settings',
@@ -74,7 +74,7 @@ const placeOf = ([section, name, variable = '']: readonly [string, string, strin
   code(`[${section}] ${name}`),
   variable,
 ];
-/** The long name, and of two the last. */
+/** The last long spelling of the flag. */
 const flagOf = ({ flag = '' }: Option): string => {
   const name = flag.match(/--[\w-]+/g)?.at(-1);
   return name === undefined ? '' : code(name);

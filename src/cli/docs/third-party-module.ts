@@ -8,7 +8,7 @@ import type { Settings } from '../../app/settings/settings.ts';
 import type { System } from '../../app/system.ts';
 import type { ModulePage } from './module-arguments.ts';
 
-/** What a module that others wrote says of itself. Undefined where there is none of this name, or it says nothing. */
+/** A third-party module's own documentation. Undefined if the module is not found or has none. */
 export const thirdPartyDocs = (
   name: string,
   { collectionsPath, ansiblePython }: Pick<Settings, 'collectionsPath' | 'ansiblePython'>,
@@ -38,6 +38,6 @@ export const thirdPartyDocs = (
 };
 
 const textOf = (node: YamlNode | undefined): string => unmarked(textsIn(node).join(' '));
-/** Ansible's marks: `C(text)`, `O(name=value)`, `L(text,address)`, `M(module)` … */
+/** Removes Ansible's markup: `C(text)`, `O(name=value)`, `L(text,url)`, `M(module)` and so on. */
 const unmarked = (text: string): string =>
   text.replaceAll(/\b(?:[BCEIMOPUV]|RV)\(((?:\\.|[^()\\]|\([^()]*\))*)\)/g, '$1').replaceAll(/\b[LR]\(([^,()]*),[^()]*\)/g, '$1');

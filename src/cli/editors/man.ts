@@ -6,7 +6,7 @@ import { KplayError } from '../../model/errors.ts';
 import { EXIT } from '../../app/exit-codes.ts';
 import type { System } from '../../app/system.ts';
 
-/** `kplay man`: the page as man(1) shows it on a terminal, and its source anywhere else. */
+/** `kplay man`: opens the page in man(1) on a terminal, and otherwise prints its source. */
 export const showManual = (commands: readonly CommandDefinition[], system: System): number => {
   const { stdout, home, env } = system;
   if (!stdout.isTTY) {

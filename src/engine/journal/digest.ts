@@ -13,13 +13,13 @@ const jsonOf = (value: unknown, filter: (key: string, item: unknown, isText: boo
     return filter(key, item instanceof VerbatimText ? item.text : isText ? String(item) : item, isText);
   });
 
-/** Tells values apart. Secrets are left out, as a guess could be tried against a digest. */
+/** A digest that omits secrets, because they could be brute-forced from it. */
 export const digest = (value: unknown, secrets: Secrets): string => {
   const json = jsonOf(value, (key, item, isText) => (namesSecret(key) ? null : isText ? secrets.mask(String(item), 'given') : item));
   return hash('sha256', json, 'base64url').slice(0, 10);
 };
 
-/** Tells values apart, secrets included. No guess can be tried against it without the key, which is not in the journal. */
+/** A digest that includes secrets. It cannot be brute-forced without the key, which is not in the journal. */
 export const keyedDigest = (value: unknown, key: string): string =>
   createHmac('sha256', key)
     .update(Buffer.isBuffer(value) ? value : jsonOf(value, (_key, item) => item))
@@ -36,10 +36,10 @@ export const containsSecret = (value: unknown, secrets: Secrets): boolean => {
   return isFound;
 };
 
-/** What stays of a task when its arguments are changed, or lines are added above it. */
+/** The part of a task's identity that survives edits to its arguments or its line number. */
 export const titleOf = ({ at, action, name }: Task): readonly unknown[] => [at.file, action, name?.value];
 
-/** A task as it is written, as far as that can be no secret. */
+/** A task as written in the playbook, without values that may be secret. */
 export const writtenOf = (task: Task): readonly unknown[] => [
   ...titleOf(task),
   ...[...task.args].map(([name, { value }]) => (task.noLog ? name : { [name]: value })),

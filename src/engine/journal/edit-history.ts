@@ -1,10 +1,10 @@
 import type { StepResult, StepName } from './entry.ts';
 
-/** The edits of files that earlier sittings may have made, each with a digest of the content that it was to leave. */
+/** The file edits that earlier invocations may have made, each with a digest of the expected content. */
 export class EditHistory {
   /** By edit and host, oldest first. */
   readonly #made = new Map<string, string[]>();
-  /** While a sitting is read: by host, those whose step has not ended. */
+  /** While an invocation is read: the edits whose step has not ended, by host. */
   readonly #unanswered = new Map<string, Map<string, string[]>>();
 
   sent(host: string, edit: string, after: string): void {

@@ -2,9 +2,9 @@ import type { Secrets } from '../../model/secrets.ts';
 import type { Event, Outcome, TaskInfo, Untimed } from '../../model/event.ts';
 import type { Plain } from '../../model/module.ts';
 
-/** They tell of the moment, and are many. */
+/** Frequent progress events, which are not stored. */
 const TRANSIENT: ReadonlySet<Event['type']> = new Set(['host-start', 'spent', 'session']);
-/** Fields of events in which a playbook or a host has a say. */
+/** Event fields that can contain text from a playbook or a host, and so may contain secrets. */
 const TEXTS: ReadonlySet<string> = new Set([
   'name',
   'message',
@@ -22,8 +22,8 @@ const TEXTS: ReadonlySet<string> = new Set([
 const QUIET: ReadonlySet<Outcome['status']> = new Set(['ok', 'changed', 'skipped']);
 
 /**
- * Makes events into lines of a journal: without secrets and contents of files, and with a task's number for a task that was told of. `keepsResults`: otherwise
- * only failures and messages keep theirs, as on the screen.
+ * Converts events to journal lines: without secrets or file contents, and with a task's ID in place of a repeated task. Unless
+ * `keepsResults` is set, only failures and messages keep their results, as on the screen.
  */
 export const eventLines = (secrets: Secrets, keepsResults: boolean): ((event: Untimed<Event>) => object | undefined) => {
   const known = new Set<number>();
@@ -51,7 +51,7 @@ export const eventLines = (secrets: Secrets, keepsResults: boolean): ((event: Un
   return event => (TRANSIENT.has(event.type) ? undefined : line({ ...event, time: new Date().toISOString() }));
 };
 
-/** The events again, among the lines of one sitting. */
+/** Restores the events from the lines of one invocation. */
 export function* eventsIn(lines: Iterable<object>): Iterable<Event> {
   const tasks = new Map<number, TaskInfo>();
   const withTask = <Line extends object>(event: Line): Line => {

@@ -7,7 +7,7 @@ import { MODE } from './format.ts';
 
 const MAX_BUFFERED = 1 << 16;
 
-/** Appends lines of JSON, many in one write. Where that fails it warns once, and does no more. */
+/** Appends lines of JSON in batches. After a write error it warns once and stops writing. */
 export class JournalFile implements EntrySink {
   readonly #path: string;
   readonly #warn: (message: string) => void;
@@ -17,13 +17,13 @@ export class JournalFile implements EntrySink {
   #syncing: Promise<void> = Promise.resolve();
   #nextSync: Promise<void> | undefined;
 
-  /** Throws what the file system does. */
+  /** Throws the file system's errors. */
   constructor(path: string, isNew: boolean, warn: (message: string) => void) {
     this.#path = path;
     this.#warn = warn;
     makeDirectory(dirname(path), 0o700);
     this.#file = openSync(path, isNew ? 'wx' : 'a', MODE.complete);
-    // The last line may be torn.
+    // The last line may be incomplete.
     this.#unwritten = isNew ? '' : '\n';
   }
 
@@ -43,7 +43,7 @@ export class JournalFile implements EntrySink {
       this.#giveUp(error);
     }
   }
-  /** One sync serves all hosts that come while the one before it is at work. */
+  /** One fsync serves all hosts that arrive while the previous one is running. */
   sync(): Promise<void> {
     const sync = async (): Promise<void> => {
       this.#nextSync = undefined;
@@ -58,7 +58,7 @@ export class JournalFile implements EntrySink {
     this.#file = undefined;
   }
 
-  /** Who resumed it would run again what came after its end. */
+  /** Marks the journal as truncated: resuming it would repeat everything that ran after its end. */
   #giveUp(error: unknown): void {
     const file = this.#file;
     if (file === undefined) return;

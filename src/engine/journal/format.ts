@@ -1,7 +1,7 @@
-/** Later versions of kplay read this one; docs/guides/resume-a-run.md. */
+/** The format version, which later versions of kplay must still read; see docs/guides/resume-a-run.md. */
 export const FORMAT = 1;
 
-/** The first line of a journal, and of each resumed sitting in it. */
+/** The first line of each invocation in a journal: the original run, and each `--resume`. */
 export interface Head {
   readonly type: 'journal';
   readonly format: number;
@@ -12,26 +12,26 @@ export interface Head {
   readonly user: string;
   readonly controller: string;
   readonly cwd: string;
-  /** As they were typed, and their files. */
+  /** The playbooks as named on the command line, and their files. */
   readonly playbookNames: readonly string[];
   readonly playbooks: readonly string[];
   readonly check: boolean;
-  /** What a resumed run takes over from the command line. */
+  /** The command-line options that a resumed run inherits. */
   readonly flags: Readonly<Record<string, unknown>>;
-  /** Names of the variables of `-e`, where `flags` cannot give them again. */
+  /** The names of `-e` variables whose values are not stored. */
   readonly extraNames: readonly string[];
 }
 
-/** The last line of a sitting that was not killed. */
+/** The last line of an invocation that was not killed. */
 export interface End {
   readonly type: 'end';
   readonly exitCode: number;
   readonly durationMs: number;
-  /** How many hosts took part, changed, and failed or were not reached. */
+  /** The number of hosts in total, with changes, and failed or unreachable. */
   readonly hosts: number;
   readonly changed: number;
   readonly failed: number;
 }
 
-/** A journal that could not be written to its end is made read-only, which needs no room on its disk. */
+/** A journal that could not be written completely is made read-only, which works even on a full disk. */
 export const MODE = { complete: 0o600, truncated: 0o400 } as const;

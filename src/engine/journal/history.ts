@@ -2,28 +2,28 @@ import type { OwedPermit } from '../../cluster/guard/permit-types.ts';
 import type { StepResult, Entry, Notification, FailureSpan, StepName } from './entry.ts';
 import { EditHistory } from './edit-history.ts';
 
-/** One go at a run: its first, or one by `--resume`. */
+/** One invocation of a run: the original one, or a `--resume`. */
 export interface Invocation {
   readonly entries: Iterable<Entry>;
-  /** It came to its end, so what failed in it is tried again. Otherwise it is first finished as it was going. */
+  /** It ran to its end, so its failed steps are retried. An interrupted invocation is first completed as it was going. */
   readonly isFinished: boolean;
-  /** Its machine went down since, and with it what was not on the disk yet. */
+  /** Its controller has rebooted since, so entries that were not synced may be lost. */
   readonly mayLackEnd: boolean;
 }
 
-/** What is known of a step. */
+/** What the journal records about a step. */
 export interface RecordedStep {
   readonly command: string | undefined;
   ended?: StepResult | undefined;
-  /** `failed`: it is to be tried again. `stale`: what it did or saw may hold no more. */
+  /** `failed`: it must be retried. `stale`: its effect or result may be outdated. */
   redo?: 'failed' | 'stale' | undefined;
-  /** An act of it was sent, and no answer is known. */
+  /** A change was sent, and its result is unknown. */
   isOpen: boolean;
   /** It has changed something, or may have. */
   hasChanged: boolean;
-  /** How many attempts under `until` have ended, where it has not. */
+  /** The number of completed `until` attempts of an unfinished step. */
   attempts: number;
-  /** In which sitting it last acted, and last ended; counted from 1, 0 is never. */
+  /** The invocations in which it last sent a change and last ended, counted from 1; 0 means never. */
   actedIn: number;
   endedIn: number;
   /** The number of the entry with which it last ended. */
@@ -33,10 +33,10 @@ export interface RecordedStep {
 /** `at`: the number of its entry. */
 export type RecordedNotification = Notification & { readonly at: number };
 
-/** What a run had done when it is resumed. Steps are taken from it as hosts come to them. */
+/** What a run did before it was resumed. Steps are removed from it as hosts reach them. */
 export class RunHistory {
   readonly edits = new EditHistory();
-  /** Those whose handlers have yet to run, by id. */
+  /** Notifications whose handlers have not run yet, by ID. */
   readonly notifications = new Map<number, RecordedNotification>();
   /** The highest id of a notification. */
   lastId = 0;
@@ -44,7 +44,7 @@ export class RunHistory {
   /** By host, or `ONCE`, then by key. */
   readonly #steps = new Map<string, Map<string, RecordedStep[]>>();
   readonly #changedIn = new Map<string, number>();
-  /** Commands that the user has recognised in a task with other arguments. */
+  /** Recorded commands that the user has matched to a task whose arguments changed. */
   readonly #variants = new Set<RecordedStep>();
   readonly #ahead = new Set<string>();
   readonly #owed = new Map<string, { readonly host: string; readonly step: RecordedStep; readonly permit: OwedPermit }>();
@@ -106,15 +106,21 @@ export class RunHistory {
     if (step?.hasChanged) this.#changedIn.set(name.host, Math.max(step.actedIn, this.changedIn(name.host)));
     return step;
   }
-  /** The last sitting that made one of the changes which the host has come by. */
+  /** The last invocation that made one of the changes replayed so far on the host. */
   changedIn(host: string): number {
     return this.#changedIn.get(host) ?? 0;
   }
-  /** Has the task of this command sent another one, to which the host has not come? Then this may be the same with other arguments. */
+  /**
+   * Whether this task sent a different command that the host has not reached yet. If so, this may be the same command with edited
+   * arguments.
+   */
   hasVariant(name: StepName): boolean {
     return this.#variantOf(name) !== undefined;
   }
-  /** The command was taken as done, so its namesake is accounted for. If it runs, it may be a new one, and the namesake may yet come. */
+  /**
+   * Called when the user treats the command as done, which accounts for its variant. If it runs instead, it may be a new command, and the
+   * variant may still come.
+   */
   takeVariant(name: StepName): void {
     const variant = this.#variantOf(name);
     if (variant) this.#variants.add(variant);
@@ -124,7 +130,7 @@ export class RunHistory {
       step.command === name.command && step.actedIn > 0 && !step.redo && !this.#variants.has(step);
     return this.#left(ownerOf(name)).find(isIt);
   }
-  /** Is something left that the host has done? */
+  /** Whether the host has completed steps that were not replayed yet. */
   hasMore(host: string): boolean {
     return this.#left(host).some(step => step.ended && !step.redo);
   }
@@ -135,7 +141,7 @@ export class RunHistory {
     return this.#ahead.has(`${task} ${host}`);
   }
 
-  /** Permits whose hosts were not seen healthy afterwards: all, or those that a host or one of its steps got. */
+  /** Permits whose hosts were not confirmed healthy afterward: all of them, or those granted to one host or step. */
   owed(by?: string | RecordedStep): readonly OwedPermit[] {
     return [...this.#owed.values()].filter(({ host, step }) => by === undefined || by === host || by === step).map(({ permit }) => permit);
   }
@@ -152,18 +158,18 @@ const nameOf = ({ guard, on }: Pick<OwedPermit, 'guard' | 'on'>): string => `${g
 const sent = (step: RecordedStep, actedIn: number): void =>
   void Object.assign(step, { ended: undefined, redo: undefined, isOpen: true, hasChanged: true, actedIn });
 const ended = (step: RecordedStep, ending: StepResult, endedIn: number, endedAt: number): void => {
-  // An act that failed may have done a part of its work.
+  // A change that failed may have been partly applied.
   const hasChanged = ending.changed === true || (ending.failed === true && step.hasChanged);
   Object.assign(step, { ended: ending, redo: undefined, isOpen: false, hasChanged, attempts: 0, endedIn, endedAt });
 };
 
-/** Marks what a host has to do again. What it did behind the failure, it did because of it. */
+/** Marks the steps that a host has to repeat. The steps after a failure ran because of it, so they are stale too. */
 const markForRetry = (steps: readonly RecordedStep[], { from, to, undone = to }: FailureSpan): void => {
   const failed = steps.slice(from, to).filter(step => step.ended?.failed);
   for (const step of failed) step.redo = 'failed';
   for (const step of steps.slice(undone)) step.redo ??= 'stale';
   if (from < to || undone < to) return;
-  // An assertion would fail for ever on what was seen before it.
+  // An assertion would fail forever on the recorded results that precede it.
   const before = steps.slice(0, from);
   for (const step of before.slice(before.findLastIndex(({ hasChanged }) => hasChanged) + 1)) if (step.ended?.result) step.redo ??= 'stale';
 };

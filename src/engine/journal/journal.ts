@@ -6,18 +6,18 @@ import type { RunHistory } from './history.ts';
 import type { RerunPrompts } from './rerun-prompts.ts';
 import type { Secrets } from '../../model/secrets.ts';
 
-/** What a resumed run has beside its journal. */
+/** The additional state of a resumed run. */
 export interface Resumed {
   readonly past: RunHistory;
   readonly questions: RerunPrompts;
 }
 
-/** Learns of a host's acts before the journal is flushed, so what it writes is there in time. */
+/** Observes a host's changes before the journal is flushed, so that its own entries are flushed with them. */
 export interface ActWatcher {
   acting(task: Task): void;
-  /** A step has ended with an answer. */
+  /** A step has ended with a result. */
   ended(task: Task, ending: StepResult, hasActed: boolean): void;
-  /** While a handler runs that an earlier sitting left pending: the number of that entry. */
+  /** While a handler runs that an earlier invocation left pending: the number of that entry. */
   readonly notifiedAt: number | undefined;
 }
 
@@ -28,7 +28,7 @@ interface HostProgress {
   hasChanged: boolean;
 }
 
-/** Notes what hosts do, each act before it is sent, so that a later run can go on where this one ends. It holds next to nothing itself. */
+/** A write-ahead log of what hosts do, so that a later run can resume where this one ended. It keeps almost no state in memory. */
 export class Journal implements PermitLedger {
   readonly secrets: Secrets;
   readonly resumed: Resumed | undefined;
@@ -37,7 +37,7 @@ export class Journal implements PermitLedger {
   readonly #key: () => string;
   #lastId: number;
 
-  /** `key`: gives the secret of keyed digests, the same in every sitting. */
+  /** `key` returns the secret for keyed digests, which is the same in every invocation. */
   constructor(sink: EntrySink, secrets: Secrets, resumed?: Resumed, key = (): string => '') {
     this.#key = key;
     this.#lastId = resumed?.past.lastId ?? 0;
@@ -69,7 +69,7 @@ export class Journal implements PermitLedger {
     this.#sink.write({ type: 'edit', on, edit, after: after ? this.keyedDigest(after) : '' });
   }
 
-  /** A host is at one step at a time. */
+  /** A host runs one step at a time. */
   begin(name: StepName, task: Task): void {
     this.#of(name.host).current = { name, task, hasActed: false };
   }
@@ -79,8 +79,8 @@ export class Journal implements PermitLedger {
     return this.#sink.sync();
   }
   /**
-   * An act of this task is about to be sent to this host, in the task's turn or ahead of it. Should its answer never be noted, a resumed run counts the task as
-   * changed, though it finds nothing left to do.
+   * A change of this task is about to be sent to the host, in the task's turn or ahead of it. If its result is never recorded, a resumed
+   * run reports the task as changed, even if it finds nothing left to do.
    */
   acting(host: string, task: Task): void {
     const { current, watcher } = this.#of(host);
@@ -113,15 +113,15 @@ export class Journal implements PermitLedger {
   steps(host: string): number {
     return this.#of(host).steps;
   }
-  /** In the step that it is at. */
+  /** Whether the host has sent a change in its current step. */
   hasActed(host: string): boolean {
     return this.#of(host).current?.hasActed === true;
   }
-  /** By what was not replayed. */
+  /** Whether a step that was not replayed changed the host. */
   hasChanged(host: string): boolean {
     return this.#of(host).hasChanged;
   }
-  /** May tasks to come be replayed on this host? */
+  /** Whether upcoming tasks may be replayed on this host. */
   isReplaying(host: string): boolean {
     return this.resumed?.past.hasMore(host) === true;
   }

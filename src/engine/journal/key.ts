@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import { fileAt } from '../../model/files/file-at.ts';
 import { PRIVATE } from '../../model/files/replace-file.ts';
 
-/** The key of the digests of secrets in journals. It lies outside their directory, which may be passed on. It is created when it is first needed. */
+/** The key for digests of secrets in journals, created on first use. It is stored outside the journal directory, which users may share. */
 export const journalKey = (journals: string, warn: (message: string) => void): (() => string) => {
   const path = join(dirname(journals), 'journal.key');
   let key: string | undefined;
@@ -21,7 +21,7 @@ export const journalKey = (journals: string, warn: (message: string) => void): (
   return () => (key ??= load());
 };
 
-/** Of several runs that do this together, all get the first one's whole key. */
+/** Concurrent runs all get the complete key of the first one. */
 const create = (path: string, key: string): void => {
   const unfinished = `${path}.${randomBytes(4).toString('hex')}`;
   try {

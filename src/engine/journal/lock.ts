@@ -3,7 +3,7 @@ import { lockHolder, tryLock } from '../../model/socket-lock.ts';
 
 const socketOf = (run: string): string => `kplay:journal:${run}`;
 
-/** Does the work while no other process writes this run's journal, by a socket as the inventory's lock is one. Fails with E_BUSY. */
+/** Runs `work` while no other process writes this run's journal. Fails with E_BUSY. */
 export const withRunLock = async <T>(run: string, work: () => Promise<T>): Promise<T> => {
   if (process.platform !== 'linux') return await work();
   const server = await tryLock(socketOf(run), `pid ${process.pid}`);

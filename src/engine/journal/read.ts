@@ -5,12 +5,12 @@ import { parseJson, parsePlain } from '../../model/json.ts';
 import { isLogName } from './retention.ts';
 import { type End, FORMAT, type Head, MODE } from './format.ts';
 
-/** What the first and the last line of a journal tell. */
+/** A run as described by the first and last lines of its journal. */
 export interface RecordedRun {
   readonly path: string;
   readonly head: Head;
   readonly end: End | undefined;
-  /** Writing it failed, and the run went on. */
+  /** Writing the journal failed, and the run continued. */
   readonly isTruncated: boolean;
 }
 export interface InvocationLines {
@@ -22,7 +22,7 @@ export interface InvocationLines {
 const HEAD_BYTES = 4096;
 const END_BYTES = 256;
 
-/** The latest first. Each file is opened only when it is asked for. */
+/** Newest first. Each file is opened only when the iteration reaches it. */
 export function* recordedRuns(folder: string, id = ''): Generator<RecordedRun> {
   const names = reading(folder, () => (existsSync(folder) ? readdirSync(folder) : []));
   const seconds = Map.groupBy(names.filter(name => isLogName(name) && name.includes(`Z-${id}`)).toSorted(), name => name.split('Z-')[0]);
@@ -30,7 +30,7 @@ export function* recordedRuns(folder: string, id = ''): Generator<RecordedRun> {
     yield* together.flatMap(name => readRecordedRun(join(folder, name)) ?? []).toSorted((a, b) => (a.head.time < b.head.time ? 1 : -1));
 }
 
-/** Undefined where the run was killed before it wrote a line, and so before it did anything. */
+/** Undefined if the run was killed before it wrote a line, and therefore before it did anything. */
 const readRecordedRun = (path: string): RecordedRun | undefined =>
   reading(path, () => {
     const file = openSync(path, 'r');
@@ -50,7 +50,7 @@ const readRecordedRun = (path: string): RecordedRun | undefined =>
     }
   });
 
-/** By the first letters of its id. Throws E_USAGE. */
+/** Finds a run by a prefix of its ID. Throws E_USAGE. */
 export const findRun = (folder: string, id: string): RecordedRun => {
   const [run, other] = id === '' ? [] : recordedRuns(folder, id);
   if (run && !other) return run;
@@ -59,7 +59,7 @@ export const findRun = (folder: string, id: string): RecordedRun => {
   });
 };
 
-/** Only the last line of a sitting may be torn: without any other, nobody knows what was done. Throws E_FILE. */
+/** Only the last line of an invocation may be incomplete. If any other is, the run's state is unknown, and it throws E_FILE. */
 export const readInvocations = ({ path }: RecordedRun): readonly InvocationLines[] => {
   const invocations: InvocationLines[] = [];
   let torn: number | undefined;

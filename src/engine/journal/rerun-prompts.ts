@@ -2,7 +2,7 @@ import { basename } from 'node:path';
 import pLimit from 'p-limit';
 import type { Event, TaskInfo, Untimed } from '../../model/event.ts';
 
-/** Why a command is not simply run, nor simply passed over. */
+/** Why a resumed run can neither run nor skip a command without confirmation. */
 export const RERUN_REASONS = {
   open: 'was interrupted, and its result is unknown',
   hidden: 'already ran, but its result is needed and is not in the journal',
@@ -20,32 +20,32 @@ export interface Question {
 }
 export type Answer = 'again' | 'done';
 
-/** Ends a resumed run. It is no failure of a task, so no rescue catches it. */
+/** Ends a resumed run. It is not a task failure, so no rescue catches it. */
 export class RerunUndecided extends Error {}
 
 interface PromptOptions {
   readonly run: string;
   /** From the command line: `FILE:LINE`, or `FILE:LINE@HOST`. */
   readonly answers: Readonly<Record<Answer, readonly string[]>>;
-  /** Left out where nobody can answer. */
+  /** Absent without a terminal. */
   readonly ask?: ((question: string) => Promise<string>) | undefined;
 }
 
 const MAX_HOSTS_SHOWN = 10;
 const LETTERS: Readonly<Record<string, Answer>> = { a: 'again', d: 'done' };
 
-/** Finds out from the user whether a command is to run again. */
+/** Gets the user's decision on whether to run a command again. */
 export class RerunPrompts {
   readonly #options: PromptOptions;
   readonly #inTurn = pLimit(1);
-  /** What was typed for all hosts of a task, by its id. */
+  /** Answers that apply to all hosts, by task ID. */
   readonly #forAll = new Map<number, Answer>();
   readonly #unanswered: Question[] = [];
   constructor(options: PromptOptions) {
     this.#options = options;
   }
 
-  /** Throws Unanswered. */
+  /** Throws RerunUndecided. */
   async answer(question: Question): Promise<Answer> {
     const answer = this.#given(question) ?? (await this.#inTurn(() => this.#typed(question)));
     if (answer) return answer;
@@ -53,7 +53,7 @@ export class RerunPrompts {
     throw new RerunUndecided();
   }
 
-  /** What names the host beats what does not. */
+  /** An answer for a specific host takes precedence. */
   #given({ host, task: { at } }: Question): Answer | undefined {
     for (const whose of [`@${host}`, ''])
       for (const answer of ['done', 'again'] as const)
@@ -75,7 +75,7 @@ export class RerunPrompts {
     return this.#forAll.get(task.id);
   }
 
-  /** The questions that are open, and how to answer them. */
+  /** The `stopped` event that lists the undecided commands and how to decide them. */
   stopped(): Untimed<Event> {
     const { task: first, host } = this.#unanswered[0]!;
     const lines = [...Map.groupBy(this.#unanswered, ({ task, reason }) => `${titleOf(task)} ${RERUN_REASONS[reason]}`)].map(
@@ -95,7 +95,7 @@ export class RerunPrompts {
   }
 }
 
-/** With enough of the path to tell the `main.yml` of roles apart. */
+/** Includes enough of the path to distinguish the `main.yml` files of roles. */
 const placeOf = ({ at, role }: TaskInfo): string =>
   `${role === undefined ? basename(at.file) : at.file.split('/').slice(-3).join('/')}:${at.line}`;
 const titleOf = (task: TaskInfo): string => `"${task.name || task.action}" (${placeOf(task)})`;

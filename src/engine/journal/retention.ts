@@ -10,10 +10,10 @@ const startTimeOf = (run: string): number => Date.parse(`${run}.log`.replace(NAM
 /** How long logs are kept, in milliseconds, or how many runs of them. */
 export type Retention = { readonly ageMs: number } | { readonly runs: number };
 
-/** Removes logs that are too old, or more than are to be kept. Other files in the folder stay. */
+/** Removes the journals or logs that exceed the retention. Other files in the directory are kept. */
 export const removeOldLogs = (dir: string, keep: Retention, now: Date): void => {
   const logs = readdirSync(dir).filter(name => NAME.test(name));
-  // Names do not tell which of two runs of one second is the later.
+  // File names do not order two runs that started in the same second.
   const writtenAt = (run: string): number => statSync(join(dir, `${run}.ndjson`), { throwIfNoEntry: false })?.mtimeMs ?? 0;
   const runs = [...new Set(logs.map(withoutExtension))].toSorted((a, b) => startTimeOf(b) - startTimeOf(a) || writtenAt(b) - writtenAt(a));
   const old = new Set('runs' in keep ? runs.slice(keep.runs) : runs.filter(run => startTimeOf(run) < now.getTime() - keep.ageMs));

@@ -30,7 +30,9 @@ test('what has no effect is told once, before the first play', async () => {
   });
   const { code, stdout, stderr } = await kplay(dir, ['run', 'site.yml']);
   expect(code).toBe(0);
-  expect(`${stdout}${stderr}`.replaceAll('\n', ' ').match(/ignoring unsupported settings.*: strategy in .*, poll_interval in /g)).toHaveLength(1);
+  expect(
+    `${stdout}${stderr}`.replaceAll('\n', ' ').match(/ignoring unsupported settings.*: strategy in .*, poll_interval in /g),
+  ).toHaveLength(1);
 });
 
 test('a pattern that names nothing is what host_pattern_mismatch says', async () => {

@@ -31,7 +31,7 @@ const GONE = 'the connection daemon exited';
 
 /** A login that the daemon gave to this run. */
 interface Lease {
-  /** What messages call the host. */
+  /** The host's name, for messages. */
   readonly host: string;
   /** Resolves with whether the login is one that was kept. */
   readonly login: PromiseWithResolvers<boolean>;
@@ -71,7 +71,7 @@ export class ClientSession {
     this.#send({ type: 'run', run: this.#run });
   }
 
-  /** Tries kept logins until one answers. The daemon makes a new one if there is none. */
+  /** Tries pooled logins until one responds. The daemon opens a new one if there is none. */
   async connect(route: Route, keepMs: number, signal: AbortSignal | undefined): Promise<Connection> {
     this.#connecting += 1;
     try {

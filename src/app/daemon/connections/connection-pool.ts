@@ -60,7 +60,10 @@ export class ConnectionPool {
     }
   }
 
-  /** Takes back the login of a run. If the run does not want to keep it, it ends, and so do all others like it: the run wants a new login next time. */
+  /**
+   * Takes back the login of a run. Without `keepMs`, it closes that login and all others with the same key, so that the next run logs in
+   * again.
+   */
   giveBack(key: string, handle: LoginHandle, keepMs: number | undefined): void {
     if (keepMs !== undefined) return this.add(key, { handle }, keepMs);
     handle.release();

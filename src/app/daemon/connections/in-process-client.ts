@@ -21,7 +21,7 @@ export class InProcessDaemonClient implements DaemonClient {
     this.#context = context;
   }
 
-  /** Tries idle connections until one answers, and logs in anew if there is none. */
+  /** Tries idle connections until one responds, and logs in again if there is none. */
   async connect(route: Route, keepMs: number, signal: AbortSignal | undefined): Promise<Connection> {
     for (;;) {
       const key = await this.#poolKeys.keyOf(route);

@@ -13,7 +13,7 @@ export interface DaemonLocation {
   readonly folder: string;
   /** The version of kplay and Node.js. A run uses only daemons of its own version. */
   readonly version: string;
-  /** Starts a daemon. The folder and the version are added as its last arguments. It prints the name of its socket once it listens. */
+  /** Starts a daemon. The directory and the version are added as its last arguments. It prints the name of its socket once it listens. */
   readonly command: readonly string[];
   /** Its whole environment. */
   readonly env: Readonly<Record<string, string>>;
@@ -24,7 +24,7 @@ const MAX_PATH_BYTES = 107;
 /** Room for `/` and the name of a daemon's socket. */
 const NAME_BYTES = 32;
 
-/** Makes the folder if there is none. Fails with E_USAGE unless it belongs to this user and nobody else can enter it. */
+/** Creates the directory if needed. Fails with E_USAGE unless it belongs to this user and is closed to all others. */
 export const ensurePrivateDirectory = (folder: string): void => {
   if (Buffer.byteLength(folder) + NAME_BYTES > MAX_PATH_BYTES)
     throw new KplayError('E_USAGE', `The path of the connection daemon's directory is too long for a socket: ${folder}.`, {

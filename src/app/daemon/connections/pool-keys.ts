@@ -5,9 +5,9 @@ import type { Hop } from '../../../hosts/transport/ssh/hop.ts';
 import type { Route } from '../../../hosts/transport/ssh/route.ts';
 
 /**
- * Makes the key of a login in the connection pool. It covers everything that a login depends on: the whole route, and the credentials as they are now. A
- * run with another password, another key in the same file or other keys in the agent gets a new login. Host keys are not part of it, because they are
- * verified again.
+ * Makes the key of a login in the connection pool. It covers everything that a login depends on: the whole route, and the credentials as
+ * they are now. A run with another password, another key in the same file or other keys in the agent gets a new login. Host keys are not
+ * part of it, because they are verified again.
  */
 export class PoolKeys {
   readonly #ssh2: Ssh2;

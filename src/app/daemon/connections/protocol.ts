@@ -3,12 +3,12 @@ import { type ErrorCode, KplayError } from '../../../model/errors.ts';
 import type { Route } from '../../../hosts/transport/ssh/route.ts';
 
 /**
- * The protocol between runs and the daemon, over Unix sockets. The first line on each socket is a `Greeting`, whose type says what the socket is for:
+ * The protocol between runs and the daemon, over Unix sockets. The first line on each socket is a `Greeting`, whose type is its purpose:
  *
- * - `run`: a run's session. `ClientMessage` and `DaemonMessage` follow, one JSON object a line.
- * - `channel`: a program or a TCP stream for that run. The daemon answers with a `ChannelReply`. Then a program's stdin travels as it is, and its stdout and
- *   stderr in frames. The bytes of a TCP stream travel as they are, in both directions.
- * - `command`: a command of the command line, which the daemon runs. What follows is defined in src/app/daemon.
+ * - `run`: a run's session. `ClientMessage` and `DaemonMessage` follow, one JSON object per line.
+ * - `channel`: a program or a TCP stream for that run. The daemon answers with a `ChannelReply`. A program's stdin is then sent
+ *   unchanged, and its stdout and stderr in frames. A TCP stream is relayed unchanged in both directions.
+ * - `command`: a command line for the daemon to run. What follows is defined in ../protocol.ts.
  */
 export type Greeting =
   | { readonly type: 'run'; readonly run: string }

@@ -27,8 +27,8 @@ interface ServerSessionOptions {
 }
 
 /**
- * The daemon's side of its session with one run. Decrypted keys, known_hosts as it was read and jump hosts live as long as the session, as they do in a run
- * that connects by itself.
+ * The daemon's side of its session with one run. Decrypted keys, known_hosts as it was read and jump hosts live as long as the session, as
+ * they do in a run that connects by itself.
  */
 export class ServerSession {
   readonly #socket: Socket;

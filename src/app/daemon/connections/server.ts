@@ -22,13 +22,16 @@ interface DaemonServerOptions {
 }
 /** Runs commands of the command line in the daemon's process, which has loaded everything already. */
 export interface CommandRunner {
-  /** Runs a command that a client sent over a socket, and ends the socket. `createClient` makes the client for the command's own connections. */
+  /**
+   * Runs a command that a client sent over a socket, and ends the socket. `createClient` makes the client for the command's own
+   * connections.
+   */
   run(socket: Socket, command: unknown, createClient: CreateDaemonClient): Promise<void>;
   /** Called when a run has ended and left connections, so commands may follow soon. */
   prepare(): Promise<void>;
 }
 export interface RunningDaemon {
-  /** The name of its socket in the folder. */
+  /** The name of its socket in the directory. */
   readonly name: string;
   readonly ended: Promise<void>;
 }
@@ -37,8 +40,8 @@ export interface RunningDaemon {
 const FIRST_RUN_MS = 10_000;
 
 /**
- * Keeps ssh logins between the runs of one user. Each login serves one run at a time. The daemon logs in as a run itself would, and relays the streams of
- * programs. It ends when there is no run and no login left.
+ * Keeps SSH logins open between the runs of one user. Each login serves one run at a time. The daemon logs in as a run would, and relays
+ * the streams of programs. It exits when no run and no login is left.
  */
 export const startDaemonServer = async ({ folder, version, clock, commands }: DaemonServerOptions): Promise<RunningDaemon> => {
   ensurePrivateDirectory(folder);
@@ -97,7 +100,10 @@ export const startDaemonServer = async ({ folder, version, clock, commands }: Da
   return { name, ended: ended.promise };
 };
 
-/** Makes runs of this version use this daemon from now on. If several daemons start at once, the last one wins, and the others end with their runs. */
+/**
+ * Makes runs of this version use this daemon from now on. If several daemons start at once, the last one wins, and the others end with
+ * their runs.
+ */
 const publish = (folder: string, version: string, name: string): void => {
   const link = join(folder, `${name}.link`);
   symlinkSync(name, link);

@@ -1,7 +1,7 @@
 import { group } from '../option.ts';
 import * as type from '../value-types.ts';
 
-/** What Ansible's callback plugins print, and how; there are no flags for it. */
+/** Ansible's callback settings. They have no flags. */
 export const callbacks = group({
   stdoutCallback: {
     type: type.pluginName,
@@ -14,7 +14,7 @@ export const callbacks = group({
   callbacksEnabled: {
     type: type.pluginNames,
     ansible: ['defaults', 'callbacks_enabled', 'ANSIBLE_CALLBACKS_ENABLED'],
-    ansibleToo: ['defaults', 'callback_whitelist'],
+    ansibleFallback: ['defaults', 'callback_whitelist'],
     docs:
       'additional callbacks: `timer`, `profile_tasks`, `profile_roles`, `log_plays` and `junit` (reads the JUNIT_… ' +
       'variables; JUNIT_OUTPUT_DIR defaults to `~/.ansible.log`)',

@@ -31,7 +31,7 @@ export const galaxyInstall = group(
     },
     force: { type: type.yesNo, flag: '-f, --force', help: 'reinstall roles and collections that are already installed' },
     forceWithDeps: { type: type.yesNo, flag: '--force-with-deps', help: 'like --force, and also reinstall dependencies' },
-    // commander's way: true unless it is given.
+    // commander makes a `--no-` option true unless it is given.
     deps: { type: type.yesNo, flag: '-n, --no-deps', help: 'do not install dependencies' },
     upgrade: {
       type: type.yesNo,

@@ -143,13 +143,13 @@ export const hosts = group(
     ignoreExtensions: {
       type: type.list,
       ansible: ['defaults', 'inventory_ignore_extensions', 'ANSIBLE_INVENTORY_IGNORE'],
-      ansibleToo: ['inventory', 'ignore_extensions'],
+      ansibleFallback: ['inventory', 'ignore_extensions'],
       docs: 'file name suffixes to skip in an inventory directory',
     },
     ignorePatterns: {
       type: type.list,
       ansible: ['defaults', 'inventory_ignore_patterns', 'ANSIBLE_INVENTORY_IGNORE_REGEX'],
-      ansibleToo: ['inventory', 'ignore_patterns'],
+      ansibleFallback: ['inventory', 'ignore_patterns'],
       docs: 'regular expressions for file names to skip in an inventory directory',
     },
     patternMismatch: {
@@ -170,7 +170,7 @@ export const connection = group(
       docs: 'number of hosts to work on in parallel',
       config: 'forks',
       ansible: ['defaults', 'forks', 'ANSIBLE_FORKS'],
-      // Ansible's 5 is for forked interpreters; a connection here is one socket.
+      // Ansible's default of 5 suits forked interpreters; here a connection costs one socket.
       default: 50,
     },
     user: {

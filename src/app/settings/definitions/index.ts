@@ -8,7 +8,10 @@ import { testResults } from './reports.ts';
 import { taskRules } from './task-rules.ts';
 import { guardOverrides, lines, listings, oneRun, otherOutput, playbookRules, resuming, tasks } from './run.ts';
 
-/** Every option that several commands have, or that can be set elsewhere than on the command line. */
+/**
+ * Every option that several commands share, or that a config file or the environment can set. Journals and plans store the keys of flags,
+ * so those keys must not be renamed.
+ */
 export const OPTIONS = {
   ...vaultPasswords.options,
   ...encryption.options,
@@ -31,7 +34,7 @@ export const OPTIONS = {
   ...callbacks.options,
 } as const;
 
-/** What one place says: the command line, the environment or a config file. */
+/** The values from one source: the command line, the environment or a config file. */
 export type Options = ValuesOf<typeof OPTIONS>;
 
 const defaultsOf = (options: { readonly [K in keyof Options]-?: Option<NonNullable<Options[K]>> }): FilledIn<typeof OPTIONS> =>

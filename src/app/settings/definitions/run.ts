@@ -165,7 +165,7 @@ export const playbookRules = group({
     type: type.paths(':'),
     config: 'collections_path',
     ansible: ['defaults', 'collections_path', 'ANSIBLE_COLLECTIONS_PATH'],
-    ansibleToo: ['defaults', 'collections_paths'],
+    ansibleFallback: ['defaults', 'collections_paths'],
     docs: 'directories of collections (default: `~/.ansible/collections`, `/usr/share/ansible/collections`)',
   },
   ansiblePython: {

@@ -2,7 +2,7 @@ import { group } from '../option.ts';
 import * as type from '../value-types.ts';
 import { hosts } from './hosts.ts';
 
-/** `kplay test`. It has no option that names an inventory or a way to a host. */
+/** `kplay test`. It has no inventory or connection options, so that it cannot reach real hosts. */
 export const scenarios = group({
   keep: { type: type.yesNo, flag: '--keep', help: 'keep the test hosts running afterward' },
   keepFailed: { type: type.yesNo, flag: '--keep-failed', help: 'keep the test hosts of failed scenarios running' },

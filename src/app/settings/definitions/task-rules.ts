@@ -1,7 +1,7 @@
 import { group } from '../option.ts';
 import * as type from '../value-types.ts';
 
-/** What holds for tasks that do not say otherwise; there are no flags for it. */
+/** Defaults for plays and tasks. They have no flags. */
 export const taskRules = group({
   strategy: {
     type: type.strategy,

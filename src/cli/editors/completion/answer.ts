@@ -7,14 +7,16 @@ import { named, type Offer, offer } from './offer.ts';
 import { type Position, positionOf } from './position.ts';
 import { quotedAfter, splitWords } from './words.ts';
 
-/** An offer, and how the line ends where it is to go. */
+/** The completions, with the state of the line at the cursor. */
 interface Answer extends Offer {
   /** What the word at the cursor has before `typed`. */
   readonly head: string;
   readonly open: string;
 }
 
-/** `kplay __complete SHELL BEFORE AFTER …`: how the line may go on, whose two halves lie around the cursor. In lines, as that shell's script reads them. */
+/**
+ * `kplay __complete SHELL BEFORE AFTER …`: prints completions for the command line around the cursor, in the format of that shell's script.
+ */
 export const printAnswer = async (args: readonly string[], commands: readonly CommandDefinition[], system: System): Promise<number> => {
   const [name, before = '', after = '', ...more] = args;
   const shell = SHELLS.find(one => one === name);
@@ -47,11 +49,11 @@ const offerAt = async (position: Position, word: string, system: System): Promis
   return offer(word, takesOptions && (word !== '' || flags.length > 0) ? options : []);
 };
 
-/** bash's COMP_TYPE where it only lists what there is. */
+/** bash's COMP_TYPE when it only lists the completions. */
 const LISTING = '63';
 
 const LINES: Readonly<Record<Shell, (answer: Answer, ...more: string[]) => readonly string[]>> = {
-  // Readline puts a reply in the place of what it takes for the word, which ends at `:` and `=` too, and quotes nothing.
+  // Readline replaces what it considers the word, which also ends at `:` and `=`, and quotes nothing.
   bash: ({ typed, candidates, open }, replaced = '', type = '') => [
     candidates.some(({ isUnfinished }) => isUnfinished) ? 'nospace' : 'space',
     ...candidates.map(({ name }) =>

@@ -4,7 +4,7 @@ import { fileAt, isFolder } from '../../../model/files/file-at.ts';
 import { expandPath } from '../../../app/settings/value-types.ts';
 import { type Candidate, type Offer, offer } from './offer.ts';
 
-/** What cannot be read has nothing to offer, and a prompt is no place to say why: the command itself will. Bugs are thrown on. */
+/** Ignores read errors, which the command itself will report. Bugs are rethrown. */
 export const orNothing = <T>(read: () => T): T | undefined => {
   try {
     return read();
@@ -14,7 +14,7 @@ export const orNothing = <T>(read: () => T): T | undefined => {
   }
 };
 
-/** The folders in a folder, and the files that are wanted; hidden ones only where a full stop is typed. */
+/** The subdirectories and wanted files of a directory. Hidden ones are included only after a leading dot. */
 const entriesOf = (folder: string, typed: string, isWanted: (path: string) => boolean): readonly Candidate[] =>
   (orNothing(() => readdirSync(folder)) ?? [])
     .filter(name => name.startsWith(typed) && (typed !== '' || !name.startsWith('.')))
@@ -32,7 +32,7 @@ export const offerPaths = (text: string, cwd: string, isWanted: (path: string) =
 export const playbooksIn = (folder: string, typed: string): readonly Candidate[] =>
   entriesOf(folder, typed, isPlaybook).filter(({ isUnfinished }) => !isUnfinished);
 
-/** By its looks, so that one with a mistake in it counts: a list with a play, or a vault. */
+/** A heuristic, so that a playbook with a syntax error still counts: a list with a play, or a vault file. */
 export const isPlaybook = (path: string): boolean => {
   if (!/\.(?:ya?ml|json)$/.test(path) || !fileAt(path)?.isFile()) return false;
   const text = (orNothing(() => readFileSync(path, 'utf8')) ?? '').replaceAll(/^(?:[ \t]*#|---|%).*/gm, '').trimStart();

@@ -2,9 +2,9 @@
 _kplay() {
   local line ending=
   COMPREPLY=()
-  # Where output goes is no word of kplay's.
+  # The target of a redirection is not an argument of kplay.
   if [[ ${3-} == *[\<\>] ]]; then compopt -o default; return 0; fi
-  # The first line says whether a space is to follow; the others are quoted already.
+  # The first line is space or nospace; the others are completions, already quoted.
   while IFS= read -r line; do
     if [[ $ending ]]; then COMPREPLY+=("$line"); else ending=$line; fi
   done < <(command kplay __complete bash "${COMP_LINE:0:COMP_POINT}" "${COMP_LINE:COMP_POINT}" \

@@ -4,7 +4,7 @@ _kplay() {
   local -a lines whole unfinished
   local result=1
   lines=("${(@f)$(command kplay __complete zsh "${words[1,CURRENT-1]} $QIPREFIX$PREFIX" " ${words[CURRENT+1,-1]}" 2>/dev/null </dev/null)}")
-  # The first two lines say what of the word stays: all up to the so-manieth of this character.
+  # The first two lines are a count n and a character: the word is kept up to the nth occurrence of that character.
   [[ -z $lines[2] ]] || compset -P $lines[1] "*${(b)lines[2]}"
   whole=(${${(M)lines[3,-1]:#=*}#?})
   unfinished=(${${(M)lines[3,-1]:#+*}#?})

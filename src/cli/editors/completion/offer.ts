@@ -1,12 +1,12 @@
-/** One way to go on. */
+/** One completion. */
 export interface Candidate {
   readonly name: string;
   readonly about?: string;
-  /** More of the word follows, as after a folder: no space is put behind it. */
+  /** The word continues, as after a directory, so no space is appended. */
   readonly isUnfinished?: boolean;
 }
 
-/** What may take the place of `typed`, which is the end of the word at the cursor. */
+/** The completions for `typed`, which is the end of the word at the cursor. */
 export interface Offer {
   readonly typed: string;
   readonly candidates: readonly Candidate[];
@@ -16,8 +16,8 @@ export const named = (names: Iterable<string>, about?: string): readonly Candida
   Array.from(names, name => ({ name, ...(about !== undefined && { about }) }));
 
 /**
- * Those that begin with what is typed, each once. The `rare` ones would be in the way, so they come only where a beginning fits nothing else. No control
- * character gets to the terminal.
+ * The candidates that start with `typed`, without duplicates or control characters. `rare` ones are offered only if something was typed and
+ * no other matches.
  */
 export const offer = (typed: string, usual: readonly Candidate[], rare: readonly Candidate[] = []): Offer => {
   const fitting = (all: readonly Candidate[]): readonly Candidate[] =>

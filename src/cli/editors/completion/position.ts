@@ -1,19 +1,19 @@
 import type { CommandDefinition } from '../../command.ts';
 import { argumentsOf, commandName, type Flag, flagsOf, type Placeholder } from '../../usage.ts';
 
-/** A value on the line, or the place for one. */
+/** A value on the command line, possibly still empty. */
 export interface Slot {
   readonly placeholder: Placeholder;
-  /** Whose value it is, if no argument. */
+  /** The option that the value belongs to; absent for an argument. */
   readonly flag?: Flag;
   readonly text: string;
 }
 
-/** What the word at the cursor is, and what the rest of the line says. */
+/** The role of the word at the cursor, and the rest of the command line. */
 export interface Position {
   /** The names of the commands that lead here. */
   readonly path: readonly string[];
-  /** What the word may be. */
+  /** The subcommands that the word may name. */
   readonly commands: readonly CommandDefinition[];
   readonly flags: readonly Flag[];
   readonly takesOptions: boolean;
@@ -23,7 +23,7 @@ export interface Position {
   readonly others: readonly Slot[];
 }
 
-/** Reads the words after `kplay` as commander would, but takes whatever is wrong or missing. */
+/** Parses the words after `kplay` like commander, but tolerates invalid and missing ones. */
 export const positionOf = (words: readonly string[], cursor: number, all: readonly CommandDefinition[]): Position => {
   const path: string[] = [];
   let command: CommandDefinition = { usage: 'kplay', summary: '', commands: all };

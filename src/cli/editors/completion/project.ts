@@ -1,4 +1,4 @@
-// Tab is pressed in folders that one has only entered. So files are read, and nothing is run: no inventory script or plugin, no program for a password, no template.
+// Completion runs in untrusted directories, so it only reads files. It runs no inventory script, plugin, password script or template.
 import type { Inventory } from '../../../inventory/inventory.ts';
 import { loadInventory } from '../../../inventory/load.ts';
 import { KplayError } from '../../../model/errors.ts';
@@ -12,7 +12,7 @@ import type { System } from '../../../app/system.ts';
 import { orNothing } from './files.ts';
 import type { Slot } from './position.ts';
 
-/** What the project and the rest of the line say. */
+/** The settings from config files and the rest of the command line. */
 export interface Project {
   readonly flags: Options;
   readonly config: Config;
@@ -32,7 +32,7 @@ export const projectOf = async (others: readonly Slot[], { cwd, env }: System): 
   return { flags: Object.fromEntries(Object.entries(flags).filter(([, value]) => value !== undefined)), config };
 };
 
-/** With `~` and `$NAME` as the shell will make them. */
+/** Expands `~` and `$NAME` as the shell will. */
 export const asExpanded = (text: string, env: System['env']): string =>
   fromHome(text).replaceAll(/\$(?:(\w+)|\{(\w+)\})/g, (whole, bare?: string, braced?: string) => env[bare ?? braced!] ?? whole);
 
@@ -46,7 +46,7 @@ export const inventoryIn = ({ flags, config }: Project): Inventory | undefined =
       anyUnparsedFails: false,
       passesOver: source => {
         const found = fileAt(source);
-        // A pipe or a terminal would be waited for.
+        // Reading a pipe or a terminal would block.
         return found !== undefined && !found.isDirectory() && (!found.isFile() || isProgram(source));
       },
     }),

@@ -14,7 +14,7 @@ import { catalog } from '../../../tasks/index.ts';
 import { galaxyPaths, merge } from '../../../app/settings/settings.ts';
 import type { Project } from './project.ts';
 
-/** The tasks of playbooks, with those that their includes bring. What only a template can name is left out, and so is what does not compile. */
+/** The tasks of playbooks and their includes. Includes with templated names, and files that do not compile, are skipped. */
 export const tasksIn = (playbooks: readonly string[], project: Project): readonly Task[] => {
   const compilation = new Compilation(withoutTemplates(project), { importTasks, importRole });
   const seen = new Set<string>();
@@ -45,7 +45,7 @@ const withoutTemplates = ({ flags, config }: Project): CompileOptions => ({
   ...galaxyPaths(merge(flags, config)),
   catalog: catalog(),
   inspector: { inspect: () => ({ names: [], required: [], impure: false }), addPlugins: () => undefined, hasLookup: () => true },
-  // A pipe or a terminal would be waited for.
+  // Reading a pipe or a terminal would block.
   files: { ...diskFiles, read: path => (fileAt(path)?.isFile() ? diskFiles.read(path) : '') },
   isDefined: () => true,
   render: text => {

@@ -19,7 +19,9 @@ interface Context extends Project {
 }
 type Complete = (text: string, context: Context) => Offer | Promise<Offer>;
 
-/** What may be typed for an option or an argument. A new one needs nothing here if it has choices, is a path, or has a placeholder that is known. */
+/**
+ * Completes the value of an option or argument. A new option needs no entry here if it has choices, is a path, or uses a known placeholder.
+ */
 export const offerValues = async ({ placeholder, flag, text }: Slot, position: Position, system: System): Promise<Offer> => {
   if (placeholder.choices) return offer(text, named(placeholder.choices));
   const isPath = flag === undefined || flag.option.type.fromArgument === path.fromArgument;
@@ -53,7 +55,7 @@ const LOCALHOST = named(['localhost']);
 const hosts: Complete = (text, context) => offer(text, namesIn(context).hosts, LOCALHOST);
 const groups: Complete = (text, context) => offer(text, namesIn(context).groups);
 
-/** The last part of `a,b`, `a:&b` or `a:!b`. A colon parts only where no comma does, and may be within an address. */
+/** Completes the last part of `a,b`, `a:&b` or `a:!b`. A colon separates only if there is no comma, and may be part of an address. */
 const pattern: Complete = (text, context) => {
   const all = Object.values(namesIn(context)).flat();
   const lastOf = (parts: readonly string[]): Offer => {
@@ -73,7 +75,7 @@ const guardAtHost: Complete = (text, context) => {
   return text.includes('@') ? hosts(afterAt(text), context) : offer(text, guards);
 };
 
-/** Of the playbooks on the line. */
+/** The tasks of the playbooks on the command line. */
 const tasksOf = async ({ flags, config, others, system }: Context): Promise<readonly Task[]> => {
   const found = others
     .filter(({ placeholder, flag }) => placeholder.name === 'playbook' && !flag)
@@ -102,7 +104,7 @@ const modules: Complete = async text => {
   );
 };
 
-/** By what stands between the brackets of a usage or a flag. */
+/** By the placeholder's name in a usage or a flag. */
 const BY_PLACEHOLDER: Readonly<Record<string, Complete>> = {
   playbook: playbooks,
   pattern,
@@ -117,8 +119,8 @@ const BY_PLACEHOLDER: Readonly<Record<string, Complete>> = {
   'label@file': (text, context) => files(afterAt(text), context),
   'guard@host': guardAtHost,
   vars: (text, context) => (text.startsWith('@') ? files(afterAt(text), context) : nothing(text, context)),
-  // Any other argument is taken for a file, as shells do.
+  // Any other argument is completed as a file, as shells do.
   ...Object.fromEntries(['name', 'names', 'count', 'cluster', 'texts', 'words', 'command', 'run'].map(name => [name, nothing])),
 };
-/** Where the placeholder does not tell: by the name of the option, or the command whose argument it is. */
+/** For ambiguous placeholders: by the option's key, or by the command for an argument. */
 const BY_NAME: Readonly<Record<string, Complete>> = { module: modules, startAtTask: taskNames, 'kplay logs': hosts };

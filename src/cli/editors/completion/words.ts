@@ -2,14 +2,14 @@
 export interface Words {
   /** Without their quotes. The last is the one being typed, and may be empty. */
   readonly words: readonly string[];
-  /** What is open at the end: a quote, a backslash, or nothing. */
+  /** The unclosed quote or backslash at the end, if any. */
   readonly open: string;
 }
 
 const PIECE =
   /(?<blank>\s+|\\\n)|\\(?<escaped>[^]?)|'(?<single>[^']*)(?<end>'?)|"(?<double>(?:\\[^]?|[^"\\])*)(?<close>"?)|(?<plain>[^\s\\'"]+)/g;
 
-/** Splits as bash, zsh and fish agree to. */
+/** Splits by the rules that bash, zsh and fish share. */
 export const splitWords = (line: string): Words => {
   const words = [''];
   let [isBegun, open] = [false, ''];
@@ -23,10 +23,10 @@ export const splitWords = (line: string): Words => {
   return { words, open };
 };
 
-/** Text as it has to be typed in bash, after what is `open`, to stay text. */
+/** Escapes text for bash, given the quote or backslash that is `open`. */
 export const quotedAfter = (open: string, text: string): string => {
   if (open === "'") return text.replaceAll("'", "'\\''");
-  // No backslash keeps `!` from the history within double quotes.
+  // Inside double quotes, a backslash does not protect `!` from history expansion.
   if (open === '"') return text.replaceAll(/[$`"\\]/g, '\\$&').replaceAll('!', `"'!'"`);
   const quoted = text.replaceAll(/[^\w@%+=:,./\u0080-\uffff-]/g, '\\$&');
   return open === '\\' ? quoted.replace(/^\\/, '') : quoted;

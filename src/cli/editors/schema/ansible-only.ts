@@ -1,6 +1,6 @@
 /**
- * What Ansible's module of the same name takes and kplay's does not. kplay hands such a task to Ansible's (src/ansible/playbook/module-choice.ts), so it is no mistake,
- * though an editor has no Ansible to ask. `name=value` is one more choice. A test holds this against the documentation of the Ansibles that kplay is compared with.
+ * Arguments that Ansible's module accepts and kplay's module of the same name does not. kplay runs such a task with Ansible's module, so
+ * editors must accept them. `name=value` is an additional choice. A test compares this table with Ansible's documentation.
  */
 const DOCKER = `api_version ca_cert ca_path cacert_path cert_path client_cert client_key debug docker_api_version docker_host docker_url key_path
   timeout tls tls_ca_cert tls_client_cert tls_client_key tls_hostname tls_verify use_ssh_client validate_certs`;

@@ -3,7 +3,7 @@ import { defaultOf, textOf } from '../../docs/settings-docs.ts';
 import { configOptions } from '../../../app/settings/kplay-config.ts';
 import { only, type Schema, tolerating, YAML_BOOLEAN } from './values.ts';
 
-/** kplay.config.yaml, from what checks it. */
+/** The JSON Schema of kplay.config.yaml, from its zod schemas. */
 export const configSchema = (): Schema =>
   only(
     Object.fromEntries(
@@ -15,7 +15,7 @@ export const configSchema = (): Schema =>
     ),
   );
 
-/** To an editor `yes` is text, and 2.18 without quotes a number; and it shows no description beside `anyOf`. */
+/** Editors read `yes` as a string and an unquoted 2.18 as a number, and show no description next to `anyOf`. */
 const asWritten = ({ jsonSchema }: { readonly jsonSchema: z.core.JSONSchema.BaseSchema }): void => {
   const { type, enum: choices, anyOf } = jsonSchema;
   const numbers = (choices ?? []).map(Number).filter(Number.isFinite);

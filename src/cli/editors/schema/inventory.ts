@@ -1,7 +1,7 @@
 import { described, MAPPING, only, ref, type Schema, type Schemas, tolerating, VALUES } from './values.ts';
 import { clusterProperties } from './variables.ts';
 
-/** Those that say how a host is reached (src/engine/remote/address.ts). */
+/** The connection variables that the engine reads. */
 const CONNECTION_VARIABLES = {
   ansible_host: { description: 'The name or address to connect to.' },
   ansible_port: described('The port to connect to.', ref('number')),
@@ -9,23 +9,23 @@ const CONNECTION_VARIABLES = {
   ansible_password: { description: 'The password to log in with; keep it in a vault.' },
   ansible_ssh_private_key_file: { description: 'The key to log in with.' },
   ansible_ssh_common_args: { description: 'Arguments of ssh, such as a ProxyJump.' },
-  ansible_connection: { description: 'How the host is reached, such as `ssh` or `local`.' },
+  ansible_connection: { description: 'The connection type, such as `ssh` or `local`.' },
   ansible_become: described('Run tasks as another user.', ref('boolean')),
   ansible_become_user: { description: 'The user to become; root by default.' },
-  ansible_become_method: { description: 'How to become another user: `sudo` or `su`.' },
-  ansible_become_password: { description: 'The password that becoming needs; keep it in a vault.' },
+  ansible_become_method: { description: 'The privilege escalation method: `sudo` or `su`.' },
+  ansible_become_password: { description: 'The sudo or su password; keep it in a vault.' },
 };
 
 /** The variables that an editor offers for a host or a group. */
 export const knownVariables = (): Schemas => ({ ...CONNECTION_VARIABLES, ...clusterProperties() });
 
-/** One name may stand in place of a mapping. */
+/** A single name is accepted instead of a mapping. */
 const NAMES = ['object', 'string', 'null'];
 
-/** An inventory in YAML. What kplay would skip in it counts as a mistake. */
+/** A YAML inventory. Anything that kplay would skip is flagged. */
 export const inventorySchema = (): Schema => ({
   type: ['object', 'null'],
-  // The configuration of a plugin lies among inventories, and has the plugin's keys.
+  // An inventory plugin's configuration file has that plugin's own keys.
   if: { required: ['plugin'], properties: { plugin: { type: 'string' } } },
   else: { properties: { all: described('The group of all hosts.', ref('group')) }, additionalProperties: ref('group') },
   definitions: {

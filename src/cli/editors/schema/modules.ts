@@ -8,7 +8,7 @@ import { type ArgumentDocs, argumentDocs, moduleNotes } from '../../docs/module-
 import { ansibleOnlyArguments, ansibleOnlyChoices } from './ansible-only.ts';
 import { described, each, orText, ref, type Schema, type Schemas, TEMPLATE, tolerating, YAML_BOOLEAN } from './values.ts';
 
-/** What may stand in a task as its module. */
+/** A module or statement that a task can use. */
 export interface ModuleSchema {
   readonly name: string;
   readonly collections: readonly string[];
@@ -26,38 +26,38 @@ export const moduleSchemas = (): readonly ModuleSchema[] => {
   ];
 };
 
-const BY_ANSIBLE = "Ansible's module, which kplay runs where Ansible is installed.";
-/** Text is `k=v`, free-form or a template, and is not looked into. */
+const BY_ANSIBLE = "Ansible's module, which kplay runs if Ansible is installed.";
+/** A string is `k=v`, free-form or a template, and is not validated. */
 const ANY_ARGUMENTS: Schema = { type: ['object', 'string', 'null'] };
 const argumentsOf = (properties: Schemas, isOpen = false): Schema => ({
   ...ANY_ARGUMENTS,
   properties,
-  // Such as `_raw_params`, which no page tells of.
+  // Undocumented arguments, such as `_raw_params`.
   patternProperties: { [`${TEMPLATE}|^_`]: true },
   additionalProperties: isOpen,
 });
 
 const statements = (): Readonly<Record<(typeof STATEMENTS)[number], readonly [summary: string, args: Schema]>> => {
   const file = { description: 'The file of tasks.' };
-  const apply = { description: 'Keywords for the tasks that it brings.' };
+  const apply = { description: 'Keywords to apply to the included tasks.' };
   const role = each(
     ROLE_ARGS.filter(name => !name.startsWith('_') && name !== 'apply'),
     () => true,
   );
   return {
-    include_tasks: ['Run the tasks of a file, which is read when its turn comes.', argumentsOf({ file, apply })],
-    import_tasks: ['Put the tasks of a file here, before the run.', argumentsOf({ file })],
-    include_role: ['Run a role, which is read when its turn comes.', argumentsOf({ ...role, apply })],
-    import_role: ['Put the tasks of a role here, before the run.', argumentsOf(role)],
-    meta: ['Steer the run itself.', orText({ enum: metaVerbs() })],
+    include_tasks: ['Include the tasks of a file at run time.', argumentsOf({ file, apply })],
+    import_tasks: ['Import the tasks of a file before the run starts.', argumentsOf({ file })],
+    include_role: ['Include a role at run time.', argumentsOf({ ...role, apply })],
+    import_role: ['Import a role before the run starts.', argumentsOf(role)],
+    meta: ['Control the run itself, such as flush_handlers or end_play.', orText({ enum: metaVerbs() })],
   };
 };
 
-/** No argument is required: `args` and `module_defaults` may give it, from another file too. */
+/** No argument is required, because `args` or `module_defaults` may supply it, even from another file. */
 const ownModule = (module: ModuleDefinition): ModuleSchema => {
   const { name, collections = [], summary, open = false, standsFor } = module;
   const own = argumentDocs(module).flatMap(docs => docs.names.map(spelling => [spelling, argumentSchema(module, docs, spelling)]));
-  const others = each(ansibleOnlyArguments(name), () => ({ description: `With this the task is done by ${BY_ANSIBLE}` }));
+  const others = each(ansibleOnlyArguments(name), () => ({ description: `With this argument, the task uses ${BY_ANSIBLE}` }));
   return {
     name,
     collections,
@@ -69,17 +69,20 @@ const ownModule = (module: ModuleDefinition): ModuleSchema => {
 const argumentSchema = (module: ModuleDefinition, docs: ArgumentDocs, spelling: string): Schema => {
   const [name = ''] = docs.names;
   const notes = [
-    ...(spelling === name ? [] : [`The same as \`${name}\`.`]),
+    ...(spelling === name ? [] : [`Alias of \`${name}\`.`]),
     docs.description,
     ...(docs.isRequired ? ['Required.'] : []),
     ...(docs.default === undefined ? [] : [`By default \`${docs.default}\`.`]),
   ];
   const choices = [...docs.choices, ...ansibleOnlyChoices(module.name, name)];
-  // Another module may do the work, with other values.
+  // The task may be dispatched to another module, which accepts other values.
   return described(notes.join(' ').trim(), module.standsFor === undefined ? valueSchema(module.args.shape[name], choices) : {});
 };
 
-/** Arguments convert what they are given, which their JSON Schema does not tell: so each is asked what it takes. Where that is not plain, anything goes. */
+/**
+ * Arguments coerce their input, which their JSON Schema does not show, so sample values are tried. If the type is unclear, any value is
+ * allowed.
+ */
 const valueSchema = (type: z.ZodType, choices: readonly string[]): Schema => {
   const read = (value: unknown): unknown => z.safeParse(type, value).data;
   const takes = (value: unknown): boolean => z.safeParse(type, value).success;

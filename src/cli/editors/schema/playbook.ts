@@ -4,7 +4,7 @@ import { keywordsOf } from './keywords.ts';
 import { type ModuleSchema, moduleSchemas } from './modules.ts';
 import { described, each, listOf, only, oneOfPattern, onlyKeys, ref, type Schema, type Schemas, VALUES } from './values.ts';
 
-/** A file of tasks or of handlers: an editor cannot tell which it is. */
+/** A file of tasks or handlers, which an editor cannot distinguish. */
 export const tasksSchema = (): Schema => ({ ...listOf(ref('task')), definitions: taskDefinitions() });
 
 export const playbookSchema = (): Schema => ({
@@ -49,13 +49,13 @@ const LOOP = '^with_';
 const FULL_NAME = '^\\w+(\\.\\w+){2,}$';
 
 /**
- * One mapping for tasks and blocks, so that an editor offers all that may begin one; what is there already narrows it. A key that is unknown may be a module of
- * the project or of a collection, unless the task has a module besides.
+ * One schema for tasks and blocks, so that an editor offers every key that can start either; the keys already present narrow it. An unknown
+ * key may be a custom or collection module, unless the task already has a module.
  */
 const task = (modules: readonly ModuleSchema[]): Schema => {
   const names = modules.map(({ name }) => name);
   const known = `^${BUILTIN}(${names.join('|')})$`;
-  const spelt = modules.flatMap(module => {
+  const spellings = modules.flatMap(module => {
     const prefixes = ['', ...['ansible.builtin', ...module.collections].map(collection => `${collection}.`)];
     return prefixes.map(prefix => [prefix + module.name, module] as const);
   });
@@ -64,16 +64,18 @@ const task = (modules: readonly ModuleSchema[]): Schema => {
     type: ['object', 'null'],
     properties: {
       ...keywordsOf('Handler', 'Block'),
-      ...Object.fromEntries(LOOP_STYLES.map(style => [`with_${style}`, { description: `Loop over what the lookup \`${style}\` gives.` }])),
-      ...Object.fromEntries(spelt.map(([key, { name, summary }]) => [key, described(summary, ref(`module.${name}`))])),
+      ...Object.fromEntries(
+        LOOP_STYLES.map(style => [`with_${style}`, { description: `Loop over the results of the \`${style}\` lookup.` }]),
+      ),
+      ...Object.fromEntries(spellings.map(([key, { name, summary }]) => [key, described(summary, ref(`module.${name}`))])),
     },
     patternProperties: {
-      // Understood, but not offered.
+      // Accepted, but not offered.
       ...Object.fromEntries(names.map(name => [`^ansible\\.legacy\\.${name}$`, ref(`module.${name}`)])),
-      [`^${BUILTIN}(${slipsOf(names).join('|')})$`]: false,
+      [`^${BUILTIN}(${typosOf(names).join('|')})$`]: false,
     },
     dependencies: {
-      ...Object.fromEntries(spelt.map(([key, { name }]) => [key, besideModule(name)])),
+      ...Object.fromEntries(spellings.map(([key, { name }]) => [key, besideModule(name)])),
       ...each(['block', 'rescue', 'always'], () => onlyKeys(block)),
     },
     if: { propertyNames: { not: { pattern: `${known}|${FULL_NAME}|^(local_)?action$` } } },
@@ -89,14 +91,14 @@ const besideModule = (name: string): Schema => {
   return { properties: { args: ref(`module.${name}`), ...each(refused, () => false) } };
 };
 
-/** These names with a letter left out, doubled or swapped, but for the first: nobody calls a module so. */
-const slipsOf = (names: readonly string[]): readonly string[] => {
-  const slips = names.flatMap(name =>
+/** Likely typos of these names: a letter other than the first omitted, doubled or swapped. */
+const typosOf = (names: readonly string[]): readonly string[] => {
+  const typos = names.flatMap(name =>
     Array.from(name.slice(1), (letter, index) => {
       const [before, after] = [name.slice(0, index + 1), name.slice(index + 2)];
       return [before + after, before + letter + letter + after, before + after.slice(0, 1) + letter + after.slice(1)];
     }).flat(),
   );
   const meant = new Set<string>([...names, ...KEYWORDS.Handler]);
-  return [...new Set(slips)].filter(slip => slip.length > 3 && !meant.has(slip) && !mayBeAnsibleModule(slip));
+  return [...new Set(typos)].filter(typo => typo.length > 3 && !meant.has(typo) && !mayBeAnsibleModule(typo));
 };

@@ -14,7 +14,7 @@ const yaml = (...names: readonly string[]): readonly string[] => names.map(name 
 const NO_VARIABLES = ['!group_vars/**', '!host_vars/**', '!vars/*', '!defaults/*'];
 const NO_TASKS = ['!roles/**', '!tasks/*', '!handlers/*'];
 
-/** Each schema, and where its files usually lie, in any folder. */
+/** Each schema, and the usual globs of its files. */
 const KINDS: Readonly<Record<SchemaName, { readonly title: string; readonly make: () => Schema; readonly files: readonly string[] }>> = {
   playbook: {
     title: 'kplay playbook',

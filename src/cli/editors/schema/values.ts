@@ -1,10 +1,11 @@
-// Pieces of JSON Schema, draft 7: the one that every editor reads. Editors read YAML 1.2, kplay reads 1.1, so `yes` may come as a boolean or as text.
+// Building blocks of JSON Schema draft 7, which every editor supports. Editors parse YAML 1.2 and kplay parses 1.1, so `yes` may be a
+// boolean or a string.
 
 export type Schema = Readonly<Record<string, unknown>>;
 export type Schemas = Readonly<Record<string, Schema | boolean>>;
 
 export const ref = (name: string): Schema => ({ $ref: `#/definitions/${name}` });
-/** Beside `$ref` nothing counts in draft 7. */
+/** Draft 7 ignores the siblings of `$ref`. */
 export const described = (description: string, schema: Schema): Schema => ({
   description,
   ...('$ref' in schema ? { allOf: [schema] } : schema),
@@ -12,7 +13,7 @@ export const described = (description: string, schema: Schema): Schema => ({
 export const each = <T>(names: readonly string[], make: (name: string) => T): Readonly<Record<string, T>> =>
   Object.fromEntries(names.map(name => [name, make(name)]));
 
-/** A pattern that these names fit, and nothing else. */
+/** A pattern that matches exactly these names. */
 export const oneOfPattern = (names: readonly string[]): string => `^(${names.map(name => name.replaceAll('.', '\\.')).join('|')})$`;
 /** Patterns have no flags. */
 const anyCase = (words: string): string => words.replaceAll(/[a-z]/g, letter => `[${letter}${letter.toUpperCase()}]`);
@@ -26,19 +27,19 @@ export const MAPPING: Schema = { type: ['object', 'null'] };
 export const listOf = (items: Schema): Schema => ({ type: ['array', 'null'], items });
 /** A mapping of these keys and no others. */
 export const only = (properties: Schemas): Schema => ({ ...MAPPING, properties, additionalProperties: false });
-/** No keys but those that fit, whatever their values. */
+/** Allows only keys that match the patterns, with any value. */
 export const onlyKeys = (...patterns: readonly string[]): Schema => ({
   patternProperties: each(patterns, () => true),
   additionalProperties: false,
 });
 
-/** Either. Of `anyOf` yaml-language-server would lose the description, and of `if` it would offer no values. */
+/** Accepts either schema. yaml-language-server loses the description with `anyOf`, and offers no values with `if`. */
 export const tolerating = (tolerated: Schema, usual: Schema): Schema => ({ oneOf: [usual, { ...tolerated, not: usual }] });
-/** The same for no value, one that is known only in a run, and text that fits one of the patterns. */
+/** Also accepts null, a template, a vaulted value, and strings that match one of the patterns. */
 export const orText = (usual: Schema, ...patterns: readonly string[]): Schema =>
   tolerating({ type: ['string', 'null'], pattern: [TEMPLATE, '^\\s*\\$ANSIBLE_VAULT;', ...patterns].join('|') }, usual);
 
-/** With what Ansible converts to them. */
+/** Booleans and numbers, including the values that Ansible converts to them. */
 export const VALUES: Schemas = {
   boolean: orText(
     tolerating({ type: 'integer', minimum: 0, maximum: 1 }, { type: 'boolean' }),

@@ -21,7 +21,7 @@ afterEach(remove);
 test('a plan of the released version runs, once', async () => {
   write('fixed');
   const apply = () => kplay(DIR, ['run', '--plan', 'site.plan'], ENV);
-  expect(await apply()).toMatchObject({ code: 0, stderr: expect.stringContaining('created by an older version of kplay') });
+  expect(await apply()).toMatchObject({ code: 0, stderr: expect.stringMatching(/created\sby\san\solder\sversion/) });
   expect([(await apply()).code, log()]).toEqual([6, `${BEFORE_FAILURE}answer\nrestart\n`]);
 });
 
