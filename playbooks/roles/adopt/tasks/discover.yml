@@ -64,7 +64,7 @@
     ansible_password: "{{ ansible_password | default(omit) }}"
     ansible_become_password: "{{ ansible_become_password | default(omit) }}"
     adopt_has_pods: "{{ adopt_members.resources | length > 0 }}"
-  loop: "{{ lookup('template', 'hosts.j2', convert_data=false) | from_json }}"
+  loop: "{{ adopt_nodes.resources | kplay.cluster.adopted_hosts(adopt_etcd_addresses) }}"
   loop_control:
     label: "{{ item.name }}"
   vars:

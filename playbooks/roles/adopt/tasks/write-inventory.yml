@@ -14,7 +14,7 @@
     dest: "{{ adopt_pki }}/{{ item }}"
     flat: true
   loop: [ca.crt, ca.key, front-proxy-ca.crt, front-proxy-ca.key, etcd/ca.crt, etcd/ca.key, sa.key, sa.pub]
-  delegate_to: "{{ groups['etcds'][0] if item is match('etcd/') else inventory_hostname }}"
+  delegate_to: "{{ groups['etcds'][0] if item.startswith('etcd/') else inventory_hostname }}"
   run_once: true
 
 - name: Issue the admin certificate and restrict access to the keys

@@ -1,4 +1,4 @@
-adopt_file: "{{ inventory if inventory is match('/') else lookup('env', 'PWD') ~ '/' ~ inventory }}"
+adopt_file: "{{ inventory if (inventory | string).startswith('/') else lookup('env', 'PWD') ~ '/' ~ inventory }}"
 adopt_name: "{{ adopt_file | basename }}"
 adopt_manifests_dir: "{{ adopt_file | dirname }}/adopted/{{ adopt_name }}"
 adopt_pki: "{{ adopt_file | dirname }}/pki/{{ adopt_name }}"

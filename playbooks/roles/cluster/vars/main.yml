@@ -103,7 +103,3 @@ kube_cephfs: /mnt/cephfs
 kube_cephfs_dir: /etc/kplay-cephfs
 # The host paths that the kubelet and the controller manager need for block volumes. Requires tasks/modprobe.yml.
 kube_storage_reads: "{{ (['/sbin/modprobe'] if cluster_modprobe.stat.exists else []) + ['/lib/modules', '/dev'] if kube_storage else [] }}"
-
-# The minor versions of the target and of the oldest API server (tasks/api-versions.yml).
-kube_wanted_minor: "{{ kube_version.split('.')[1] }}"
-cluster_oldest_minor: "{{ cluster_running.values() | map('split', '.') | map(attribute=1) | map('int') | min }}"

@@ -8,11 +8,7 @@ component_log_command: >-
 
 # component_command with kube_flags applied.
 component_base_command: "{{ component_original_container[component_argv_field] if component_pattern == 'adopted' else component_command }}"
-component_argv: "{{ component_base_command | reject('match', '(' ~ (component_flags_new + component_flags_gone) | map('regex_replace', '(?s)=.*', '') | join('|') ~ ')(=|$)') | list + component_flags_new }}"
-component_flags: "{{ kube_flags[component_name] | default({}) | dict2items }}"
-component_flags_kept: "{{ component_flags | rejectattr('value', 'none') | items2dict }}"
-component_flags_new: "{{ component_flags_kept.keys() | zip(component_flags_kept.values()) | map('join', '=') | map('regex_replace', '^', '--') | difference(component_base_command) }}"
-component_flags_gone: "{{ component_flags | selectattr('value', 'none') | map(attribute='key') | map('regex_replace', '^', '--') | list }}"
+component_argv: "{{ component_base_command | kplay.cluster.with_flags(kube_flags[component_name] | default({})) }}"
 
 # The `systemd` mode: the image's files on the host.
 component_root: "{{ component_unpacked ~ '/' ~ component_image | basename if component_image else '' }}"

@@ -55,7 +55,7 @@ etcd_pod_programs: >-
   sh -c 'for pid in $(pidof etcd); do [ ! /proc/$pid/ns/net -ef /proc/self/ns/net ] || exec /proc/$pid/root/usr/local/bin/$0 "$@"; done; exit 1'{{ ' ' }}
 etcdctl: "{{ etcd_programs }}etcdctl --endpoints {{ etcd_scheme }}://127.0.0.1:2379{{ ' ' ~ etcd_credentials if etcd_tls | bool else '' }}"
 # The program for snapshot files, which also works without a running member. etcd 3.6 moved these commands from etcdctl to etcdutl.
-etcd_tool: "{{ etcd_tools }}{{ 'etcdutl' if etcd_wanted is version('3.6', '>=') else 'etcdctl' }}"
+etcd_tool: "{{ etcd_tools }}{{ 'etcdutl' if etcd_wanted | kplay.cluster.supports('etcdutl') else 'etcdctl' }}"
 etcd_tools: >-
   {{ '/opt/kplay/' ~ etcd_image | basename ~ '/usr/local/bin/' if etcd_is_upstream and etcd_variant == 'binary'
   else {'adopted': etcd_tool_pod, 'foreign': etcd_programs}[etcd_variant] | default(etcd_tool_docker) }}

@@ -23,14 +23,7 @@
   any_errors_fatal: true
   vars:
     etcd_known_addresses: "{{ etcd_members | map('extract', hostvars, 'ansible_host') | select('defined') | list + etcd_members + etcd_peer_addresses.split() }}"
-    etcd_unlisted: >-
-      {%- set strangers = [] -%}
-      {%- for one in etcd_membership.members | default([]) if one.name not in [''] + etcd_members -%}
-      {%- if one.peer_urls | map('regex_replace', '^[a-z]+://|:[0-9]+$', '') | intersect(etcd_known_addresses) | length == 0 -%}
-      {%- set _ = strangers.append(one.name) -%}
-      {%- endif -%}
-      {%- endfor -%}
-      {{ strangers }}
+    etcd_unlisted: "{{ etcd_membership.members | default([]) | kplay.cluster.unlisted_members(etcd_members, etcd_known_addresses) }}"
 
 - name: Record that the inventory lists every etcd member
   set_fact:

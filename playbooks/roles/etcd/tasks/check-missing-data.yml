@@ -17,33 +17,11 @@
   ignore_errors: true
   check_mode: false
 
-- name: Check that every etcd member with data responds
-  assert:
-    that: etcd_unresponsive | length == 0
-    fail_msg: >-
-      {{ etcd_without | join(', ') }} has no data in {{ etcd_data_dir }} while {{ etcd_with_data | join(', ') }} has, and etcd on {{
-      etcd_unresponsive | join(', ') }} does not respond, so a lost disk cannot be ruled out. Start etcd there ({{ 'docker start etcd' if
-      etcd_variant == 'docker' else 'systemctl start etcd' }}), then run again. Nothing was changed.
-  run_once: true
-  vars:
-    etcd_without: "{{ etcd_members | difference(etcd_with_data) }}"
-    etcd_unresponsive: "{{ etcd_peers.results | rejectattr('rc', 'eq', 0) | map(attribute='item') | list }}"
-
 - name: Check that no etcd member has lost its data
   assert:
-    that:
-      - etcd_without | intersect(etcd_took_part) | length == 0
-      - etcd_without | difference(etcd_registered) | length == 0
-    fail_msg: >-
-      {{ etcd_without | join(', ') }} has no data in {{ etcd_data_dir }} while {{ etcd_with_data | join(', ') }} has: starting it could
-      bootstrap a second cluster. {{ etcd_advice }} Nothing was changed.
+    that: etcd_refusal == ''
+    fail_msg: "{{ etcd_refusal }} Nothing was changed."
   run_once: true
   vars:
-    etcd_without: "{{ etcd_members | difference(etcd_with_data) }}"
-    etcd_answers: "{{ etcd_peers.results | map(attribute='stdout') | map('from_json') | flatten }}"
-    etcd_registered: "{{ etcd_answers | map(attribute='name', default='') | unique }}"
-    etcd_took_part: "{{ etcd_answers | selectattr('clientURLs', 'defined') | map(attribute='name', default='') | unique }}"
-    etcd_advice: >-
-      {{ 'It is not a member yet: add it with scale-out.yaml.' if etcd_without | difference(etcd_registered) | length > 0
-      else 'To recreate it: `kplay run etcd-replace.yaml -e member=' ~ etcd_without[0] ~ '`.' if etcd_with_data | length > etcd_members | length // 2
-      else 'Too many are lost for a quorum: recover their data, or restore a snapshot with `kplay run etcd-restore.yaml`.' }}
+    etcd_start_command: "{{ 'docker start etcd' if etcd_variant == 'docker' else 'systemctl start etcd' }}"
+    etcd_refusal: "{{ etcd_peers.results | kplay.cluster.bootstrap_refusal(etcd_members, etcd_data_dir, etcd_start_command) }}"

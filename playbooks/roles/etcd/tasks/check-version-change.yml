@@ -32,9 +32,9 @@
     versions_wanted: "{{ etcd_version }}"
     versions_running: "{{ etcd_running + etcd_unresponsive }}"
     versions_subject: >-
-      {{ 'the cluster is at minor version ' ~ (versions_running | map('split', '.') | map(attribute=1) | map('int') | min) ~ ' (its members run '
+      {{ 'the cluster is at minor version ' ~ versions_running | kplay.cluster.oldest_minor ~ ' (its members run '
       ~ versions_running | unique | join(', ') ~ ') and' if versions_running else 'a new cluster' }} cannot go to {{ etcd_version }}
     # An image whose tag is not a version is ignored, so that the run can repair that member.
     etcd_unresponsive: >-
       {{ etcd_installed_images.results | default([]) | selectattr('stdout_lines', 'defined') | map(attribute='stdout_lines') | flatten
-      | map('regex_replace', '^.*:v?', '') | select('match', '[0-9]+[.][0-9]+[.][0-9]+') | list }}
+      | kplay.cluster.image_versions }}

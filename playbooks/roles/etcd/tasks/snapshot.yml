@@ -29,7 +29,8 @@
       register: etcd_status
       changed_when: false
       vars:
-        etcd_snapshot_tool: "{{ 'etcdutl' if (etcd_before.stdout | from_json)[0].Status.version is version('3.6', '>=') else 'etcdctl' }}"
+        etcd_member_version: "{{ (etcd_before.stdout | from_json)[0].Status.version }}"
+        etcd_snapshot_tool: "{{ 'etcdutl' if etcd_member_version | kplay.cluster.supports('etcdutl') else 'etcdctl' }}"
 
     # A member that was never written to is at revision 1, and its snapshot is at revision 0.
     - name: Check that the snapshot contains the member's revision

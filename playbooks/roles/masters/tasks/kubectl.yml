@@ -19,4 +19,4 @@
     state: link
     follow: false
     force: true
-  when: not masters_kubectl.stat.exists or masters_kubectl.stat.lnk_target | default('') is match('/opt/kplay/')
+  when: not masters_kubectl.stat.exists or (masters_kubectl.stat.lnk_target | default('')).startswith('/opt/kplay/')

@@ -9,12 +9,6 @@
     state: absent
     kind: Node
     name: "{{ item }}"
-  loop: "{{ node_gone }}"
+  loop: "{{ node_all.resources | kplay.cluster.stale_nodes(node_known_names) }}"
   vars:
-    node_gone: >-
-      {%- set gone = [] -%}
-      {%- for node in node_all.resources if node.metadata.name not in groups['all'] | map('extract', hostvars, 'node_name') | select('defined') | list + groups['all']
-            and 'True' not in node.status.conditions | selectattr('type', 'eq', 'Ready') | map(attribute='status') -%}
-      {%- set _ = gone.append(node.metadata.name) -%}
-      {%- endfor -%}
-      {{ gone }}
+    node_known_names: "{{ groups['all'] | map('extract', hostvars, 'node_name') | select('defined') | list + groups['all'] }}"

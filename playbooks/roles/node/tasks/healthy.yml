@@ -14,18 +14,10 @@
     kind: Pod
     field_selectors: ["spec.nodeName={{ node_name }}", status.phase!=Succeeded, status.phase!=Failed]
   register: node_pods
-  until: node_unready | length == 0
+  until: node_pods.resources | kplay.cluster.unready_daemonset_pods | length == 0
   retries: 60
   delay: 1
   delegate_to: "{{ cluster_master }}"
-  vars:
-    node_unready: >-
-      {%- set unready = [] -%}
-      {%- for pod in node_pods.resources if 'DaemonSet' in pod.metadata.ownerReferences | default([]) | map(attribute='kind')
-            and 'True' not in pod.status.conditions | default([]) | selectattr('type', 'eq', 'Ready') | map(attribute='status') -%}
-      {%- set _ = unready.append(pod.metadata.name) -%}
-      {%- endfor -%}
-      {{ unready }}
 
 # The canary is bound to this node, even if it is cordoned, to test that the kubelet can start a pod.
 - name: Test the node with a canary pod

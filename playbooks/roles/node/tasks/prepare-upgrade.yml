@@ -10,16 +10,11 @@
 - name: Record the version to roll back to and the nodes that are already down
   set_fact:
     node_version_before: "{{ node_running_version or kube_version }}"
-    nodes_down: >-
-      {%- set down = [] -%}
-      {%- for host in (groups['masters'] + groups['nodes'] | default([])) | unique -%}
-      {%- for one in node_objects.resources if one.metadata.name == hostvars[host].node_name | default(host) -%}
-      {%- if one.status.conditions | selectattr('type', 'eq', 'Ready') | rejectattr('status', 'eq', 'True') | list -%}
-      {%- set _ = down.append(host) -%}
-      {%- endif -%}
-      {%- endfor -%}
-      {%- endfor -%}
-      {{ down }}
+    nodes_down: "{{ node_objects.resources | kplay.cluster.hosts_down(node_names_by_host) }}"
+  vars:
+    node_hosts: "{{ groups['masters'] + groups['nodes'] | default([]) }}"
+    # An empty name means the host's own.
+    node_names_by_host: "{{ dict(node_hosts | zip(node_hosts | map('extract', hostvars, 'node_name') | map('default', ''))) }}"
 
 - name: Lock the artifacts of the new version
   include_role:

@@ -15,7 +15,7 @@
     versions_running: "{{ cluster_running.values() | list }}"
     versions_subject: "kubelets cannot go to {{ kube_version }} while the API servers run {{ cluster_running.values() | unique | sort | join(', ') }}"
   # In check mode the API servers have not been upgraded.
-  when: cluster_running | length > 0 and not (ansible_check_mode and kube_wanted_minor | int == cluster_oldest_minor | int + 1)
+  when: cluster_running | length > 0 and not (ansible_check_mode and kube_version | kplay.cluster.is_next_minor(cluster_running.values()))
 
 - name: Get the versions of the kubelets
   k8s_info:

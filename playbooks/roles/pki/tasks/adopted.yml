@@ -16,4 +16,5 @@
 
 - name: Record the certificates that are due for renewal
   set_fact:
-    pki_due: "{{ lookup('template', 'due.j2', convert_data=false) | from_json }}"
+    pki_due: >-
+      {{ pki_found.certificates | kplay.cluster.due_certificates(pki_days - 1 if pki_all else pki_renew_days, pki_hosts_dir, pki_cas) }}

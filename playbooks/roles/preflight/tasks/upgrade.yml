@@ -59,7 +59,7 @@
       on {{ inventory_hostname }} since that server started. Find the client (audit log, managedFields) and update it first. To upgrade
       anyway, add -e preflight_removed_apis=accept. Nothing was changed.
   vars:
-    preflight_removed_in_use: "{{ lookup('template', 'missed.j2').split() }}"
+    preflight_removed_in_use: "{{ preflight_requested.stdout_lines | kplay.cluster.removed_apis(kube_version) }}"
   when: inventory_hostname in groups['masters']
 
 # A required admission webhook that is down blocks the creation of pods, and with it the drains of an upgrade.
@@ -91,4 +91,6 @@
       the upgrade evicts could not be recreated. Repair the webhooks or delete their configurations. Nothing was changed.
   run_once: true
   vars:
-    preflight_unavailable_webhooks: "{{ lookup('template', 'mute.j2').split() | unique }}"
+    preflight_unavailable_webhooks: >-
+      {{ preflight_webhooks.results | map(attribute='resources') | flatten
+      | kplay.cluster.unavailable_webhooks(preflight_endpoints.resources | default([])) }}

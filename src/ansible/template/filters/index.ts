@@ -1,5 +1,6 @@
 import { withoutCollection } from '../../../model/builtin.ts';
 import type { Filter } from '../evaluation.ts';
+import { clusterRunbookFilters } from './cluster-runbooks.ts';
 import { clusterFilters } from './cluster.ts';
 import { collectionFilters } from './collection.ts';
 import { communityFilters } from './community.ts';
@@ -41,7 +42,7 @@ const filters: ReadonlyMap<string, Filter> = new Map(
     ...withCollection('ansible.utils', ipFilters),
     ...pick('json_query random_mac', communityFilters),
     ...withCollection('community.general', communityFilters),
-    ...withCollection('kplay.cluster', clusterFilters),
+    ...withCollection('kplay.cluster', { ...clusterFilters, ...clusterRunbookFilters }),
     // Where they were before.
     ...withCollection('ansible.netcommon', ipFilters),
   }),

@@ -1,0 +1,170 @@
+import * as z from 'zod';
+import { adoptedHosts } from '../../../cluster/adopted-hosts.ts';
+import { withFlags } from '../../../cluster/component-flags.ts';
+import { dueCertificates } from '../../../cluster/due-certificates.ts';
+import { type PeerEntry, whyNotResumeBootstrap } from '../../../cluster/etcd/bootstrap.ts';
+import { unlistedMembers } from '../../../cluster/etcd/unlisted-members.ts';
+import { hostsDown, type Readiness, staleNodes, unreadyDaemonSetPods } from '../../../cluster/kubernetes/readiness.ts';
+import { removedApis, unavailableWebhooks } from '../../../cluster/preflight/upgrade-checks.ts';
+import { imageVersions, isNextMinor, oldestMinor } from '../../../cluster/versions/running.ts';
+import { evaluationError, requireDefined } from '../../value/errors.ts';
+import { iterate } from '../../value/iterate.ts';
+import { isDict, typeName } from '../../value/kinds.ts';
+import { toPlain } from '../../value/plain.ts';
+import { str } from '../../value/repr.ts';
+import { fromPlain, type Value } from '../../value/value.ts';
+import { type Filters, defineFilter } from './define.ts';
+
+// Schemas are built when a filter is called, so that other playbooks do not pay for them at startup.
+const checked = <Item>(what: string, items: unknown, item: z.ZodType<Item>): readonly Item[] => {
+  const { data, error } = z.array(item).safeParse(items);
+  if (error !== undefined) throw evaluationError(`expected a list of ${what}: ${z.prettifyError(error)}`);
+  return data;
+};
+const listOf = <Item>(what: string, input: Value, item: z.ZodType<Item>): readonly Item[] =>
+  checked(what, iterate(requireDefined(input)).map(toPlain), item);
+
+const textOf = (input: Value): string => str(requireDefined(input));
+const textsOf = (input: Value): readonly string[] => iterate(requireDefined(input)).map(textOf);
+const entriesOf = (what: string, input: Value): readonly (readonly [string, Value])[] => {
+  const dict = requireDefined(input);
+  if (!isDict(dict)) throw evaluationError(`${what} must be a dictionary, not ${typeName(dict)}`);
+  return [...dict].map(([key, value]) => [str(key), value]);
+};
+
+const readinessOf = (objects: Value): readonly Readiness[] =>
+  listOf(
+    'Nodes or Pods',
+    objects,
+    z.object({
+      metadata: z.object({ name: z.string(), ownerReferences: z.array(z.object({ kind: z.string() })).default([]) }),
+      status: z.object({ conditions: z.array(z.object({ type: z.string(), status: z.string() })).default([]) }).prefault({}),
+    }),
+  ).map(({ metadata, status }) => ({
+    name: metadata.name,
+    ready: status.conditions.find(({ type }) => type === 'Ready')?.status,
+    ownerKinds: metadata.ownerReferences.map(({ kind }) => kind),
+  }));
+
+const peerEntriesOf = (json: string): readonly PeerEntry[] =>
+  checked('etcd members', JSON.parse(json), z.object({ name: z.string().default(''), clientURLs: z.unknown().optional() })).map(
+    ({ name, clientURLs }) => ({ name, hasRun: clientURLs !== undefined }),
+  );
+
+/** The input is the results of a loop that requests /members from the peer port of each host with data. Empty text: no refusal. */
+const bootstrapRefusal = defineFilter(
+  ['members', 'data_dir', 'start_command'],
+  (input, [members = null, directory = '', command = '']) => {
+    const results = listOf('command results', input, z.object({ item: z.string(), rc: z.number(), stdout: z.string().default('') }));
+    return (
+      whyNotResumeBootstrap({
+        members: textsOf(members),
+        withData: new Map(results.map(({ item, rc, stdout }) => [item, rc === 0 ? peerEntriesOf(stdout) : undefined])),
+        dataDirectory: textOf(directory),
+        startCommand: textOf(command),
+      }) ?? ''
+    );
+  },
+  3,
+);
+
+const unlisted = defineFilter(
+  ['names', 'addresses'],
+  (input, [names = null, addresses = null]) => {
+    const members = listOf('etcd members', input, z.object({ name: z.string(), peer_urls: z.array(z.string()) }));
+    const registered = members.map(({ name, peer_urls: peerUrls }) => ({ name, peerUrls }));
+    return [...unlistedMembers(registered, textsOf(names), textsOf(addresses))];
+  },
+  2,
+);
+
+const webhooksDown = defineFilter(
+  ['endpoint_slices'],
+  (input, [endpointSlices = null]) => {
+    const service = z.object({ namespace: z.string(), name: z.string() });
+    const webhook = z.object({ name: z.string(), failurePolicy: z.string(), clientConfig: z.object({ service: service.optional() }) });
+    const configuration = z.object({ metadata: z.object({ name: z.string() }), webhooks: z.array(webhook).default([]) });
+    const slice = z.object({
+      metadata: z.object({ namespace: z.string(), labels: z.record(z.string(), z.string()).default({}) }),
+      endpoints: z.array(z.object({ conditions: z.object({ ready: z.boolean().optional() }).prefault({}) })).nullish(),
+    });
+    const webhooks = listOf('webhook configurations', input, configuration).flatMap(({ metadata, webhooks: all }) =>
+      all.map(({ name, failurePolicy, clientConfig: { service: target } }) => ({
+        name: `${metadata.name}/${name}`,
+        failurePolicy,
+        service: target && `${target.namespace}/${target.name}`,
+      })),
+    );
+    const slices = listOf('EndpointSlices', endpointSlices, slice).map(({ metadata, endpoints }) => ({
+      service: `${metadata.namespace}/${metadata.labels['kubernetes.io/service-name'] ?? ''}`,
+      ready: (endpoints ?? []).map(({ conditions }) => conditions.ready),
+    }));
+    return [...unavailableWebhooks(webhooks, slices)];
+  },
+  1,
+);
+
+const adopted = defineFilter(
+  ['etcd_addresses'],
+  (input, [etcdAddresses = null]) => {
+    const node = z.object({
+      metadata: z.object({ name: z.string(), labels: z.record(z.string(), z.string()).default({}) }),
+      status: z.object({ addresses: z.array(z.object({ type: z.string(), address: z.string() })).default([]) }),
+    });
+    const nodes = listOf('Nodes', input, node).map(({ metadata: { name, labels }, status }) => {
+      const address = status.addresses.find(({ type }) => type === 'InternalIP')?.address;
+      if (address === undefined) throw evaluationError(`the Node ${name} has no InternalIP: start its kubelet, or delete the Node`);
+      return { name, address, labels: Object.keys(labels) };
+    });
+    return fromPlain(adoptedHosts(nodes, textsOf(etcdAddresses)).map(host => ({ ...host })));
+  },
+  1,
+);
+
+const due = defineFilter(
+  ['days', 'directory', 'cas'],
+  (input, [days = 0, directory = '', cas = null]) => {
+    const [text, texts] = [z.string(), z.array(z.string())];
+    const names = { subject: text, issuer: text, subject_alt_names: texts };
+    const found = listOf('certificates', input, z.object({ path: text, ca: z.boolean(), days_left: z.number(), usages: texts, ...names }));
+    const { leaves, kubeconfigs } = dueCertificates(found, {
+      days: Number(textOf(days)),
+      directory: textOf(directory),
+      cas: listOf('CAs', cas, z.object({ file: text, common_name: text })),
+    });
+    return fromPlain({ leaves: leaves.map(leaf => ({ ...leaf })), kubeconfigs: kubeconfigs.map(config => ({ ...config })) });
+  },
+  3,
+);
+
+/** The decisions of the cluster's roles, as `kplay.cluster.NAME`. Each filter converts module results for one function in src/cluster. */
+export const clusterRunbookFilters: Filters = {
+  adopted_hosts: adopted,
+  bootstrap_refusal: bootstrapRefusal,
+  due_certificates: due,
+  hosts_down: defineFilter(
+    ['node_names'],
+    (nodes, [names = null]) => [
+      ...hostsDown(readinessOf(nodes), new Map(entriesOf('node_names', names).map(([host, name]) => [host, textOf(name) || host]))),
+    ],
+    1,
+  ),
+  image_versions: defineFilter([], images => [...imageVersions(textsOf(images))]),
+  is_next_minor: defineFilter(['running'], (wanted, [running = null]) => isNextMinor(textOf(wanted), textsOf(running)), 1),
+  oldest_minor: defineFilter([], running => oldestMinor(textsOf(running)) ?? null),
+  removed_apis: defineFilter(['version'], (samples, [version = '']) => [...removedApis(textsOf(samples), textOf(version))], 1),
+  stale_nodes: defineFilter(['known_names'], (nodes, [names = null]) => [...staleNodes(readinessOf(nodes), textsOf(names))], 1),
+  unavailable_webhooks: webhooksDown,
+  unlisted_members: unlisted,
+  unready_daemonset_pods: defineFilter([], pods => [...unreadyDaemonSetPods(readinessOf(pods))]),
+  with_flags: defineFilter(
+    ['flags'],
+    (argv, [flags = null]) => [
+      ...withFlags(
+        textsOf(argv),
+        entriesOf('kube_flags of a component', flags).map(([name, value]) => [name, value === null ? null : textOf(value)]),
+      ),
+    ],
+    1,
+  ),
+};
