@@ -16,7 +16,9 @@ import { shippedDirectory } from '../src/app/variables/shipped.ts';
 
 /** The roles whose variables the schema covers. */
 const CLUSTER_ROLES: readonly string[] =
-  'cluster runtime host artifacts preflight pki etcd masters node flannel loadbalancer coredns smoke backup cordon status'.split(' ');
+  'cluster runtime host artifacts preflight pki etcd masters node flannel loadbalancer coredns smoke backup cordon adopt wipe status'.split(
+    ' ',
+  );
 
 /** The defaults or vars of those roles. The `cluster` role takes precedence: the others' values are fallbacks for runs without it. */
 export const roleVariables = (kind: 'defaults' | 'vars'): Vars =>

@@ -61,10 +61,9 @@ test('a cluster is built in layers, each with a tag', async () => {
   ]);
 });
 
+const variableFiles = (role: string): string[] => ['defaults', 'vars'].map(kind => join(templates, role, kind, 'main.yml'));
 const render = async (template: string, host: string, ...vars: readonly string[]): Promise<string> => {
-  const defaults = ['cluster/defaults', 'cluster/vars', 'component/defaults', `${template.split('/')[0]}/defaults`].map(name =>
-    join(templates, name, 'main.yml'),
-  );
+  const defaults = ['cluster', 'component', template.split('/')[0] ?? ''].flatMap(variableFiles);
   const extra = [...defaults.map(file => `@${file}`), ...vars].flatMap(one => ['-e', one]);
   const { stdout, stderr } = await kplay(folder({}), ['render', join(templates, template), ...CLUSTER, '--host', host, ...extra]);
   return stderr + stdout;
@@ -96,7 +95,7 @@ test.for([
   ['http', 'platform_secret='],
   ['https', 'platform_secret=some'],
 ])('a registry at registry_address speaks %s with %s', async ([scheme, secret]) => {
-  const defaults = ['cluster', 'runtime'].map(role => `@${join(templates, role, 'defaults/main.yml')}`);
+  const defaults = ['cluster', 'runtime'].flatMap(variableFiles).map(file => `@${file}`);
   const extra = [...defaults, `registry_address=10.89.0.1 ${secret}`].flatMap(one => ['-e', one]);
   const { stdout } = await kplay(folder({ t: '{{ runtime_registry_scheme }}' }), ['render', 't', ...CLUSTER, '--host', 'h1', ...extra]);
   expect(stdout.trim()).toBe(scheme);

@@ -35,6 +35,11 @@ export const clusterVariables = (type: VariableTypes): Variables => ({
   kube_client_env: variable(type.dict(), 'Environment variables of the components that are API clients.'),
   kube_custom_variables: variable(type.list('variable names', type.text), 'Your own variables that must not be reported as misspelled.'),
   machine_roles: variable(type.list('role names', type.text), 'Your own roles, which `machine-roles.yaml` applies to the host.'),
+  adopt_logins: variable(type.list('variable names', type.text), 'The connection variables that `adopt.yaml` copies to the inventory.', {
+    default: 'the user, port, key, SSH arguments and become settings',
+  }),
+  adopt_web_image: variable(type.image, 'The `kube_web_image` that `adopt.yaml` tests the cluster with and writes to the inventory.'),
+  adopt_web_args: variable(type.list('arguments', type.text), 'The arguments of that server.'),
   adopted_dir: variable(type.path, 'The directory on the controller with the manifests of an adopted cluster.', {
     default: 'written by `adopt.yaml`',
   }),
@@ -62,6 +67,7 @@ export const networkVariables = (type: VariableTypes): Variables => ({
   loadbalancer_router_id: variable(type.between(1, 255), 'The VRRP router ID. Clusters in one network need different IDs.'),
   loadbalancer_unicast: variable(type.boolean, 'Send VRRP advertisements by unicast instead of multicast.'),
   loadbalancer_advert_seconds: variable(type.seconds, 'The interval of VRRP advertisements.'),
+  loadbalancer_check: variable(type.text, "The command of keepalived's health check.", { default: "a request to HAProxy's health check" }),
   loadbalancer_check_seconds: variable(type.seconds, "The timeout of keepalived's health check."),
   loadbalancer_alive_port: variable(type.port, "The port of HAProxy's health check."),
   loadbalancer_admin_port: variable(type.port, "The port of HAProxy's admin endpoint, through which guards drain an API server."),
@@ -87,6 +93,7 @@ export const nodeVariables = (type: VariableTypes): Variables => ({
   }),
   node_kubelet_url: variable(type.url, 'Where an adopted host without a kubelet package downloads the kubelet.', { default: 'dl.k8s.io' }),
   node_kubelet_checksum: variable(type.text, 'The checksum of that download, as `get_url` takes it.', { default: 'the published SHA-256' }),
+  masters_etcd_servers: variable(type.text, "The API servers' etcd endpoints, separated by commas.", { default: 'the hosts in `etcds`' }),
   masters_stop_seconds: variable(type.count, 'Seconds that a stopping API server has to finish its requests.'),
 });
 
@@ -115,6 +122,10 @@ export const etcdVariables = (type: VariableTypes): Variables => ({
   etcd_anew: variable(type.boolean, 'Confirm bootstrapping an empty cluster after all members have lost their data.'),
   etcd_backup_dir: variable(type.absolutePath, 'The directory on the members for snapshots.'),
   etcd_backup_to: variable(type.path, 'The directory on the controller for snapshots.', { default: '`backups` beside the inventory' }),
+  etcd_snapshot_name: variable(type.text, 'The file name of a snapshot.', { default: '`etcd-TIME-HOST.db`' }),
+  etcd_record: variable(type.path, 'The file on the controller with the cluster ID, which `teardown.yaml` checks.', {
+    default: '`etcd.cluster_id` in `pki_dir`',
+  }),
   etcd_shown: variable(type.count, 'How many snapshots of each member `etcd-restore.yaml` lists.'),
 });
 

@@ -6,7 +6,10 @@ const HOME = join(import.meta.dirname, '../../..');
 const ETCD = join(HOME, 'playbooks/roles/etcd');
 const PROD = ['-i', join(HOME, 'inventories/cd-prod')] as const;
 /** What its facts and the role's defaults would say of the second member of cd-prod. */
-const FACTS = ['-e', `@${join(ETCD, 'defaults/main.yml')}`, '-e', '{ansible_eth0: {ipv4: {address: 10.10.100.192}}}'] as const;
+const FACTS = [`@${ETCD}/defaults/main.yml`, `@${ETCD}/vars/main.yml`, '{ansible_eth0: {ipv4: {address: 10.10.100.192}}}'].flatMap(one => [
+  '-e',
+  one,
+]);
 
 const render = async (template: string, ...more: readonly string[]): Promise<string> => {
   const args = ['render', join(ETCD, 'templates', template), ...PROD, '--host', '10.10.100.192', ...FACTS, ...more];

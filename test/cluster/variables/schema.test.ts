@@ -15,24 +15,16 @@ const defaults = roleVariables('defaults');
 const typeOf = (name: string) => schema.get(name)!.type;
 const mistake = (name: string, value: Value) => mistakeIn(name, typeOf(name), checkable(coerce(typeOf(name), value)));
 
-/** Role defaults that are derived from others, or that only runbooks and the platform set. */
-const INTERNAL = `
-  cluster_master kube_local_server kube_masters kube_etcds kube_service_address kube_etcd_scheme traffic_dir
-  registry_address registry_name registry_port registry_endpoint runtime_has_platform preflight_may_bootstrap preflight_etcd
-  etcd_wanted etcd_running etcd_version_differs etcd_force_restart etcd_members etcd_name etcd_peer_host etcd_replace_data etcd_is_stale etcd_excluded_hosts etcd_record
-  etcd_cluster_name etcd_scheme etcd_credentials etcd_pod_programs etcdctl etcd_tool etcd_tool_docker etcd_tool_pod etcd_membership_required
-  etcd_restored_dir etcd_restore_marker etcd_snapshot_name masters_etcd_servers masters_is_bootstrap_host masters_port_sharing_flags
-  loadbalancer_keepalived_name loadbalancer_address loadbalancer_hosts loadbalancer_check loadbalancer_pid_files
-  status_certificates status_etcd_url status_kubeconfig status_options
-  artifacts_images artifacts_files preflight_migrates kube_release etcd_is_upstream etcd_peer_addresses etcd_initial_cluster etcd_tools
-  etcd_backup_legacy
-`
-  .trim()
-  .split(/\s+/);
+/** Settings of the platform that cluster roles read too, and the arguments of the roles artifacts and status. */
+const OUTSIDE_SCHEMA = `traffic_dir registry_address registry_name registry_port registry_endpoint artifacts_images artifacts_files
+  status_certificates status_etcd_url status_kubeconfig status_options`.split(/\s+/);
 
-test('every default of the cluster roles is in the schema, or listed here as internal', () => {
-  expect([...defaults.keys()].filter(name => !schema.has(name) && !INTERNAL.includes(name))).toEqual([]);
-  expect(INTERNAL.filter(name => schema.has(name))).toEqual([]);
+test('the defaults of the cluster roles are settings of the schema: internal variables belong in vars/', () => {
+  expect([...defaults.keys()].filter(name => !schema.has(name) && !OUTSIDE_SCHEMA.includes(name))).toEqual([]);
+});
+
+test('no setting is in vars/, where it would override the inventory', () => {
+  expect([...roleVariables('vars').keys()].filter(name => schema.has(name))).toEqual([]);
 });
 
 test('the defaults of the roles have the types of the schema', () => {

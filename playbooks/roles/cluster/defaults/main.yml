@@ -7,9 +7,6 @@ pki_dir: "{{ inventory_dir }}/pki/{{ cluster_pki_name | default(kube_cluster) }}
 # The directory on the controller for etcd snapshots.
 etcd_backup_to: "{{ inventory_dir | default(lookup('env', 'PWD'), true) }}/backups"
 
-# The host that API requests are delegated to: a control plane node of this play, until tasks/api.yml has found one that is ready.
-cluster_master: "{{ (groups['masters'] | intersect(ansible_play_hosts) + groups['masters']) | first }}"
-
 # Per host: its Node name, its address in the cluster network, and the interface with that address (tasks/interface.yml).
 node_name: "{{ inventory_hostname }}"
 node_address: "{{ ansible_host | default(inventory_hostname) }}"
@@ -30,8 +27,6 @@ kube_pattern: "{{ 'static-pods' if kube_defaults | int >= 2 else 'docker' }}"
 kube_layers: [loadbalancer, proxy, network, dns]
 # Flags to add or override, by component: {kube-apiserver: {audit-log-maxage: 30}}. null removes a flag.
 kube_flags: {}
-# The version that components are started with. A rollback sets this variable because it cannot override a kube_version from -e.
-kube_release: "{{ kube_version }}"
 # With kube_defaults 1, the one image that contains all Kubernetes components.
 kube_image: "{{ registry }}/root/hyperkube:v{{ kube_version }}"
 flannel_image: "{{ kube_upstream_images.flannel if kube_upstream else registry ~ '/root/flannel:0.26.7' }}"
@@ -59,22 +54,12 @@ kube_server: "https://{{ kube_vip }}:{{ kube_vip_port }}"
 # After a VIP failover, connections to the previous holder hang. By default API clients detect that after 30 + 15 seconds
 # (k8s.io/apimachinery/pkg/util/net); these settings detect it sooner.
 kube_client_env: { HTTP2_READ_IDLE_TIMEOUT_SECONDS: '5', HTTP2_PING_TIMEOUT_SECONDS: '5' }
-# The controller manager and the scheduler use the local API server, which is never older than they are.
-kube_local_server: "https://127.0.0.1:{{ kube_api_port }}"
-
-# The hosts that remain once scale-in.yaml has removed those in `leaving`.
-kube_masters: "{{ groups['masters'] | difference((leaving | default('')).split(',')) }}"
-kube_etcds: "{{ groups['etcds'] | difference((leaving | default('')).split(',')) }}"
 
 kube_domain: cluster.local
 kube_pod_cidr: 10.244.0.0/16
 # Must be written with the network address. The first address is the Service `kubernetes`, the tenth the DNS Service.
 kube_service_cidr: 10.96.0.0/16
-kube_service_address: "{{ kube_service_start }}{{ kube_service_offset | int + 1 }}"
 kube_dns_address: "{{ kube_service_start }}{{ kube_service_offset | int + 10 }}"
-
-# The URL scheme of etcd clients. Set etcd_tls in the inventory, where guards can read it.
-kube_etcd_scheme: "{{ 'https' if etcd_tls | default(kube_upstream) | bool else 'http' }}"
 
 # The configuration directory of application load balancers (role traffic), which may share a host with the API's load balancer.
 traffic_dir: /etc/kplay-traffic

@@ -17,8 +17,6 @@ component_as_root: "{{ component_is_locked }}"
 component_host: false
 # The API is reached through the component, so it cannot be a DaemonSet.
 component_before_api: false
-# No DaemonSet gets its pods without this component, not even its own.
-component_is_control_plane: "{{ component_name in ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'] }}"
 # Seconds between SIGTERM and SIGKILL.
 component_stop_seconds: 10
 # Additional unit directives in the `systemd` mode: User=, MemoryMax=.
@@ -36,8 +34,5 @@ component_force_restart: "{{ component_name in component_unhealthy }}"
 # The kubelet cannot be one of its own pods.
 component_pattern: >-
   {{ 'systemd' if component_image | default(none) == '' or component_host and kube_runs_pods or component_before_api and kube_pattern == 'self-hosted' else kube_pattern }}
-# The host's address and Node name for use in the command. All pods of a DaemonSet share one command.
-component_address: "{{ '$(HOST_ADDRESS)' if component_pattern == 'self-hosted' else node_address }}"
-component_node: "{{ '$(HOST_NAME)' if component_pattern == 'self-hosted' else node_name }}"
 # The directory into which the `systemd` mode unpacks images.
 component_unpacked: /opt/kplay

@@ -52,3 +52,10 @@ component_tag: "{{ component_image | regex_replace('^.*(:[^:/]+)$', '\\1') }}"
 component_adopted: "{{ lookup('template', 'adopted.j2', convert_data=false) | from_json }}"
 component_adopted_uid: "{{ component_adopted | to_json | hash('md5') }}"
 component_adopted_pod: "{{ component_adopted | combine({'metadata': {'uid': component_adopted_uid}}, recursive=true) }}"
+
+# No DaemonSet gets its pods without this component, not even its own.
+component_is_control_plane: "{{ component_name in ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'] }}"
+
+# The host's address and Node name for use in the command. All pods of a DaemonSet share one command.
+component_address: "{{ '$(HOST_ADDRESS)' if component_pattern == 'self-hosted' else node_address }}"
+component_node: "{{ '$(HOST_NAME)' if component_pattern == 'self-hosted' else node_name }}"

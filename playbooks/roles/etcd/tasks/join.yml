@@ -8,9 +8,10 @@
 - name: List the etcd members
   include_tasks: membership.yml
 
+# replace.yaml sets etcd_replace_data, which allows archiving that data.
 - name: Check that the host has no data from another membership
   assert:
-    that: not etcd_is_stale or etcd_replace_data
+    that: not etcd_is_stale or etcd_replace_data | default(false)
     fail_msg: >-
       {{ etcd_data_dir }} on {{ inventory_hostname }} has data, but the host is not an etcd member. If the data is no
       longer needed, move it away and run again.

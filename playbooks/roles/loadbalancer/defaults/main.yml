@@ -1,8 +1,4 @@
 loadbalancer_dir: /etc/kubernetes/loadbalancer
-# The keepalived instance, its VIP, and the hosts that can hold the VIP, in order of priority.
-loadbalancer_keepalived_name: keepalived
-loadbalancer_address: "{{ kube_vip }}"
-loadbalancer_hosts: "{{ groups['masters'] }}"
 # Clusters in the same network need different VRRP router IDs (RFC 5798: 1 to 255).
 loadbalancer_router_id: 51
 loadbalancer_alive_port: 8404
@@ -18,8 +14,3 @@ loadbalancer_check: >-
 # The timeout of the health check, and the interval of VRRP advertisements.
 loadbalancer_check_seconds: 1
 loadbalancer_advert_seconds: 0.5
-# A restarted container reuses its PID, and keepalived would mistake the stale PID file for another instance. So the PID files are in /run,
-# which is emptied at each start. Without an image, all instances on a host share /run and need distinct file names.
-loadbalancer_pid_files: >-
-  {{ ['--pid=/run/' ~ loadbalancer_keepalived_name ~ '.pid', '--vrrp_pid=/run/' ~ loadbalancer_keepalived_name ~ '-vrrp.pid'] if not loadbalancer_keepalived_image
-  else ['--pid=/run/keepalived.pid', '--vrrp_pid=/run/vrrp.pid'] if kube_pattern == 'docker' else [] }}

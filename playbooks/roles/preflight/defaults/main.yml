@@ -10,7 +10,3 @@ preflight_ports: >-
   + ([loadbalancer_alive_port | default(8404), loadbalancer_admin_port | default(8405)] if 'masters' in group_names and 'loadbalancer' in kube_layers else []) }}
 # Checks whose errors are only warnings, by the names in docs/getting-started/requirements.md: [vip-in-use].
 preflight_ignore: []
-# Whether etcd may be bootstrapped afterwards. False when hosts join a running cluster.
-preflight_may_bootstrap: true
-# etcd_version may be set for [etcds] only.
-preflight_etcd: "{{ hostvars[groups['etcds'][0]].etcd_version }}"

@@ -52,3 +52,8 @@ preflight_inventory: >-
 # By host: the output of its probes, and why it could not be inspected.
 preflight_probed: "{{ dict(ansible_play_hosts_all | zip(ansible_play_hosts_all | map('extract', hostvars, ['preflight_probe', 'output']) | map('default', ''))) }}"
 preflight_failures: "{{ dict(ansible_play_hosts_all | zip(ansible_play_hosts_all | map('extract', hostvars, 'preflight_failure') | map('default', ''))) }}"
+
+# Whether etcd may be bootstrapped afterwards. False when hosts join a running cluster.
+preflight_may_bootstrap: true
+# etcd_version may be set for [etcds] only.
+preflight_etcd: "{{ hostvars[groups['etcds'][0]].etcd_version }}"

@@ -1,8 +1,6 @@
 # Whether packages whose upgrade restarts containers are held (dpkg's hold, dnf's excludepkgs).
 runtime_hold: true
 
-# An inventory without platform_secret may use registry_address or registry_mirrors for its own purposes.
-runtime_has_platform: "{{ platform_secret | default('') != '' }}"
 # With `http`, Docker is configured to treat the registry as insecure.
 runtime_registry_scheme: "{{ 'https' if kube_defaults | int >= 2 or runtime_has_platform and registry == registry_endpoint else 'http' }}"
 # With kube_defaults 1, an image that has the CNI plugins in /usr/lib/cni.

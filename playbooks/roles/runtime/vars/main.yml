@@ -6,3 +6,6 @@ runtime_release_programs:
   containerd: [containerd, containerd-shim-runc-v2, ctr]
   runc: [runc]
   crictl: [crictl]
+
+# An inventory without platform_secret may use registry_address or registry_mirrors for its own purposes.
+runtime_has_platform: "{{ platform_secret | default('') != '' }}"
