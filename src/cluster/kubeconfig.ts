@@ -2,7 +2,7 @@ import { type Document, isSeq, parseDocument, stringify } from 'yaml';
 import * as z from 'zod';
 import { KplayError } from '../model/errors.ts';
 
-/** All that the administrator's kubeconfig consists of. Certificates and the key are base64 of PEM. */
+/** The contents of the administrator's kubeconfig. Certificates and the key are base64-encoded PEM. */
 export interface AdminAccess {
   readonly cluster: string;
   readonly server: string;
@@ -61,7 +61,7 @@ const fieldsOf = ({ config }: Kubeconfig, kind: Kind, name: unknown): Fields | u
   return entry && (entry[kind] ?? {});
 };
 
-/** Of a control plane node's admin.conf. Nothing else is taken from it: an `exec` entry would run a host's command on the controller. */
+/** Extracts only these fields from a control plane node's admin.conf: an `exec` entry would run a host's command on the controller. */
 export const adminAccessOf = (admin: Kubeconfig): AdminAccess => {
   const context = fieldsOf(admin, 'context', admin.config['current-context']);
   const [cluster, user] = [fieldsOf(admin, 'cluster', context?.['cluster']), fieldsOf(admin, 'user', context?.['user'])];
@@ -79,7 +79,7 @@ export const adminAccessOf = (admin: Kubeconfig): AdminAccess => {
   };
 };
 
-/** The name of the context and of the user. In admin.conf the user is plain `kubernetes-admin`, which would collide with that of any other cluster. */
+/** The name of the context and of the user. admin.conf has plain `kubernetes-admin`, which would collide with other clusters. */
 export const contextName = ({ cluster }: AdminAccess): string => `kubernetes-admin@${cluster}`;
 
 const entriesOf = (access: AdminAccess): Readonly<Record<Kind, { readonly name: string; readonly fields: Fields }>> => {
@@ -102,7 +102,7 @@ const certificatesIn = (pem: string): readonly string[] =>
   (pem.match(/-----BEGIN CERTIFICATE-----[^-]+/g) ?? []).map(block => block.replaceAll(/\s/g, ''));
 const decoded = (base64: string): string => Buffer.from(base64, 'base64').toString();
 
-/** Fails with E_STATE if entries of these names belong to another cluster. `readCa` reads a `certificate-authority` file; empty if it is missing. */
+/** E_STATE if entries with these names belong to another cluster. `readCa` reads a `certificate-authority` file; empty if it is missing. */
 export const refuseCollision = (existing: Kubeconfig, access: AdminAccess, readCa: (path: string) => string): void => {
   const name = contextName(access);
   const cluster = fieldsOf(existing, 'cluster', access.cluster);
@@ -112,7 +112,9 @@ export const refuseCollision = (existing: Kubeconfig, access: AdminAccess, readC
     // During a CA rotation either side may have both the old and the new one.
     if (!certificatesIn(decoded(access.ca)).some(certificate => trusted.includes(certificate)))
       throw new KplayError('E_STATE', `${existing.file} already has a cluster "${access.cluster}" with a different CA`, {
-        hint: `nothing was changed. Choose another name with --name. If the cluster was rebuilt or its CA rotated, run: kubectl config delete-cluster ${access.cluster}`,
+        hint:
+          'nothing was changed. Choose another name with --name. If the cluster was rebuilt or its CA rotated, run: ' +
+          `kubectl config delete-cluster ${access.cluster}`,
       });
   }
   const other = existing.config.contexts?.find(

@@ -84,7 +84,7 @@ describe.runIf(process.env['KPLAY_LAB'])('a cluster', () => {
     [['-e', 'kube_version=1.32.1'], 'upgrades go one minor version at a time'],
     [['-e', 'kube_vip=192.0.2.7'], 'is not in the network of host0'],
     [['-e', `kube_version=${NEW}`, '--tags', 'nodes'], 'a kubelet must not be newer than an API server'],
-    [['-e', '{"kube_vip": "{{ hostvars.h2.ansible_host }}"}'], "a master's own address"],
+    [['-e', '{"kube_vip": "{{ hostvars.h2.ansible_host }}"}'], "a control plane node's own address"],
   ] as const)('%j is refused before anything is touched', { timeout: 5 * MINUTES }, async ([args, why]) => {
     const run = await kplay('site.yaml', ...args);
     expect(run.rc).toBe(2);

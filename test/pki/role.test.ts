@@ -169,7 +169,7 @@ test('a controller without the authorities refuses to replace them', async () =>
   expect((await authority()).code).toBe(0);
   const before = files(dir).map(file => readFileSync(join(dir, file), 'utf8'));
   const refused = await run(dir, '-e', 'part=host', '--limit', 'n1');
-  expect([refused.code, refused.stdout]).toEqual([2, expect.stringContaining('was signed by another CA')]);
+  expect([refused.code, refused.stdout]).toEqual([2, expect.stringContaining('was not signed by the CA')]);
   expect(files(dir).map(file => readFileSync(join(dir, file), 'utf8'))).toEqual(before);
 });
 

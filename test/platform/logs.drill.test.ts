@@ -179,7 +179,7 @@ print(*(record.error() for record in consumer.consume(2, 20)))`;
       await more();
       await more();
       following.child.kill('SIGINT');
-      expect(await ended).toMatchObject({ code: 130, stderr: expect.stringContaining('the store does not answer') });
+      expect(await ended).toMatchObject({ code: 130, stderr: expect.stringContaining('the log store is not responding') });
       expect(numbersIn(linesIn(printed))).toEqual(upTo(linesIn(printed).length));
 
       const indexers = await kubectl('-n kplay-logs get pods -l app.kubernetes.io/name=logs-indexer -o jsonpath={..spec.nodeName}');

@@ -1,7 +1,7 @@
 import * as z from 'zod';
 import { parseJson } from '../../model/json.ts';
 
-/** A member as the cluster has registered it. One that never started has no name yet, and no client URLs. */
+/** A registered member. One that has never started has no name and no client URLs. */
 export interface Member {
   readonly id: string;
   readonly name: string;
@@ -11,12 +11,12 @@ export interface Member {
   readonly isLearner: boolean;
 }
 
-/** A member that never started has no name: it is called by its peer URL. */
+/** The member's name in messages: its peer URL if it has never started. */
 export const memberTitle = ({ name, id, peerUrls }: Member): string => name || peerUrls[0] || id;
 
 /*
- * The gRPC gateway, as members from 3.4 on have it: https://etcd.io/docs/v3.5/dev-guide/api_grpc_gateway/. Numbers of 64 bits are texts there, and
- * fields that are empty are left out.
+ * The gRPC gateway of etcd 3.4 and later: https://etcd.io/docs/v3.5/dev-guide/api_grpc_gateway/. It encodes 64-bit numbers as strings,
+ * and omits empty fields.
  */
 const urls = z.array(z.string()).default([]);
 const registered = z
@@ -27,17 +27,17 @@ const registered = z
     clientUrls,
     ...rest,
   }));
-/** POST /v3/cluster/member/list. The header's member is the one that answers. */
+/** POST /v3/cluster/member/list. The header identifies the member that responds. */
 export const memberList = z.object({
   header: z.object({ cluster_id: z.string().default(''), member_id: z.string().default('') }),
   members: z.array(registered),
 });
-/** POST /v3/maintenance/status. A member that knows no leader leaves the field out. */
+/** POST /v3/maintenance/status. A member without a leader omits the field. */
 export const status = z.object({ header: z.object({ member_id: z.string().default('') }).prefault({}), leader: z.string().default('0') });
 const alarms = z.object({
   alarms: z.array(z.object({ memberID: z.string().default(''), alarm: z.string().default('') })).default([]),
 });
-/** Of POST /v3/maintenance/alarm: ids of members whose data is said to differ from the others'. Undefined where it is no such answer. */
+/** The IDs of members with a CORRUPT alarm, from POST /v3/maintenance/alarm. Undefined for an invalid response. */
 export const parseCorruptAlarms = (text: string): readonly string[] | undefined =>
   alarms
     .safeParse(parseJson(text))
@@ -45,7 +45,7 @@ export const parseCorruptAlarms = (text: string): readonly string[] | undefined 
     .map(({ memberID }) => memberID);
 export const version = z.object({ etcdserver: z.string() });
 
-/** GET /members on a peer URL, which needs no user where etcd has users. An id is a number there, and larger than JavaScript's. */
+/** GET /members on a peer URL, which needs no authentication. Its IDs are JSON numbers that exceed JavaScript's precision. */
 export const parsePeers = (text: string): readonly Member[] | undefined => {
   const quoted = text.replaceAll(/"id":\s*(\d+)/g, '"ID":"$1"');
   return z.array(registered).safeParse(parseJson(quoted)).data;
@@ -53,8 +53,8 @@ export const parsePeers = (text: string): readonly Member[] | undefined => {
 
 const health = z.object({ health: z.union([z.string(), z.boolean()]).transform(String), reason: z.string().default('') });
 /**
- * What GET /health says, which is a linearizable read: `reads` only from a member that agrees with a quorum. `unsure`: an alarm stands in the way of the
- * answer, or a member older than 3.5 gives no reason; then the read itself tells. Undefined where it is no such answer.
+ * GET /health, which performs a linearizable read: `reads` only if the member is part of a quorum. `unsure`: an alarm masks the result, or
+ * a member before 3.5 gives no reason; use QUORUM_READ then. Undefined for an invalid response.
  */
 export const parseHealth = (text: string): 'reads' | 'leaderless' | 'fails' | 'unsure' | undefined => {
   const said = health.safeParse(parseJson(text)).data;
@@ -63,10 +63,8 @@ export const parseHealth = (text: string): 'reads' | 'leaderless' | 'fails' | 'u
   if (said.reason === 'RAFT NO LEADER') return 'leaderless';
   return said.reason === '' || said.reason.startsWith('ALARM') ? 'unsure' : 'fails';
 };
-/**
- * An alarm says nothing of the quorum: NOSPACE only refuses writes, and whom CORRUPT means is told by the list of alarms (`corruptIn`), where there is one.
- */
+/** Alarms do not affect quorum: NOSPACE only rejects writes, and the alarm list, if it could be read, identifies corrupt members. */
 export const healthPath = (corrupt: readonly string[] | undefined): string =>
   `/health?exclude=NOSPACE${corrupt === undefined ? '' : '&exclude=CORRUPT'}`;
-/** POST: a linearizable read. Whether there is such a key does not matter. */
+/** POST: a linearizable read. The key need not exist. */
 export const QUORUM_READ = { path: '/v3/kv/range', body: { key: Buffer.from('health').toString('base64'), keys_only: true, limit: '1' } };

@@ -27,7 +27,7 @@ export interface Cluster {
 const HEALTH_TIMEOUT_MS = 3_000;
 const ANSWER_TIMEOUT_MS = 15_000;
 
-/** etcd's gRPC gateway behind one task's host. Fails with EtcdError. */
+/** A client of etcd's gRPC gateway, tunneled through a task's host. Fails with EtcdError. */
 export class Etcd implements Disposable {
   readonly tunnel: ApiTunnel;
   readonly #endpoint: string;
@@ -41,7 +41,7 @@ export class Etcd implements Disposable {
     this.#tls = tls;
   }
 
-  /** Reads the login's files on the task's host; no member is asked yet. */
+  /** Reads the TLS files on the task's host, without contacting a member. */
   static async connect(tunnel: ApiTunnel, endpoint: string, login: LoginFiles): Promise<Etcd> {
     return new Etcd(tunnel, endpoint, await readLogin(tunnel, login));
   }
@@ -52,11 +52,11 @@ export class Etcd implements Disposable {
   }
   /** The leader's id; undefined while there is none. */
   async leader(): Promise<string | undefined> {
-    const { leader } = status.parse(await this.#call('maintenance/status', {}, 'ask who leads'));
+    const { leader } = status.parse(await this.#call('maintenance/status', {}, 'get the leader'));
     return leader === '0' ? undefined : leader;
   }
 
-  /** Whether a member takes requests: a voter when it reads what a quorum agreed on, which a learner may not. */
+  /** A voter is healthy if a linearizable read succeeds. A learner cannot serve one, so it only needs a leader. */
   async isHealthy({ id, isLearner, clientUrls }: Member): Promise<boolean> {
     const corrupt = await (this.#corrupt ??= this.#corruptMembers());
     if (corrupt?.includes(id)) return false;
@@ -65,7 +65,7 @@ export class Etcd implements Disposable {
     return answers.includes(true);
   }
 
-  /** What a member runs; undefined when it does not say. */
+  /** A member's version; undefined if it does not respond. */
   async versionOf({ clientUrls }: Member): Promise<string | undefined> {
     const [url] = clientUrls;
     const answer = url === undefined ? undefined : await this.#ask(url, '/version', undefined, HEALTH_TIMEOUT_MS).catch(ignoreNoAnswer);
@@ -82,7 +82,7 @@ export class Etcd implements Disposable {
   async promote(member: Member): Promise<void> {
     await this.#call('cluster/member/promote', { ID: member.id }, `promote ${memberTitle(member)}`);
   }
-  /** Only the leader itself can hand over. */
+  /** The request must go to the current leader. */
   async moveLeader(from: Member, to: Member): Promise<void> {
     const body = { targetID: to.id };
     await this.#call('maintenance/transfer-leadership', body, `make ${memberTitle(to)} the leader`, from.clientUrls[0]);
@@ -92,7 +92,7 @@ export class Etcd implements Disposable {
     for (const client of this.#clients.values()) client[Symbol.dispose]();
   }
 
-  /** Members whose data an alarm says to differ from the others'; undefined where nobody says. */
+  /** The IDs of members with a CORRUPT alarm; undefined if the alarms cannot be read. */
   async #corruptMembers(): Promise<readonly string[] | undefined> {
     const answer = await this.#ask(this.#endpoint, '/v3/maintenance/alarm', {}, HEALTH_TIMEOUT_MS).catch(ignoreNoAnswer);
     return answer?.status === 200 ? parseCorruptAlarms(answer.body) : undefined;
@@ -109,7 +109,7 @@ export class Etcd implements Disposable {
 
   async #call(path: string, body: object, what: string, url = this.#endpoint): Promise<unknown> {
     const answer = await this.#ask(url, `/v3/${path}`, body, ANSWER_TIMEOUT_MS).catch((error: unknown) => {
-      // E_CONNECT would say that the task's host is unreachable; here it only cannot reach etcd.
+      // E_CONNECT would mark the task's host as unreachable, but only etcd is.
       if (error instanceof KplayError && error.code !== 'E_CONNECT') throw error;
       throw EtcdError.noAnswer(what, url, error);
     });
@@ -136,7 +136,7 @@ export class Etcd implements Disposable {
   }
 }
 
-/** No answer means that the member is not healthy. An interrupted run or a lost connection to the task's host says nothing about the member, and is thrown. */
+/** No response means an unhealthy member. An interruption or a lost SSH connection is no evidence about the member, and is rethrown. */
 const ignoreNoAnswer = (error: unknown): undefined => {
   if (error instanceof KplayError && error.code !== 'E_CONNECT') throw error;
 };

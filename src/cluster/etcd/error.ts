@@ -5,10 +5,10 @@ import { parseJson } from '../../model/json.ts';
 /** grpc-gateway's error; `code` is gRPC's: https://grpc.io/docs/guides/status-codes/ */
 const errorBody = z.object({ error: z.string().default(''), message: z.string().default(''), code: z.number().default(0) });
 
-/** A member refused a request, or did not answer (status 0: what was asked for may have been done). */
+/** A member rejected a request, or did not respond (status 0: the request may have been applied). */
 export class EtcdError extends KplayError {
   readonly status: number;
-  /** The learner is not in sync yet, or members have not known each other for five seconds: the same request may succeed later. */
+  /** The request may succeed later: the learner is not in sync yet, or the members have been connected for less than five seconds. */
   readonly isTooEarly: boolean;
 
   private constructor(message: string, status: number, facts: { detail?: string; cause?: unknown }) {
@@ -23,6 +23,6 @@ export class EtcdError extends KplayError {
   }
   static noAnswer(what: string, url: string, cause: unknown): EtcdError {
     const why = cause instanceof Error ? cause.message : String(cause);
-    return new EtcdError(`${what}: etcd at ${url} does not answer: ${why}`, 0, { cause });
+    return new EtcdError(`${what}: etcd at ${url} is not responding: ${why}`, 0, { cause });
   }
 }

@@ -10,7 +10,7 @@ export interface LoginFiles {
   readonly key?: string | undefined;
 }
 
-/** What the files hold; E_PROBE where one is not there or not readable. */
+/** Reads the files. E_PROBE if one is missing or unreadable. */
 export const readLogin = async (tunnel: ApiTunnel, { ca, cert, key }: LoginFiles): Promise<Origin['tls']> => {
   const entries = Object.entries({ ca, cert, key }).filter((entry): entry is [string, string] => entry[1] !== undefined);
   if (entries.length === 0) return {};
@@ -19,7 +19,9 @@ export const readLogin = async (tunnel: ApiTunnel, { ca, cert, key }: LoginFiles
     entries.map(([name, path], index) => {
       const bytes = files[index];
       if (bytes === undefined)
-        throw new KplayError('E_PROBE', `there is no ${path} on ${tunnel.host}`, { hint: `name another file: ${name}` });
+        throw new KplayError('E_PROBE', `${path} does not exist on ${tunnel.host}`, {
+          hint: `set the argument ${name} to an existing file`,
+        });
       return [name, bytes];
     }),
   );

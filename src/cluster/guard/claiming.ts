@@ -2,23 +2,23 @@ import { quorumOf } from '../etcd/quorum.ts';
 import type { Clock } from '../../model/clock.ts';
 import type { GuardClient, Claims, Peers, Refused } from './guard.ts';
 
-/** How long another run is waited for that holds the permit. */
-const RIVAL_MS = 900_000;
+/** How long to wait for another run that holds the permit. */
+const LOCK_TIMEOUT_MS = 900_000;
 const PAUSE_MS = 400;
 
 export interface ClaimResult {
-  /** Parts on which a run was at work that is gone, and whose hosts cannot be asked whether its act has ended. */
+  /** Members that a dead run was changing, and whose hosts cannot be reached to confirm that its operation has ended. */
   readonly doubted: ReadonlySet<string>;
-  /** Why another run may be at work all the same. */
+  /** Set if too few hosts were reached to rule out a concurrent run. */
   readonly unseen: Refused | undefined;
-  /** Another run was waited for, or has died at work. */
+  /** This run waited for another run, or found the lock of a dead one. */
   readonly hasMetOthers: boolean;
 }
-/** What this run has laid. */
+/** The locks that this run holds. */
 export interface OwnClaims {
-  /** Hosts that carry its claim. While most do, nobody else can hold the permit: others only ask for it. */
+  /** The hosts that have this run's lock. While a majority does, no other run can hold the permit. */
   readonly hosts: Set<string>;
-  /** Parts on whose hosts no other run was at work. */
+  /** Members on whose hosts no other run was active. */
   ended: readonly string[];
 }
 export interface ClaimOptions {
@@ -33,19 +33,19 @@ export interface ClaimOptions {
   readonly givesUp?: (reason: string) => Promise<boolean>;
 }
 
-/** Takes away what killed runs have left on the hosts of all registered parts, where their acts have ended. */
+/** Removes the locks of killed runs from the hosts of all registered members, if their operations have ended. */
 export const removeStaleClaims = async ({ permit, peers, ask }: Pick<ClaimOptions, 'permit' | 'peers' | 'ask'>): Promise<void> => {
   const ownClaims: OwnClaims = { hosts: new Set(), ended: [] };
   await placeClaims(partsOf(peers), permit, peers.own, ownClaims, ask);
   await withdraw(ownClaims, permit, ask);
 };
 
-/** Lays this run's claim on the hosts of all registered parts. Whoever meets another one's withdraws, and tries again. */
+/** Locks the hosts of all registered members. On a conflict with another run, releases its locks and retries. */
 export const claim = async (options: ClaimOptions): Promise<ClaimResult | Refused> => {
   const { permit, peers, ask, ownClaims, clock, signal, waiting, givesUp } = options;
   const parts = partsOf(peers);
   const needed = quorumOf(peers.hosts.size);
-  const until = clock.tick() + RIVAL_MS;
+  const until = clock.tick() + LOCK_TIMEOUT_MS;
   for (let hasWaited = false; ; hasWaited = true) {
     const before = new Set(ownClaims.hosts);
     const answers = await placeClaims(parts, permit, peers.own, ownClaims, ask);
@@ -61,13 +61,13 @@ export const claim = async (options: ClaimOptions): Promise<ClaimResult | Refuse
       };
     }
     await withdraw(ownClaims, permit, ask);
-    const reason = `${rival.by} is at work on ${rival.acting}`;
+    const reason = `${rival.by} is working on ${rival.acting}`;
     if (clock.tick() > until || (await givesUp?.(reason))) {
-      const hint = 'wait until it is done; what is left of a run that was killed ends with its last act';
+      const hint = 'wait for that run to finish; the lock of a killed run expires when its last command ends';
       return { permit: 'refused', why: reason, hint };
     }
-    waiting(`waits for the ${permit} permit: ${reason}`);
-    // Two who met must not meet again.
+    waiting(`waiting for the ${permit} permit: ${reason}`);
+    // Jitter keeps two runs from colliding again.
     await clock.wait(PAUSE_MS * (1 + 3 * Math.random()), signal);
   }
 };
@@ -101,7 +101,7 @@ const unreached = (permit: string, { hosts }: Peers, reached: readonly { readonl
   const names = missing.map(([part, host]) => (host === undefined ? `${part} (not in the inventory)` : part)).join(', ');
   return {
     permit: 'refused',
-    why: `whether another run is at work cannot be seen: of ${hosts.size} registered hosts ${needed} must be reached over SSH, and these are not: ${names}`,
-    hint: 'put them into the inventory, or bring their SSH back',
+    why: `cannot rule out a concurrent run: ${needed} of ${hosts.size} registered hosts must be reachable over SSH. Unreachable: ${names}`,
+    hint: 'add those hosts to the inventory, or restore SSH access to them',
   };
 };

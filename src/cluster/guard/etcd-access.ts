@@ -1,19 +1,19 @@
 import { parse } from 'yaml';
 import type { GuardClient, Login, Process, HostView } from './guard.ts';
 
-/** How a host's own member is asked, from the host itself. */
+/** How to reach a host's etcd member from that host. */
 export interface Access {
-  /** Where it speaks HTTP to clients, and to other members. */
+  /** Its client URLs and its peer URLs. */
   readonly client: readonly string[];
   readonly peer: readonly string[];
-  /** What it may be shown, most modest first. */
+  /** The credentials to try, least privileged first. */
   readonly logins: readonly (Login | undefined)[];
   readonly peerLogins: readonly (Login | undefined)[];
-  /** What it calls itself. */
+  /** Its member name. */
   readonly name: string | undefined;
 }
 
-/** A running member's own flags say how to ask it; where none is seen, the inventory's variables do (`etcd_client_port`, `etcd_tls`, `etcd_pki`). */
+/** Derived from the flags of the running member or, without one, from `etcd_client_port`, `etcd_tls` and `etcd_pki`. */
 export const accessOf = (host: string, view: HostView | undefined, ask: GuardClient): Access => {
   const said = (name: string): string | undefined => ask.variable(host, name);
   const speaksTls = /^(true|yes|on|1)$/i.test(said('etcd_tls') ?? '');
@@ -22,7 +22,7 @@ export const accessOf = (host: string, view: HostView | undefined, ask: GuardCli
   const port = said('etcd_client_port') ?? '2379';
   const scheme = speaksTls ? 'https' : 'http';
   const own = (view?.processes ?? []).map(process => ({ process, flag: flagsOf(process) }));
-  // Somebody else's etcd may run on the host, too: what listens where the variables say is the host's own, seen or not.
+  // A third-party etcd may run on the host too. The member is whatever listens on the configured port, even if its process is hidden.
   const expected = own.find(({ flag }) => urlsOf(flag('listen-client-urls')).some(url => new URL(url).port === port));
   const member = expected ?? (view?.ports.has(Number(port)) ? undefined : own[0]);
   if (member === undefined) {
@@ -52,7 +52,7 @@ export const accessOf = (host: string, view: HostView | undefined, ask: GuardCli
   };
 };
 
-/** URLs that a host can ask itself at: a member that listens everywhere listens on the loopback, too. */
+/** URLs that work on the host itself: a member that listens on all addresses also listens on loopback. */
 const urlsOf = (text: string | undefined): readonly string[] =>
   (text ?? '')
     .split(',')
@@ -65,7 +65,7 @@ const urlsOf = (text: string | undefined): readonly string[] =>
         .replace(/\/$/, ''),
     );
 
-/** etcd's flags, from its command line or its environment; a configuration file is all there is where one is named: https://etcd.io/docs/v3.5/op-guide/configuration/ */
+/** etcd's flags, from its command line or environment. A config file replaces both: https://etcd.io/docs/v3.5/op-guide/configuration/ */
 const flagsOf = ({ words, environment, config }: Process): ((name: string) => string | undefined) => {
   if (config !== '') {
     const file: unknown = parse(config);

@@ -12,19 +12,19 @@ import {
 } from './etcd-members.ts';
 import type { GuardClient, Peers } from './guard.ts';
 
-/** The cluster as a host sees it: itself, and every other member with a vote. */
+/** The etcd cluster as observed from one host: its own member, and all voting members. */
 export interface Cluster {
   readonly memberHost: MemberHost;
   readonly healthPath: string;
   readonly own: Member | undefined;
   readonly ownState: State;
   readonly voters: readonly Member[];
-  /** Others with a vote that did not prove to be healthy. */
+  /** The other voting members that are not proven healthy. */
   readonly down: readonly Member[];
   readonly peers: Peers;
 }
 
-/** From the host's own member, else from any that runs on a host of the group. */
+/** The member list from the host's own member, or else from any running member of the group. */
 export const registeredFor = async (memberHost: MemberHost, group: string, ask: GuardClient): Promise<Registered | undefined> => {
   const own = await registeredBy(memberHost, ask);
   if (own) return own;
@@ -37,13 +37,13 @@ export const registeredFor = async (memberHost: MemberHost, group: string, ask: 
 const ownAmong = (members: readonly Member[], { host, view, access }: MemberHost, ask: GuardClient): Member | undefined =>
   members.find(member => carries(access.name, view, member)) ?? members.find(member => isNamed(member, host, ask));
 
-/** Does the inventory call this host as the cluster calls this member? */
+/** Whether the member's name or address matches the host's in the inventory. */
 const isNamed = (member: Member, host: string, ask: GuardClient): boolean => {
   const names = [host, ...['ansible_host', 'node_address', 'node_name'].map(name => ask.variable(host, name))];
   return [member.name, ...addressesOf(member)].some(name => name !== '' && names.includes(name));
 };
 
-export const look = async (
+export const observeCluster = async (
   memberHost: MemberHost,
   { members, own }: Registered,
   group: string,
@@ -59,13 +59,13 @@ export const look = async (
     const { access, host } = memberHost;
     const near = member === own ? access.client : member.clientUrls;
     const state = await stateAt(host, near, access.logins, question, ask);
-    const carrier = member === own ? undefined : hosts.get(member);
-    // Where a member speaks only gRPC to others, or its port is closed to them, its own host can ask it.
-    if (state !== 'silent' || carrier === undefined) return state;
-    const there = await memberHostOf(carrier, ask, 'running');
-    // Another member may answer there: a name of one machine for another's, a forwarded port.
+    const memberHostName = member === own ? undefined : hosts.get(member);
+    // A member may serve only gRPC to other hosts, or be firewalled from them. Probe it from its own host.
+    if (state !== 'silent' || memberHostName === undefined) return state;
+    const there = await memberHostOf(memberHostName, ask, 'running');
+    // Another member may respond there, because of a host alias or a forwarded port.
     if ((await registeredBy(there, ask))?.own?.id !== member.id) return state;
-    return stateAt(carrier, there.access.client, there.access.logins, question, ask);
+    return stateAt(memberHostName, there.access.client, there.access.logins, question, ask);
   };
   const voters = members.filter(({ isLearner }) => !isLearner);
   const others = voters.filter(member => member !== own);
@@ -84,7 +84,7 @@ export const look = async (
   };
 };
 
-/** Which host of the inventory carries which member: by its names, else by what the host shows. */
+/** Maps members to inventory hosts: by name and address, or else by what runs on the host. */
 const hostsOf = async (
   members: readonly Member[],
   own: Member | undefined,
@@ -100,8 +100,8 @@ const hostsOf = async (
     const member = host === memberHost.host ? undefined : members.find(each => !found.has(each) && isNamed(each, host, ask));
     if (member) found.set(member, host);
   }
-  const strangers = rest.filter(host => ![...found.values()].includes(host));
-  const memberHosts = await Promise.all(strangers.map(host => memberHostOf(host, ask, 'running')));
+  const unmatched = rest.filter(host => ![...found.values()].includes(host));
+  const memberHosts = await Promise.all(unmatched.map(host => memberHostOf(host, ask, 'running')));
   for (const { host, view, access } of memberHosts) {
     const member = members.find(each => !found.has(each) && carries(access.name, view, each));
     if (member) found.set(member, host);

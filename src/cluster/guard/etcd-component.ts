@@ -1,9 +1,9 @@
 import { endpointOf } from '../../model/endpoint.ts';
-import { type Cluster, look, registeredFor } from './etcd-cluster.ts';
+import { type Cluster, observeCluster, registeredFor } from './etcd-cluster.ts';
 import { type MemberHost, memberHostOf, stateAt, titles } from './etcd-members.ts';
 import type { Component, GuardClient, Inspection, Process } from './guard.ts';
 
-/** Each check opens a new connection: one that is open outlives a firewall rule and a deleted certificate. */
+/** Each check opens a new connection: an established one would survive a firewall rule or a deleted certificate. */
 export const etcdComponent: Component = {
   program: 'etcd',
   title: 'etcd',
@@ -12,11 +12,11 @@ export const etcdComponent: Component = {
     if (!mayServe(memberHost)) return undefined;
     const registered = await registeredFor(memberHost, group, ask);
     if (registered?.own === undefined) return { condition: 'unknown', down: [] };
-    const cluster = await look(memberHost, registered, group, ask, new Set());
+    const cluster = await observeCluster(memberHost, registered, group, ask, new Set());
     const { ownState, peers } = cluster;
     const around = { down: titles(cluster.down), peers };
     const processes = memberHost.view?.processes ?? [];
-    // Silence is a failure only where another member answers the same question.
+    // A timeout counts as a failure only if another member responds to the same request.
     const isHung = ownState === 'silent' && cluster.down.length < cluster.voters.length - 1;
     if (ownState === 'leaderless' || ownState === 'unhealthy' || isHung) return { ...around, condition: 'failing' };
     if (ownState === 'silent' || processes.some(({ hasLostData }) => hasLostData)) return { ...around, condition: 'unknown' };
@@ -38,7 +38,7 @@ export const etcdComponent: Component = {
   },
 };
 
-/** A process that is called etcd and has neither of its ports open is no member, or not yet. */
+/** A process named etcd that listens on neither of its ports is not a member, or not yet. */
 const mayServe = ({ view, access }: MemberHost): boolean => {
   if (view === undefined) return true;
   const isOpenFor = ({ ports }: Process): boolean => [...access.client, ...access.peer].some(url => ports?.has(portIn(url)));
@@ -46,7 +46,7 @@ const mayServe = ({ view, access }: MemberHost): boolean => {
 };
 const portIn = (url: string): number => endpointOf(new URL(url)).port;
 
-/** From another host these lead to that host's own member. */
+/** From another host, these URLs would reach that host's own member. */
 const LOOPBACK = /\/\/(127\.|localhost\b|0\.0\.0\.0|\[::1?\])/;
 
 /** The host of another healthy member that reaches this one. */

@@ -13,7 +13,7 @@ import { endpointOf } from '../../model/endpoint.ts';
 import { type Access, accessOf } from './etcd-access.ts';
 import { type GuardClient, jsonOf, type Login, type Reply, type HostView, type NoView, viewIn } from './guard.ts';
 
-/** What a host shows and says of the member that it carries. */
+/** What is known about a host's etcd member, and how to reach it. */
 export interface MemberHost {
   readonly host: string;
   readonly view: HostView | undefined;
@@ -26,18 +26,18 @@ export const memberHostOf = async (host: string, ask: GuardClient, only?: 'runni
   const view = viewIn(result);
   return { host, view, noView: 'cause' in result ? result : undefined, access: accessOf(host, view, ask) };
 };
-/** Proof that no member runs on a host now; under another name, it would still listen. */
+/** Proof that no member runs on a host: one with another process name would still listen on the port. */
 export const isStopped = ({ view, access }: MemberHost): boolean =>
   view !== undefined && view.processes.length === 0 && !access.client.some(url => view.ports.has(Number(new URL(url).port)));
-/** Nor will any by itself. */
+/** The member is stopped, and nothing will restart it automatically. */
 export const isGone = (memberHost: MemberHost): boolean => isStopped(memberHost) && memberHost.view?.returning.length === 0;
 
-/** What is registered, as one member says it; `own` is that member, where it is known. */
+/** The member list according to one member. `own` is the host's member, if it is identified. */
 export interface Registered {
   readonly members: readonly Member[];
   readonly own: Member | undefined;
 }
-/** From the gateway, or from what members tell each other: that needs no user where etcd has users, and no gateway. */
+/** Reads the member list from the gRPC gateway, or else from the peer port, which works with authentication enabled. */
 export const registeredBy = async (memberHost: MemberHost, ask: GuardClient): Promise<Registered | undefined> => {
   const { host, access, view } = memberHost;
   const list = await first(access.client, access.logins, async (url, login) => {
@@ -52,23 +52,23 @@ export const registeredBy = async (memberHost: MemberHost, ask: GuardClient): Pr
   return members && { members, own: members.find(member => carries(memberHost.access.name, view, member)) };
 };
 
-/** Is this member the one on a host that shows this? */
+/** Whether a member matches a host's member name or addresses. */
 export const carries = (name: string | undefined, view: HostView | undefined, member: Member): boolean =>
   (name !== undefined && name === member.name) || addressesOf(member).some(address => view?.addresses.has(address));
 export const addressesOf = ({ peerUrls, clientUrls }: Member): readonly string[] =>
   [...peerUrls, ...clientUrls].map(url => endpointOf(new URL(url)).host);
 
-/** Ids of members whose data an alarm says to differ; undefined where nobody says. */
+/** The IDs of members with a CORRUPT alarm; undefined if the alarms cannot be read. */
 export const corruptOf = ({ host, access }: MemberHost, ask: GuardClient): Promise<readonly string[] | undefined> =>
   first(access.client, access.logins, async (url, login) => {
     const reply = await ask.http(host, { url: `${url}/v3/maintenance/alarm`, login, body: {} });
     return reply.status === 200 ? parseCorruptAlarms(reply.body) : undefined;
   });
 
-/** `leaderless`: it runs, and is in no quorum. `silent`: it does not say. */
+/** `leaderless`: running, but not part of a quorum. `silent`: no valid response. */
 export type State = 'healthy' | 'leaderless' | 'unhealthy' | 'silent';
 
-/** What a member says of itself at these URLs, asked from a host. */
+/** Probes a member's health at these URLs from a host. */
 export const stateAt = async (
   from: string,
   urls: readonly string[],
@@ -80,7 +80,7 @@ export const stateAt = async (
     const reply = await ask.http(from, { url: `${url}${path}`, login });
     const health = typeof reply.status === 'string' ? undefined : parseHealth(reply.body);
     if (health === undefined || health === 'leaderless') return health;
-    // A learner may not read; it is well when it follows a leader.
+    // A learner cannot serve linearizable reads. It is healthy if it follows a leader.
     if (health === 'reads' || isLearner) return 'healthy';
     if (health === 'fails') return 'unhealthy';
     const read = await ask.http(from, { url: `${url}${QUORUM_READ.path}`, login, body: QUORUM_READ.body });
@@ -95,7 +95,7 @@ const leads = (reply: Reply, led: State = 'healthy'): State | undefined => {
   return said && (said.leader === '0' ? 'leaderless' : led);
 };
 
-/** What a member runs; undefined where it does not say. */
+/** A member's version; undefined if it does not respond. */
 export const versionOf = (member: Member, { host, access }: MemberHost, ask: GuardClient): Promise<string | undefined> =>
   first(
     member.clientUrls,
@@ -105,7 +105,7 @@ export const versionOf = (member: Member, { host, access }: MemberHost, ask: Gua
 
 export const titles = (members: readonly Member[]): readonly string[] => members.map(memberTitle);
 
-/** The first answer that makes sense. */
+/** The first valid response from any URL with any credentials. */
 export const first = async <T>(
   urls: readonly string[],
   logins: readonly (Login | undefined)[],

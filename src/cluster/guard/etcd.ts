@@ -2,13 +2,13 @@ import { type Member, status } from '../etcd/answers.ts';
 import { quorumOf } from '../etcd/quorum.ts';
 import { checkUpgrade } from '../versions/upgrade-policy.ts';
 import { versionIn } from '../versions/version.ts';
-import { type Cluster, look, registeredFor } from './etcd-cluster.ts';
+import { type Cluster, observeCluster, registeredFor } from './etcd-cluster.ts';
 import { etcdComponent } from './etcd-component.ts';
 import { first, isGone, isStopped, registeredBy, type MemberHost, memberHostOf, titles, versionOf } from './etcd-members.ts';
 import { type Guard, type Health, jsonOf, type Refused, type FinalVerdict, type Verdict } from './guard.ts';
 
 /**
- * With this host's member down, a quorum of the registered members with a vote must stay healthy; registered, not merely running, is what etcd counts
+ * Allows stopping a member only if a quorum of the voting members stays healthy. etcd counts registered members, not running ones
  * (https://etcd.io/docs/v3.5/faq/#what-is-failure-tolerance).
  */
 export const etcdQuorum: Guard = {
@@ -20,22 +20,22 @@ export const etcdQuorum: Guard = {
   async assess(host, group, ask, doubted = new Set()): Promise<Verdict> {
     const memberHost = await memberHostOf(host, ask);
     const registered = await registeredFor(memberHost, group, ask);
-    if (registered === undefined) return isGone(memberHost) ? stopped(memberHost) : unsettled(host, unseen(memberHost));
-    const cluster = await look(memberHost, registered, group, ask, doubted);
+    if (registered === undefined) return isGone(memberHost) ? stopped(memberHost) : unsettled(host, unknownMembership(memberHost));
+    const cluster = await observeCluster(memberHost, registered, group, ask, doubted);
     const { own, ownState, voters, down, peers } = cluster;
     const granted = { permit: 'granted', down: titles(down), peers } as const;
-    // A member that is down may be another run's to bring back: that one is waited for.
+    // Another run may be restarting a stopped member, so the permit is still needed.
     if (isGone(memberHost)) return own ? { ...granted, idle: true } : stopped(memberHost);
     const others = voters.filter(member => member !== own);
     if (own?.isLearner || others.length - down.length >= quorumOf(voters.length)) return granted;
-    // What is in no quorum cannot be missed in one. It may be about to join one, though.
+    // Stopping a member that is not part of a quorum cannot break one, but the member may be about to rejoin.
     if (ownState === 'leaderless' || isStopped(memberHost)) return unsettled(host, { ...granted, idle: true });
     const refused = refusal(host, cluster, others);
     return ownState === 'healthy' ? refused : unsettled(host, refused);
   },
 
   async accepts(host, group, ask, image): Promise<Refused | undefined> {
-    // A tag of somebody's own (`stable`) says nothing of its version.
+    // A custom tag such as `stable` has no version to check.
     if (!/(^|\/)etcd[^/]*$/.test(image) || versionIn(image) === undefined) return undefined;
     const memberHost = await memberHostOf(host, ask);
     const registered = await registeredFor(memberHost, group, ask);
@@ -51,7 +51,7 @@ export const etcdQuorum: Guard = {
     };
   },
 
-  /** A leader that is merely stopped costs the writers an election (https://etcd.io/docs/v3.5/learning/api/, MoveLeader). */
+  /** Transfers leadership first: stopping the leader blocks writes during an election (https://etcd.io/docs/v3.5/learning/api/). */
   async handOver(host, group, ask): Promise<void> {
     const memberHost = await memberHostOf(host, ask);
     const registered = await registeredBy(memberHost, ask);
@@ -59,9 +59,9 @@ export const etcdQuorum: Guard = {
       const said = status.safeParse(jsonOf(await ask.http(host, { url: `${url}/v3/maintenance/status`, login, body: {} }))).data;
       if (said === undefined || registered === undefined) return undefined;
       if (said.leader !== said.header.member_id) return true;
-      const { voters, down, own } = await look(memberHost, registered, group, ask, new Set());
-      const heir = voters.find(member => member !== own && !down.includes(member));
-      if (heir) await ask.http(host, { url: `${url}/v3/maintenance/transfer-leadership`, login, body: { targetID: heir.id } });
+      const { voters, down, own } = await observeCluster(memberHost, registered, group, ask, new Set());
+      const successor = voters.find(member => member !== own && !down.includes(member));
+      if (successor) await ask.http(host, { url: `${url}/v3/maintenance/transfer-leadership`, login, body: { targetID: successor.id } });
       return true;
     });
   },
@@ -70,20 +70,20 @@ export const etcdQuorum: Guard = {
     if (before.idle) return { healthy: true, why: '' };
     const memberHost = await memberHostOf(host, ask);
     const registered = await registeredBy(memberHost, ask);
-    if (registered === undefined) return { healthy: false, why: `etcd on ${host} does not answer` };
+    if (registered === undefined) return { healthy: false, why: `etcd on ${host} is not responding` };
     if (memberHost.view?.processes.some(({ hasLostData }) => hasLostData))
       return {
         healthy: false,
-        why: `the data of etcd on ${host} was deleted: it runs on, and has nothing once it ends (etcd-replace.yaml)`,
+        why: `the data directory of etcd on ${host} was deleted: the member loses its data when it stops (run etcd-replace.yaml)`,
       };
-    const { ownState, down } = await look(memberHost, registered, group, ask, new Set());
+    const { ownState, down } = await observeCluster(memberHost, registered, group, ask, new Set());
     if (ownState !== 'healthy') return { healthy: false, why: `etcd on ${host} is not healthy` };
-    const fallen = titles(down).filter(name => !before.down.includes(name));
-    return fallen.length > 0 ? { healthy: false, why: `${fallen.join(', ')} not healthy` } : { healthy: true, why: '' };
+    const newlyDown = titles(down).filter(name => !before.down.includes(name));
+    return newlyDown.length > 0 ? { healthy: false, why: `${newlyDown.join(', ')} not healthy` } : { healthy: true, why: '' };
   },
 };
 
-/** Of a member that does not run nobody may say what it belongs to. Another run may be about to start it: they meet on its own host. */
+/** The cluster of a stopped member may be unknown. Another run may be about to start it, so the lock is taken on its own host. */
 const stopped = ({ host, view }: MemberHost): FinalVerdict =>
   view?.stopped.length === 0
     ? { permit: 'not needed' }
@@ -91,7 +91,7 @@ const stopped = ({ host, view }: MemberHost): FinalVerdict =>
 
 const unsettled = (host: string, otherwise: FinalVerdict): Verdict => ({
   permit: 'unsettled',
-  why: `etcd on ${host} answers, but not in health`,
+  why: `etcd on ${host} is not healthy yet`,
   otherwise,
 });
 
@@ -102,27 +102,29 @@ const refusal = (host: string, { voters, down, peers }: Cluster, others: readonl
   return {
     permit: 'refused',
     peers,
-    why: `taking etcd on ${host} down would leave ${left} of ${voters.length} registered members, and ${quorumOf(voters.length)} are needed: ${state}`,
+    why: `stopping etcd on ${host} would leave ${left} of ${voters.length} members, and quorum needs ${quorumOf(voters.length)}: ${state}`,
     hint:
       down.length > 0
-        ? `bring ${names} back first (etcdctl endpoint health --cluster), then run again`
-        : 'a cluster of one member cannot be restarted without an outage',
+        ? `recover ${names} first (check with etcdctl endpoint health --cluster), then run again`
+        : 'a single-member cluster cannot be restarted without an outage',
   };
 };
 
-/** Something of etcd is there, and nothing says what it belongs to. */
-const unseen = ({ host, view, noView, access }: MemberHost): Refused => {
+/** etcd may be present on the host, but its member list cannot be read. */
+const unknownMembership = ({ host, view, noView, access }: MemberHost): Refused => {
   if (noView)
     return {
       permit: 'refused',
-      why: `whether etcd runs on ${host} cannot be seen: nothing answers, and ${noView.cause}`,
+      why: `cannot determine whether etcd runs on ${host}: no member responds, and ${noView.cause}`,
       hint: noView.hint,
     };
   const [process] = view?.processes ?? [];
-  const there = process ? `its process ${process.pid} runs` : (view?.returning[0] ?? 'something listens on its port');
+  const there = process ? `process ${process.pid}` : (view?.returning[0] ?? 'its port is in use');
   return {
     permit: 'refused',
-    why: `etcd on ${host} is there (${there}), but does not say what is registered, neither at ${[...access.client, ...access.peer].join(', ')} nor does any other member`,
-    hint: `look at etcd on ${host}; where it speaks TLS, become root or name its certificates (etcd_tls, etcd_pki)`,
+    why:
+      `etcd is present on ${host} (${there}), but the member list cannot be read ` +
+      `from ${[...access.client, ...access.peer].join(', ')} or from any other member`,
+    hint: `check etcd on ${host}; if it uses TLS, run with --become or set etcd_tls and etcd_pki`,
   };
 };

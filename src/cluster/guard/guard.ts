@@ -1,25 +1,26 @@
 import { parseJson } from '../../model/json.ts';
 
 /**
- * Something that must stay up as a whole: an act that takes a healthy part of it down needs a permit. What a guard asks, it asks when the act is due; nothing of it is ever looked at ahead.
+ * Protects a clustered service: an operation that stops a healthy member needs a permit. A guard probes the cluster when the operation
+ * is due, never during look-ahead.
  *
- * The rule of all guards: an act is let through on proof. What cannot be seen is a refusal that says what was not seen, and how to show it.
+ * Guards fail closed: an operation is permitted only on proof. Missing evidence is a refusal that names what is missing and how to get it.
  */
 export interface Guard {
   readonly name: string;
-  /** The group it watches where nothing says otherwise. */
+  /** The inventory group that it protects by default. */
   readonly group: string;
-  /** Only one host holds its permit at a time, whichever run asks, and runs on alone with it. */
+  /** Only one host holds the permit at a time, across all runs, and that host runs ahead of the others. */
   readonly exclusive: boolean;
-  /** May this host be taken down now? `group` holds its peers. `doubted`: parts that an act may still take down, whatever they answer. */
+  /** Whether this host's member may be stopped now. `doubted`: members that count as down because another run may be stopping them. */
   assess(host: string, group: string, ask: GuardClient, doubted?: ReadonlySet<string>): Promise<Verdict>;
-  /** May the host's part become what this image has? Asked where an act replaces a container. */
+  /** Checks the new image when an operation replaces the member's container. */
   accepts?(host: string, group: string, ask: GuardClient, image: string): Promise<Refused | undefined>;
-  /** The permit is granted: what only this host does is given to another one before it goes down. Says why not, where everything is as it was. */
+  /** Moves leadership or traffic to another member once the permit is granted. Returns the reason if it could not, and changed nothing. */
   handOver?(host: string, group: string, ask: GuardClient): Promise<HandOverDelay | void>;
-  /** Is the host up again, and what it is a part of as well as it was when the permit was granted? Asked until it is, or time is up. */
+  /** Whether the member is back, and the cluster as healthy as when the permit was granted. Polled until true or until the timeout. */
   health(host: string, group: string, ask: GuardClient, before: Granted): Promise<Health>;
-  /** It is: what was handed over may come back. A courtesy, too. */
+  /** Reverses `handOver` once the member is healthy. Best effort. */
   takeBack?(host: string, group: string, ask: GuardClient): Promise<void>;
   /** Set where actions that are not known to be harmless are paced. */
   readonly component?: Component;
@@ -28,12 +29,12 @@ export interface Guard {
 /** The program that each member of a group runs. */
 export interface Component {
   readonly program: string;
-  /** What messages call it: `etcd`, `the API server`. */
+  /** Its name in messages: `etcd`, `the API server`. */
   readonly title: string;
   /** Undefined on proof that it does not run on the host. */
   inspect(host: string, group: string, ask: GuardClient): Promise<Inspection | undefined>;
 }
-/** From worst to best. `unknown`: it runs, and its health cannot be seen. `reachable`: it is healthy, and another member's host can connect to it. */
+/** From worst to best. `unknown`: running, but its health cannot be probed. `reachable`: healthy, and reachable from a peer's host. */
 export const CONDITIONS = ['failing', 'unknown', 'healthy', 'reachable'] as const;
 export interface Inspection {
   readonly condition: (typeof CONDITIONS)[number];
@@ -44,83 +45,83 @@ export interface Inspection {
   readonly confirm?: () => Promise<boolean>;
 }
 
-/** Proof that the whole survives without this host. */
+/** Proof that the cluster survives without this host. */
 export interface Granted {
   readonly permit: 'granted';
-  /** Other parts that were down then: they are no reason to wait afterwards. */
+  /** Other members that were already down. The health check afterward does not wait for them. */
   readonly down: readonly string[];
-  /** The host served nobody then, so nobody waits until it does. */
+  /** The member was not in service, so the health check afterward does not wait for it. */
   readonly idle?: boolean | undefined;
-  /** Where runs meet that want the same permit. */
+  /** The hosts to lock. */
   readonly peers?: Peers;
 }
 /**
- * Where runs meet that want the same permit. It is held by the run whose claim lies on more than half of the registered parts' hosts: no two runs can
- * have that at once, whatever their inventories say.
+ * The hosts on which runs compete for a permit. A run holds the permit if it has locked a majority of the registered members' hosts, which
+ * no two runs can do at once, even with different inventories.
  */
 export interface Peers {
-  /** What the whole calls the part on the host that is to go down. */
+  /** The name of the member that is to be stopped. */
   readonly own: string;
-  /** Registered parts by that name, and the host of the inventory that carries each, where one does. */
+  /** The registered members by name, each with its inventory host if it has one. */
   readonly hosts: ReadonlyMap<string, string | undefined>;
 }
 export interface Refused {
   readonly permit: 'refused';
   readonly why: string;
   readonly hint: string;
-  /** Another run may be at work on what is down, and is waited for. */
+  /** The hosts to lock, in order to wait for another run that may be repairing the members that are down. */
   readonly peers?: Peers;
 }
-/** `not needed`: proven to be down already, or never there. */
+/** `not needed`: the member is proven to be stopped already, or is not installed. */
 export type FinalVerdict = { readonly permit: 'not needed' } | Granted | Refused;
 export type Verdict =
   | FinalVerdict
-  /** It may be passing (an election): asked again for a while, then `otherwise` holds. */
+  /** The state may be transient, such as an election: the guard is asked again for a while, and then `otherwise` applies. */
   | { readonly permit: 'unsettled'; readonly why: string; readonly otherwise: FinalVerdict };
-/** The host must stay up for now: tried again for a while, then `otherwise` holds. */
+/** The handover failed: it is retried for a while, and then `otherwise` applies. */
 export interface HandOverDelay {
   readonly why: string;
   readonly otherwise: 'go on' | Refused;
 }
 export interface Health {
   readonly healthy: boolean;
-  /** What is still missing. */
+  /** Why it is not healthy yet. */
   readonly why: string;
 }
 
-/** How a guard looks and speaks: from the hosts themselves, over their SSH connections, so that they need no tool and the controller no route. */
+/** A guard's access to the hosts. Requests go through SSH, so hosts need no extra tools and the controller needs no route to the APIs. */
 export interface GuardClient {
   hostsOf(group: string): readonly string[];
   /** A variable of a host, templated; undefined when it is not defined. */
   variable(host: string, name: string): string | undefined;
   http(from: string, question: Question): Promise<Reply>;
-  /** What a host shows of a program, whatever its ports answer. `running` is faster: it leaves `returning`, `stopped` and `pods` empty. */
+  /** Inspects a program's processes and ports. `running` is faster: it leaves `returning`, `stopped` and `pods` empty. */
   view(host: string, program: string, only?: 'running'): Promise<HostView | NoView>;
-  /** False also where the host cannot be reached. */
+  /** Also false if the host is unreachable. */
   hasFiles(host: string, paths: readonly string[]): Promise<boolean>;
-  /** Has any run a claim on a host? */
+  /** Whether any run has a lock on the host. */
   isClaimed(host: string, permit: string): Promise<boolean>;
-  /** Lays this run's claim on a host, and tells of others'; undefined where the host cannot be reached. */
+  /** Takes this run's lock on a host, and returns the locks of other runs; undefined if the host is unreachable. */
   claim(host: string, permit: string, acting: string): Promise<Claims | undefined>;
-  /** Takes it away again, and those of dead runs whose acts have ended on these parts' hosts. */
+  /** Releases this run's lock, and removes the locks of dead runs whose operations on the `ended` members are over. */
   unclaim(host: string, permit: string, ended: readonly string[]): Promise<void>;
 }
 
 export interface Question {
   readonly url: string;
-  /** An https server proves itself by the login's CA; without a login it does not matter who it is. */
+  /** The client certificate, and the CA that verifies the server. Without it, the server is not verified. */
   readonly login?: Login | undefined;
-  /** Sent as JSON in a POST; fields as a form, in their order. */
+  /** `body` is sent as JSON and `form` as ordered form fields, both by POST. */
   readonly body?: object;
   readonly form?: readonly (readonly [string, string])[];
 }
-/** PEM files on the host that asks. */
+/** Paths of PEM files on the host that sends the request. */
 export interface Login {
   readonly ca: string;
   readonly cert: string;
   readonly key: string;
 }
-/** `refused`: nothing listens. `silent`: no answer in time, or none that makes sense: it may be well. */
+/** `refused`: nothing listens. `silent`: a timeout or an invalid response; the server may still be healthy. */
 export type Reply = { readonly status: number; readonly body: string } | { readonly status: 'refused' | 'silent'; readonly why: string };
 
 export interface HostView {
@@ -129,11 +130,11 @@ export interface HostView {
   readonly ports: ReadonlySet<number>;
   /** The host's own addresses. */
   readonly addresses: ReadonlySet<string>;
-  /** What will start the program again by itself: a container that restarts, a unit, a static pod; or may, as its manager does not answer. */
+  /** What will restart the program automatically: a restart policy, a unit, a static pod, or a manager that does not respond. */
   readonly returning: readonly string[];
-  /** What has run it, and will when told to: a stopped container, a unit. */
+  /** Stopped containers and units that run the program when they are started. */
   readonly stopped: readonly string[];
-  /** Does anything run that a kubelet has started? */
+  /** Whether any container that a kubelet started is running. */
   readonly pods: boolean;
 }
 /** Why a host could not be inspected, and what to do about it. */
@@ -145,29 +146,29 @@ export const viewIn = (result: HostView | NoView): HostView | undefined => ('cau
 
 export interface Process {
   readonly pid: number;
-  /** With the program's own name first. */
+  /** The command line, starting with the program. */
   readonly words: readonly string[];
-  /** Variables named for the program: `ETCD_…`. */
+  /** Environment variables with the program's prefix, such as `ETCD_…`. */
   readonly environment: ReadonlyMap<string, string>;
   /** The text of the file that `--config-file` names. */
   readonly config: string;
-  /** The database that it has open is in no folder any more: it works until it ends, and then has nothing. */
+  /** Its open database file was deleted: the process keeps working, and loses the data when it exits. */
   readonly hasLostData?: boolean;
   /** TCP ports on which something listens in its network namespace. */
   readonly ports?: ReadonlySet<number>;
-  /** That database, as the process names it. */
+  /** The path of the database in the process's mount namespace. */
   readonly database?: string;
-  /** What its flags, variables and configuration file name, and its data directory, as paths of the host. */
+  /** The host paths of its data directory and of the files in its flags, environment and configuration. */
   readonly hostPaths?: readonly string[];
 }
 
-/** What runs have written on a host: who they are, and on which host they act. */
+/** The locks on a host. Each identifies a run and the member that the run is changing. */
 export interface Claims {
-  /** This run's own was there already. */
+  /** This run already had its lock. */
   readonly isKept: boolean;
-  /** Of other runs that are at work, also where an act goes on that nobody waits for any more. */
+  /** Locks of other active runs, including killed runs whose command is still running. */
   readonly live: readonly Claim[];
-  /** Of runs that are gone from this host. */
+  /** Locks of runs that have no process left on this host. */
   readonly dead: readonly Claim[];
 }
 export interface Claim {
@@ -175,5 +176,5 @@ export interface Claim {
   readonly acting: string;
 }
 
-/** What a reply says as JSON; undefined where it is none. */
+/** The JSON body of a reply; undefined if it has none. */
 export const jsonOf = (reply: Reply): unknown => (typeof reply.status === 'string' ? undefined : parseJson(reply.body));

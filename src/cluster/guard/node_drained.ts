@@ -32,12 +32,12 @@ const pods = z.object({
 });
 type Pod = z.output<typeof pods>['items'][number];
 
-/** What a cordon of kplay's writes on a Node: what the Node was before. */
+/** The annotation in which kplay's cordon records the Node's previous state. */
 const PRIOR = 'kplay.dev/cordon-prior';
 const NAMED = 5;
 const PAGE = 500;
 
-/** Undefined: no master says. */
+/** Undefined if no API server responds. */
 const nodesWhere = async (selector: string, ask: GuardClient): Promise<readonly Node[] | undefined> => {
   const found: Node[] = [];
   let next = '';
@@ -50,7 +50,7 @@ const nodesWhere = async (selector: string, ask: GuardClient): Promise<readonly 
   return found;
 };
 
-/** A host's Node: by the name that the inventory gives it, else by an address that both have. A kubelet may have taken its name from anywhere. */
+/** Finds a host's Node by `node_name`, or else by address: a kubelet may register under any name. */
 const nodeOf = async (host: string, view: HostView | undefined, ask: GuardClient): Promise<Node | 'none' | undefined> => {
   const name = ask.variable(host, 'node_name') ?? host;
   const named = await nodesWhere(`&fieldSelector=metadata.name%3D${encodeURIComponent(name)}`, ask);
@@ -63,28 +63,28 @@ const podsOn = async (name: string, ask: GuardClient): Promise<readonly Pod[] | 
   (await fromApi(`/api/v1/pods?fieldSelector=spec.nodeName%3D${encodeURIComponent(name)}`, pods, ask))?.items;
 
 const isReady = ({ status }: Node): boolean => status.conditions.some(({ type, status: state }) => type === 'Ready' && state === 'True');
-/** What a drain leaves: finished pods, and those of DaemonSets and of the kubelet itself, which come back by themselves. */
-const isLeft = ({ metadata, status }: Pod): boolean =>
+/** Pods that a drain does not evict: finished pods, DaemonSet pods and static pods. */
+const survivesDrain = ({ metadata, status }: Pod): boolean =>
   ['Succeeded', 'Failed'].includes(status.phase) ||
   metadata.annotations['kubernetes.io/config.mirror'] !== undefined ||
   metadata.ownerReferences.some(({ kind, controller }) => controller && kind === 'DaemonSet');
 
-const SILENT = 'no API server of the masters says what runs there';
-/** What keeps a node from being drained. Of one that is not Ready nobody knows what still runs: it is asked for its pods as any other. */
+const API_UNAVAILABLE = 'no API server returns the Node and its pods';
+/** Why a Node does not count as drained. A NotReady Node may still run its pods, so they count too. */
 const obstacle = (node: Node, on: readonly Pod[] | undefined): string | undefined => {
   const { metadata, spec } = node;
-  if (!on) return SILENT;
-  const rest = on.filter(pod => !isLeft(pod)).map(pod => `${pod.metadata.namespace}/${pod.metadata.name}`);
-  // Nothing is given to a node that is not Ready, cordoned or not.
+  if (!on) return API_UNAVAILABLE;
+  const rest = on.filter(pod => !survivesDrain(pod)).map(pod => `${pod.metadata.namespace}/${pod.metadata.name}`);
+  // Nothing is scheduled on a NotReady Node, whether or not it is cordoned.
   if (rest.length === 0 && !isReady(node)) return undefined;
   if (!spec.unschedulable) return `Node ${metadata.name} is not cordoned`;
-  if (metadata.annotations[PRIOR] === undefined) return `Node ${metadata.name} is cordoned, but by no drain of kplay's`;
+  if (metadata.annotations[PRIOR] === undefined) return `Node ${metadata.name} is cordoned, but not by kplay`;
   if (rest.length === 0) return undefined;
   const more = rest.length > NAMED ? ` and ${rest.length - NAMED} more` : '';
-  return `on Node ${metadata.name} still runs ${rest.slice(0, NAMED).join(', ')}${more}`;
+  return `Node ${metadata.name} still runs ${rest.slice(0, NAMED).join(', ')}${more}`;
 };
 
-/** A node is taken down only when it was drained, whatever says so; a drained batch may be, side by side. */
+/** Allows stopping a node only after it is drained. Several drained nodes may be stopped at once. */
 export const nodeDrained: Guard = {
   name: 'node_drained',
   group: 'nodes',
@@ -95,26 +95,28 @@ export const nodeDrained: Guard = {
     if (view && view.processes.length === 0 && view.returning.length === 0 && !view.pods) return { permit: 'not needed' };
     const node = await nodeOf(host, view, ask);
     if (node === 'none') return refused(host, `a kubelet or its pods run on ${host}, but no Node has its name or address`);
-    const why = node ? obstacle(node, await podsOn(node.metadata.name, ask)) : SILENT;
+    const why = node ? obstacle(node, await podsOn(node.metadata.name, ask)) : API_UNAVAILABLE;
     if (why === undefined) return { permit: 'granted', down: [] };
-    return why === SILENT ? { permit: 'unsettled', why, otherwise: refused(host, why) } : refused(host, `not drained: ${why}`);
+    return why === API_UNAVAILABLE ? { permit: 'unsettled', why, otherwise: refused(host, why) } : refused(host, `not drained: ${why}`);
   },
 
   async health(host, _group, ask): Promise<Health> {
     const node = await nodeOf(host, viewIn(await ask.view(host, 'kubelet')), ask);
-    if (node === undefined) return { healthy: false, why: SILENT };
-    if (node === 'none') return { healthy: false, why: `${host} is no Node` };
+    if (node === undefined) return { healthy: false, why: API_UNAVAILABLE };
+    if (node === 'none') return { healthy: false, why: `${host} is not registered as a Node` };
     return isReady(node) ? { healthy: true, why: '' } : { healthy: false, why: `Node ${node.metadata.name} is not Ready` };
   },
 };
 
 const refused = (host: string, why: string): Refused => {
-  if (why === SILENT)
+  if (why === API_UNAVAILABLE)
     return {
       permit: 'refused',
       why: `not drained: ${why}`,
-      hint: 'bring an API server back first; nothing is taken down undrained unseen',
+      hint: 'recover an API server first: a node is not stopped unless its drain can be verified',
     };
-  const hint = why.startsWith('not drained') ? `kplay run drain.yaml --limit ${host}` : 'say what it is called: node_name in the inventory';
+  const hint = why.startsWith('not drained')
+    ? `kplay run drain.yaml --limit ${host}`
+    : 'set node_name in the inventory to the name of the Node';
   return { permit: 'refused', why, hint };
 };

@@ -6,7 +6,7 @@ import type { Permits } from './permits.ts';
 import { keyOf, type RequiredPermit } from './required-permits.ts';
 import { PATIENCE_MS, type Turn, Turns } from './turns.ts';
 
-/** How long the hosts stay in step for a member that restarts. After that its host goes on alone: a later task may start the member. */
+/** How long all hosts wait for a member that restarts. After that its host continues alone, because a later task may start it. */
 const RESTART_MS = 20_000;
 /** How long the check after one action serves as the check before the next. */
 const FRESH_MS = 2_000;
@@ -17,11 +17,11 @@ export interface PacedAct extends Act {
 /** A member that an action of this run took down. */
 export interface Outage {
   readonly on: string;
-  /** Waits until the member is back. Throws E_GUARD, naming the task, when its time is up. */
+  /** Waits until the member has recovered. On timeout, throws E_GUARD with the name of the task. */
   recovery(waiting: (reason: string) => void): Promise<void>;
 }
 export interface PacerOptions extends Pick<PermitOptions, 'clock' | 'signal' | 'overrides'> {
-  /** Of the whole run, by guard and group. */
+  /** Shared by the whole run, by guard and group. */
   readonly outages: Map<string, Outage>;
   readonly warn: (message: string, at: Source) => void;
 }
@@ -37,7 +37,7 @@ export class Pacer {
   readonly #inspections = new Map<string, Inspection>();
   readonly #confirmedAt = new Map<string, number>();
   readonly #processes = new Map<string, Promise<readonly Process[] | undefined>>();
-  /** Members that were not healthy for longer than an election takes. They are not waited for again. */
+  /** Members that stayed unhealthy for longer than an election takes. They are not waited for again. */
   readonly #degraded = new Set<string>();
   /** Members are inspected at the same time, and queue in the order of their arrival. */
   #arrivals = Promise.resolve();
@@ -49,7 +49,7 @@ export class Pacer {
     this.#turns = new Turns(options, permits);
   }
 
-  /** `work` is told whether it has a turn. A member that is down has nothing to lose, and needs none. */
+  /** `work` receives whether it is paced. A member that is already down needs no pacing. */
   async run<T>(action: Action, work: (isPaced: boolean) => Promise<T>): Promise<T> {
     const held = this.#permits.heldBy(action.host, action);
     if (held.includes(action.on)) return this.unpaced(() => work(false));
@@ -59,7 +59,7 @@ export class Pacer {
     if (seen === undefined || (seen.condition === 'failing' && this.#degraded.has(action.on))) return this.unpaced(() => work(false));
     const { failure } = this.#permits;
     await earlier;
-    // Everybody else waits for a permit's holder already.
+    // A host that holds the permit needs no turn: all others already wait for it.
     let turn = held.length > 0 ? undefined : await this.#take(action, seen);
     try {
       if (this.#permits.failure !== failure) throw this.#permits.failure;
@@ -68,7 +68,7 @@ export class Pacer {
       if (before !== undefined && before.condition !== 'failing') {
         const [done] = await Promise.allSettled([work(true)]);
         if (!(await this.#checkAfter(action, before))) {
-          this.#goOnAlone(action, before, turn);
+          this.#continueAlone(action, before, turn);
           turn = undefined;
         }
         if (done.status === 'rejected') throw done.reason;
@@ -80,7 +80,7 @@ export class Pacer {
     return this.unpaced(() => work(false));
   }
 
-  /** After an action that nobody checks, what was seen before may be outdated. */
+  /** An unchecked action invalidates the cached observations. */
   async unpaced<T>(work: () => Promise<T>): Promise<T> {
     try {
       return await work();
@@ -90,7 +90,7 @@ export class Pacer {
     }
   }
 
-  /** The component's processes on the member; undefined where they cannot be seen. */
+  /** The component's processes on the member; undefined if they cannot be inspected. */
   processes({ on, ask }: Pick<Action, 'on' | 'ask'>): Promise<readonly Process[] | undefined> {
     const known = this.#processes.get(on) ?? ask.view(on, this.#component.program, 'running').then(view => viewIn(view)?.processes);
     this.#processes.set(on, known);
@@ -105,17 +105,17 @@ export class Pacer {
     const overtakes = async (holder: string, down: readonly string[]): Promise<boolean> => {
       const now = await this.#inspect(action);
       if (now?.down.some(member => !down.includes(member))) return false;
-      const advice = 'If it cannot take anything down, or waits for other hosts, give it `guard: none`';
+      const advice = 'If the task cannot stop a member, or waits for other hosts, set `guard: none` on it';
       this.#warn(
         action,
-        `${holder} is still running after ${PATIENCE_MS / 1000} s and no member is down, so ${action.on} starts beside it. ${advice}`,
+        `${holder} is still running after ${PATIENCE_MS / 1000} s and no member is down, so ${action.on} starts in parallel. ${advice}`,
       );
       return true;
     };
     return this.#turns.take({ ...action, seen, title: `task "${action.task.name}"`, overtakes });
   }
 
-  /** A member that another run is restarting is not down for long. */
+  /** Inspects the member, and waits for it if another run may be restarting it. */
   async #find(action: Action): Promise<Inspection | undefined> {
     const { clock, signal } = this.#options;
     const { guard, on, ask, waiting } = action;
@@ -124,7 +124,7 @@ export class Pacer {
       const found = await this.#inspect(action);
       if (found || this.#degraded.has(on) || !(await ask.isClaimed(on, guard.name))) return found;
       if (clock.tick() > until) this.#degraded.add(on);
-      waiting(`waits for health: another run may be restarting ${on}`);
+      waiting(`waiting for health: another run may be restarting ${on}`);
       await clock.wait(PAUSE_MS, signal);
     }
   }
@@ -150,17 +150,17 @@ export class Pacer {
     if (known && clock.tick() < (this.#confirmedAt.get(on) ?? -Infinity) + FRESH_MS) return known;
 
     const until = clock.tick() + SETTLE_MS;
-    // A degraded cluster is slow to inspect, and there is little more to learn of it.
+    // A degraded cluster is slow to inspect, so the cached inspection is only confirmed.
     let now = known?.down.some(member => this.#degraded.has(member)) && (await known.confirm?.()) ? known : await this.#inspect(action);
     for (; now !== undefined; now = await this.#inspect(action)) {
-      const unwell = [...(now.confirm ? [] : [on]), ...now.down].filter(member => !this.#degraded.has(member));
-      if (unwell.length === 0) break;
+      const unhealthy = [...(now.confirm ? [] : [on]), ...now.down].filter(member => !this.#degraded.has(member));
+      if (unhealthy.length === 0) break;
       if (clock.tick() > until) {
-        for (const member of unwell) this.#degraded.add(member);
+        for (const member of unhealthy) this.#degraded.add(member);
         this.#warnOfRisk(action, now);
         break;
       }
-      waiting(`waits for health: ${unwell.join(', ')}`);
+      waiting(`waiting for health: ${unhealthy.join(', ')}`);
       await clock.wait(PAUSE_MS, signal);
     }
     return now;
@@ -169,9 +169,9 @@ export class Pacer {
   #warnOfRisk(action: Action, { condition, down }: Inspection): void {
     const subject = `${this.#component.title} on ${action.on}`;
     if (condition === 'unknown')
-      this.#warn(action, `the health of ${subject} cannot be seen, so only its process is checked after each action. With TLS, use become`);
+      this.#warn(action, `cannot probe the health of ${subject}, so only its process is checked after each action. With TLS, use --become`);
     else if (condition !== 'failing')
-      this.#warn(action, `${down.join(', ')} not healthy: nothing stops this task from taking ${subject} down, too`);
+      this.#warn(action, `${down.join(', ')} not healthy: pacing cannot prevent this task from stopping ${subject} too`);
   }
 
   async #checkAfter(action: Action, before: Inspection): Promise<boolean> {
@@ -183,40 +183,40 @@ export class Pacer {
     }
     this.#confirmedAt.clear();
     this.#processes.clear();
-    return overrides.has(`${action.guard.name}@${action.on}`) || this.#comesBack(action, before, clock.tick() + RESTART_MS);
+    return overrides.has(`${action.guard.name}@${action.on}`) || this.#recovers(action, before, clock.tick() + RESTART_MS);
   }
 
-  async #comesBack(action: Action, before: Inspection, until: number): Promise<boolean> {
+  async #recovers(action: Action, before: Inspection, until: number): Promise<boolean> {
     const { clock, signal } = this.#options;
     for (;;) {
       const now = await this.#inspect(action);
       if (now && CONDITIONS.indexOf(now.condition) >= CONDITIONS.indexOf(before.condition)) return true;
       if (clock.tick() > until) return false;
-      action.waiting(`waits for health: ${this.#component.title} on ${action.on}`);
+      action.waiting(`waiting for health: ${this.#component.title} on ${action.on}`);
       await clock.wait(PAUSE_MS, signal);
     }
   }
 
-  /** The host keeps its turn to the end of the play. No other member is touched until this one is back, also if the host fails. */
-  #goOnAlone(action: Action, before: Inspection, turn: Turn | undefined): void {
+  /** The host keeps its turn until the end of the play. No other member is touched until this one recovers, even if the host fails. */
+  #continueAlone(action: Action, before: Inspection, turn: Turn | undefined): void {
     const { clock, outages } = this.#options;
     const { guard, group, on, ask, host, task } = action;
-    const what = `task "${task.name}" (${place(task.at)}) took ${this.#component.title} on ${on} down`;
+    const what = `task "${task.name}" (${place(task.at)}) stopped ${this.#component.title} on ${on}`;
     let until: number | undefined;
     const outage: Outage = {
       on,
       recovery: async waiting => {
-        if (!(await this.#comesBack({ ...action, waiting }, before, (until ??= clock.tick() + GATE_MS))))
-          throw new KplayError('E_GUARD', `${guard.name}: ${what}, and it did not come back within ${GATE_MS / 1000} s`, {
+        if (!(await this.#recovers({ ...action, waiting }, before, (until ??= clock.tick() + GATE_MS))))
+          throw new KplayError('E_GUARD', `${guard.name}: ${what}, and it did not recover within ${GATE_MS / 1000} s`, {
             hint:
-              `nothing else was taken down. Bring it back on ${on} (docker logs, journalctl) before you run this again; ` +
-              'if it is meant to stay down, give the task `guard: none`',
+              `no other member was stopped. Recover the member on ${on} (see docker logs or journalctl) before you run again; ` +
+              'if it is meant to stay stopped, set `guard: none` on the task',
           });
         if (outages.get(keyOf(action)) === outage) outages.delete(keyOf(action));
       },
     };
     outages.set(keyOf(action), outage);
-    this.#warn(action, `${what}: ${host} goes on alone, and the other members wait until it is back`);
+    this.#warn(action, `${what}: ${host} continues alone, and the other members wait until it recovers`);
     const granted = { permit: 'granted', down: before.down, idle: before.condition === 'unknown' } as const;
     this.#permits.adopt(host, { guard, group, on, scope: 'play', ask, granted, free: () => turn?.end(), recovery: outage.recovery });
   }

@@ -4,7 +4,7 @@ import type { Permits } from './permits.ts';
 import { type Groups, type IntendedAct, isDeclaredHarmless, keyOf, pacingGuards, type RequiredPermit } from './required-permits.ts';
 import { mayAffect } from './used-paths.ts';
 
-/** On the hosts of a guarded group, every action is paced unless it is proven or declared to be harmless. One for each batch of a play. */
+/** Paces every action on the hosts of a guarded group, unless it is proven or declared harmless. One instance for each batch of a play. */
 export class Pacing {
   readonly #options: PacerOptions & Groups;
   readonly #permits: Permits;
@@ -15,7 +15,7 @@ export class Pacing {
     this.#permits = permits;
   }
 
-  /** False where the act may run at once, and without `run`. */
+  /** False if the action may run immediately, without `run`. */
   async concerns(act: IntendedAct, ask: () => GuardClient): Promise<boolean> {
     const { writes } = act;
     if (writes?.length === 0) return false;
@@ -23,7 +23,7 @@ export class Pacing {
     if (writes === undefined) return members.length > 0;
     if (isDeclaredHarmless(act)) return false;
     for (const member of members) {
-      // A delegate that is no member has its own files.
+      // A write on a delegate outside the group cannot affect a member's files.
       if (act.delegate !== undefined && this.#options.nameIn(member.group, act.delegate) === undefined) continue;
       const processes = await this.#pacerOf(member).processes({ on: member.on, ask: ask() });
       if (processes === undefined || (processes.length > 0 && writes.some(path => mayAffect(path, processes)))) return true;
@@ -31,7 +31,7 @@ export class Pacing {
     return false;
   }
 
-  /** `work` is told whether other members wait for it. Throws E_GUARD instead where this run has taken another member down. */
+  /** `work` receives whether other members wait for it. Throws E_GUARD instead if this run has stopped another member. */
   run<T>(act: PacedAct, work: (isPaced: boolean) => Promise<T>): Promise<T> {
     const within = ([member, ...rest]: readonly RequiredPermit[], isPaced: boolean): Promise<T> => {
       if (member === undefined) return work(isPaced);

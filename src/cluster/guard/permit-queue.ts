@@ -1,4 +1,4 @@
-/** Who wants the same thing in one run gets it first come, first served; an interrupted run waits no longer. */
+/** A first-come, first-served queue for each key, within one run. Waiting ends when the run is interrupted. */
 export class PermitQueue {
   readonly #signal: AbortSignal;
   readonly #last = new Map<string, Promise<unknown>>();
@@ -6,7 +6,7 @@ export class PermitQueue {
     this.#signal = signal;
   }
 
-  /** Resolves to the function that lets the next one in. */
+  /** Resolves to the function that admits the next waiter. */
   async take(key: string, waiting: () => void): Promise<() => void> {
     const before = this.#last.get(key);
     const turn = Promise.withResolvers<void>();
@@ -25,7 +25,7 @@ export class PermitQueue {
       await Promise.race([before, over.promise]);
       return free;
     } catch (error) {
-      // Whoever comes next waits for the one that this one waited for.
+      // The next waiter inherits this waiter's predecessor.
       void before.then(free);
       throw error;
     } finally {

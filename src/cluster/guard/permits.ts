@@ -5,7 +5,7 @@ import { PermitQueue } from './permit-queue.ts';
 import { type Act, GATE_MS, type HeldPermit, type OwedPermit, PAUSE_MS, type PermitOptions, SETTLE_MS } from './permit-types.ts';
 import { guardNamed, type IntendedAct, keyOf, type Scope, type RequiredPermit, requiredPermits } from './required-permits.ts';
 
-/** Disruption permits of one batch of a play, granted on what the hosts say when an act is due; of an exclusive guard, one at a time. */
+/** The disruption permits of one batch of a play. Each is granted on the live state, and an exclusive one to one host at a time. */
 export class Permits {
   readonly #options: PermitOptions;
   readonly #held = new Map<string, readonly HeldPermit[]>();
@@ -20,7 +20,7 @@ export class Permits {
   wouldNeed(act: IntendedAct): boolean {
     return requiredPermits(act, this.#options).length > 0;
   }
-  /** Must such an act have a permit? Notes the guards that it is under, for the end of the run. */
+  /** Whether the operation needs a permit. Records its guards, for the removal of stale locks at the end of the run. */
   needed(act: IntendedAct, ask: () => GuardClient): boolean {
     const all = requiredPermits(act, this.#options);
     for (const { guard, group, on } of all)
@@ -29,8 +29,8 @@ export class Permits {
   }
 
   /**
-   * Resolves when the act may go on. Whatever the host holds, the guards are asked again for each act: much may have happened since the last one. Throws
-   * E_GUARD when one refuses, and what the run was interrupted with.
+   * Resolves when the operation may proceed. Guards are asked again for each operation, even if the host holds the permit, because the
+   * cluster may have changed. Throws E_GUARD on a refusal, and the abort reason on an interruption.
    */
   async acquire(act: Act): Promise<void> {
     const taken: HeldPermit[] = [];
@@ -42,10 +42,10 @@ export class Permits {
         const permit = held ?? (await this.#turn(act, required));
         if (!held) taken.push(permit);
         if (await this.#isGrantedBehindOwed(act, permit)) continue;
-        // It is down already: by itself, or by what was done with the permit.
+        // No permit is needed: the member is already down.
         if (!held) await this.#free(taken.pop()!);
       }
-      // Once all have said yes.
+      // Hand over only after all guards have granted their permits.
       for (const permit of [...(this.#held.get(act.host) ?? []), ...taken])
         if (all.some(({ guard, on }) => guard === permit.guard && on === permit.on)) await this.#handOver(act, permit);
     } catch (error) {
@@ -57,18 +57,18 @@ export class Permits {
       this.#options.ledger?.granted(act.host, { guard: guard.name, group, on, down: granted.down, idle: granted.idle });
   }
 
-  /** A host of a resumed run goes on alone as it did, and must be healthy at the end. This permits no act: for each one the guard is asked anew. */
+  /** Restores the permit of a resumed run, with its pending health check. Each operation is still assessed again. */
   async retake(host: string, owed: OwedPermit, scope: Scope, ask: GuardClient): Promise<void> {
     const { required, granted } = fromLedger(owed, scope);
     const permit = await this.#turn({ ask, waiting: () => undefined }, required);
     this.#keep(host, [...(this.#held.get(host) ?? []), { ...permit, granted, isRetaken: true }]);
   }
 
-  /** The place of a permit in the queue, without one. Resolves to the function that gives it up. */
+  /** Takes the permit's place in the queue without an assessment. Resolves to the function that releases it. */
   reserve(required: RequiredPermit, waiting: () => void): Promise<() => void> {
     return this.#turns.take(keyOf(required), waiting);
   }
-  /** A paced action has taken a member down: its host goes on alone, as if it had asked for a permit. */
+  /** A paced action has stopped a member: its host continues alone, as if it had acquired a permit. */
   adopt(host: string, permit: Pick<HeldPermit, keyof RequiredPermit | 'ask' | 'granted' | 'free' | 'recovery'>): void {
     const { guard, group, on, granted } = permit;
     this.#keep(host, [...(this.#held.get(host) ?? []), { ...permit, ownClaims: { hosts: new Set(), ended: [] }, isRetaken: true }]);
@@ -78,7 +78,7 @@ export class Permits {
   heldBy(host: string, { guard }: RequiredPermit): readonly string[] {
     return (this.#held.get(host) ?? []).filter(held => held.guard === guard).map(({ on }) => on);
   }
-  /** The error of the last member of this batch that did not come back. */
+  /** The error of the last member of this batch that did not recover. */
   get failure(): unknown {
     return this.#failure;
   }
@@ -87,23 +87,24 @@ export class Permits {
     if (!(await this.#isGranted(act, held))) return false;
     return !(await this.awaitOwed(act, held)) || this.#isGranted(act, held);
   }
-  /** No host goes down while another one that had the permit before the run was cut off may still be. Returns whether there was one. */
+  /** Waits for members that held the permit when the run was interrupted, and may still be down. Returns whether there were any. */
   async awaitOwed({ ask, waiting }: Act, { guard, group, on, scope }: RequiredPermit): Promise<boolean> {
     const { ledger, overrides } = this.#options;
     const others = (ledger?.owed() ?? []).filter(owed => owed.guard === guard.name && owed.group === group && owed.on !== on);
     if (!guard.exclusive || others.length === 0 || overrides.has(`${guard.name}@${on}`)) return false;
-    for (const owed of others) await this.#gate({ guard, group, on: owed.on, ask, granted: fromLedger(owed, scope).granted }, waiting);
+    for (const owed of others)
+      await this.#awaitHealthy({ guard, group, on: owed.on, ask, granted: fromLedger(owed, scope).granted }, waiting);
     return true;
   }
 
-  /** Would the act be permitted as things are? Nothing is held or handed over. Gives the guards' names, or throws E_GUARD. */
+  /** Check mode: assesses the operation without locking or handing over. Returns the guards' names, or throws E_GUARD. */
   async wouldAcquire(act: Act): Promise<readonly string[]> {
     const all = requiredPermits(act, this.#options);
-    for (const required of all) this.#judge(required, await this.#settle(act, required, new Set()));
+    for (const required of all) this.#enforce(required, await this.#settle(act, required, new Set()));
     return all.map(({ guard }) => guard.name);
   }
 
-  /** At the end of what carries the guard: the host must be healthy before the next one may go down. Throws E_GUARD when it is not. */
+  /** At the end of the guarded scope, waits until the member is healthy before another may be stopped. Throws E_GUARD on timeout. */
   async leave(host: string, scope: Scope, waiting: (reason: string) => void): Promise<void> {
     for (const held of this.#held.get(host) ?? []) if (held.scope === scope) await this.#end(host, held, waiting);
   }
@@ -111,62 +112,62 @@ export class Permits {
   holdsAny(host: string): boolean {
     return (this.#held.get(host) ?? []).length > 0;
   }
-  /** Does no host hold one? */
+  /** No host holds a permit. */
   get isIdle(): boolean {
     return this.#held.values().every(permits => permits.length === 0);
   }
-  /** Does the host hold a permit that nobody else may hold meanwhile? */
+  /** Whether the host holds an exclusive permit. */
   isAlone(host: string): boolean {
     return isAlone(this.#held.get(host) ?? []);
   }
 
-  /** Gives all permits back as things are; the next assessment sees what is down. */
+  /** Releases the host's permits without a health check; the next assessment detects any member that is down. */
   async drop(host: string): Promise<void> {
-    for (const held of this.#held.get(host) ?? []) await this.#give(host, held);
+    for (const held of this.#held.get(host) ?? []) await this.#release(host, held);
   }
 
   async #turn({ ask, waiting }: Pick<Act, 'ask' | 'waiting'>, required: RequiredPermit): Promise<HeldPermit> {
     const { guard } = required;
-    const wait = (): void => waiting(`waits for the ${guard.name} permit`);
+    const wait = (): void => waiting(`waiting for the ${guard.name} permit`);
     const free = guard.exclusive ? await this.reserve(required, wait) : (): void => undefined;
     return { ...required, ask, free, ownClaims: { hosts: new Set(), ended: [] }, granted: { permit: 'granted', down: [] } };
   }
 
-  /** False where the act needs no permit. */
+  /** False if the operation needs no permit. */
   async #isGranted(act: Act, held: HeldPermit): Promise<boolean> {
     const { guard, ownClaims } = held;
     const before = ownClaims.hosts.size > 0 ? held.granted : undefined;
     let verdict = before ?? (await this.#settle(act, held, new Set()));
     const peers = guard.exclusive && verdict.permit !== 'not needed' ? verdict.peers : undefined;
-    // Whatever another run did before it let go is seen only behind the claim, so the guard is asked again there.
+    // Another run may have changed the cluster before it released the lock, so assess again while holding it.
     if (peers) verdict = await this.#settleAlone(act, held, peers);
-    const granted = this.#judge(held, verdict);
-    // What was in service when the permit was given must be so again at its end, however far down it is by now.
+    const granted = this.#enforce(held, verdict);
+    // A member that was in service when the permit was first granted must be in service again at the end.
     if (granted) held.granted = { ...granted, idle: (before ?? (held.isRetaken ? held.granted : granted)).idle };
     return granted !== undefined;
   }
 
-  /** The same once no other run is at work. */
+  /** Assesses the operation while holding the lock. */
   async #settleAlone(act: Act, held: HeldPermit, peers: Peers): Promise<FinalVerdict> {
     const { clock, signal } = this.#options;
     const { ask, waiting } = act;
     const met = await claim({ permit: held.guard.name, peers, ask, ownClaims: held.ownClaims, clock, signal, waiting });
     if ('permit' in met) return met;
     const verdict = await this.#settle(act, held, met.doubted);
-    // While a part is down, it may not say who the others are.
+    // The member list may have been incomplete while a member was down.
     const all = verdict.permit === 'not needed' ? undefined : verdict.peers;
     if (all && [...all.hosts.keys()].some(part => !peers.hosts.has(part))) return this.#settleAlone(act, held, all);
-    // What is down already cannot be taken down: then others only have to be looked for where that can be done.
+    // A member that is already down cannot be harmed, so a lock on a minority of hosts is enough for it.
     if (met.unseen && verdict.permit === 'granted' && !verdict.idle) return met.unseen;
     if (verdict.permit !== 'refused' || met.doubted.size === 0) return verdict;
     const names = [...met.doubted].join(', ');
     return {
       ...verdict,
-      hint: `a run that was cut off may still be at work on ${names}: put it into the inventory, so that it can be asked`,
+      hint: `an interrupted run may still be working on ${names}: add the host to the inventory, so that it can be checked`,
     };
   }
 
-  /** What may be passing is asked again until it is settled, or time is up. */
+  /** Repeats the assessment while the state may be transient, until the timeout. */
   async #settle(act: Act, { guard, group, on }: RequiredPermit, doubted: ReadonlySet<string>): Promise<FinalVerdict> {
     const { clock, signal } = this.#options;
     const unfit = act.image === undefined ? undefined : await guard.accepts?.(on, group, act.ask, act.image);
@@ -180,21 +181,21 @@ export class Permits {
       await clock.wait(PAUSE_MS, signal);
     }
   }
-  /** Undefined: no permit is needed. Throws E_GUARD when it is refused. */
-  #judge(required: RequiredPermit, verdict: FinalVerdict): Granted | undefined {
+  /** Undefined if no permit is needed. Throws E_GUARD on a refusal. */
+  #enforce(required: RequiredPermit, verdict: FinalVerdict): Granted | undefined {
     if (verdict.permit === 'not needed') return undefined;
     return verdict.permit === 'granted' ? verdict : this.#refuse(required, verdict);
   }
-  /** The one way past a refusal is to name it on the command line. */
+  /** Only --override on the command line bypasses a refusal. */
   #refuse({ guard, on }: RequiredPermit, { why, hint }: Refused): Granted {
     const name = `${guard.name}@${on}`;
     if (!this.#options.overrides.has(name))
-      throw new KplayError('E_GUARD', `${guard.name}: ${why}`, { hint: `${hint}; or take it upon yourself: --override ${name}` });
+      throw new KplayError('E_GUARD', `${guard.name}: ${why}`, { hint: `${hint}; to proceed at your own risk: --override ${name}` });
     this.#options.onOverride(`--override ${name}: ${why}`);
     return { permit: 'granted', down: [], idle: true };
   }
 
-  /** An address on its way from one host to another answers nobody for a moment: what is refused for that is tried again for a while. */
+  /** The VIP does not respond for a moment during a failover, so a failed handover is retried for a while. */
   async #handOver(act: Act, held: HeldPermit): Promise<void> {
     const { clock, signal } = this.#options;
     const { guard, group, on } = held;
@@ -211,7 +212,7 @@ export class Permits {
     }
   }
 
-  /** A task that goes from host to host, as a loop over delegates, ends with one before it begins with the next. */
+  /** A task that visits several members, such as a loop over delegates, finishes with one before it starts on the next. */
   async #leaveOther(host: string, { guard }: RequiredPermit): Promise<void> {
     if (!guard.exclusive) return;
     for (const held of this.#held.get(host) ?? []) if (held.guard === guard) await this.#end(host, held, () => undefined);
@@ -219,15 +220,15 @@ export class Permits {
   async #end(host: string, held: HeldPermit, waiting: (reason: string) => void): Promise<void> {
     try {
       await held.recovery?.(waiting);
-      await this.#gate(held, waiting);
+      await this.#awaitHealthy(held, waiting);
     } catch (error) {
       this.#failure = error;
       throw error;
     } finally {
-      await this.#give(host, held);
+      await this.#release(host, held);
     }
   }
-  async #gate(
+  async #awaitHealthy(
     { guard, group, on, ask, granted }: Pick<HeldPermit, 'guard' | 'group' | 'on' | 'ask' | 'granted'>,
     waiting: (reason: string) => void,
   ): Promise<void> {
@@ -240,15 +241,15 @@ export class Permits {
         return this.#options.ledger?.healthy({ guard: guard.name, on });
       }
       if (clock.tick() > until)
-        throw new KplayError('E_GUARD', `${guard.name}: ${on} did not come back within ${GATE_MS / 1000} s: ${why}`, {
-          hint: `look at ${on} (docker logs, journalctl); nothing else was taken down`,
+        throw new KplayError('E_GUARD', `${guard.name}: ${on} did not recover within ${GATE_MS / 1000} s: ${why}`, {
+          hint: `check ${on} (docker logs, journalctl); no other member was stopped`,
         });
-      waiting(`waits for health: ${why}`);
+      waiting(`waiting for health: ${why}`);
       await clock.wait(PAUSE_MS, signal);
     }
   }
 
-  async #give(host: string, held: HeldPermit): Promise<void> {
+  async #release(host: string, held: HeldPermit): Promise<void> {
     this.#keep(
       host,
       (this.#held.get(host) ?? []).filter(other => other !== held),

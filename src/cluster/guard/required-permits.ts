@@ -10,61 +10,61 @@ const GUARDS: readonly Guard[] = [etcdQuorum, apiserver, nodeDrained];
 export const guardNamed = (name: string): Guard | undefined => GUARDS.find(guard => guard.name === name);
 export const guardNames = (): readonly string[] => GUARDS.map(({ name }) => name);
 
-/** Guarded where nothing else is said. */
+/** The guards of each group, unless kplay.config.yaml sets others. */
 export const DEFAULT_GUARDS: Readonly<Record<string, string>> = { etcds: etcdQuorum.name };
 
-/** A kubelet ends and starts what is described in its folder as soon as a file there is another one. No drain is about that. */
+/** The kubelet restarts a static pod as soon as its manifest changes. A drain does not protect against that. */
 const STATIC_POD = /\/(kubernetes|agent)\/(pod-)?manifests(\/[^/]*)?$/;
 
-/** A `guard:` as written, and where; the place tells one guarded block from another. */
+/** A `guard:` keyword and its position, which identifies the guarded block. */
 export interface WrittenGuard {
   readonly value: string;
   readonly at: Source;
 }
-/** A `guard:` that says: what is in here takes nothing down. */
+/** `guard: none` declares that the tasks in its scope stop nothing. */
 const NONE = 'none';
-/** How long a permit is held: to the end of what carries the written guard, or of the play. */
+/** How long a permit is held: until the end of the task or block that has the `guard:` keyword, or of the play. */
 export type Scope = WrittenGuard | 'play';
 export interface RequiredPermit {
   readonly guard: Guard;
   readonly group: string;
-  /** The host that may go down, as the group calls it. */
+  /** The host that may go down, by its name in the group. */
   readonly on: string;
   readonly scope: Scope;
 }
 export const keyOf = ({ guard, group }: Pick<RequiredPermit, 'guard' | 'group'>): string => `${guard.name} ${group}`;
 
-/** An act as far as guards care before they are asked. */
+/** The properties of an operation that determine which guards apply. */
 export interface IntendedAct {
   readonly host: string;
-  /** Where it runs, if not on its host. */
+  /** The host that it is delegated to. */
   readonly delegate?: string | undefined;
   readonly written: WrittenGuard | undefined;
-  /** Its module may take a service down, whatever it is told. */
+  /** Its module may stop a service, whatever its arguments. */
   readonly disruptive: boolean;
-  /** The path that it is about, where it is about one. */
+  /** The path that it changes, if any. */
   readonly path?: string | undefined;
-  /** Is that path to be gone afterwards? */
+  /** Whether it removes that path. */
   readonly removes?: boolean;
-  /** What it has a shell or the kernel run, where it does. */
+  /** The command line that it runs, if any. */
   readonly command?: string | undefined;
-  /** Set where it does nothing but write these paths; empty for a read. */
+  /** Set if it only writes these paths; empty for a read. */
   readonly writes?: readonly string[] | undefined;
-  /** What it makes a container of, where it does. */
+  /** The image of the container that it creates, if any. */
   readonly image?: string | undefined;
 }
 export interface Groups {
   /** Guard names by group, from kplay.config.yaml. */
   readonly byGroup: ReadonlyMap<string, string>;
-  /** The name by which a group has this machine: an inventory may list one machine under several. */
+  /** The host's name in a group: an inventory may list one machine under several names. */
   readonly nameIn: (group: string, host: string) => string | undefined;
 }
 
-/** Guards that an act must ask, in an order that is the same for all, so that no two hosts wait for each other. */
+/** The permits that an operation needs, always in the same order so that two hosts cannot deadlock. */
 export const requiredPermits = (intended: IntendedAct, groups: Groups): readonly RequiredPermit[] => {
   const { host, written, writes } = intended;
   const guards = written ? namedGuards(written) : impliedGuards(intended);
-  // A read takes nothing down. Asking for it could refuse the wait for the first member of a new cluster.
+  // A read stops nothing. Requiring a permit could block the wait for the first member of a new cluster.
   if (writes?.length === 0) return [];
   return guards.flatMap(guard => {
     const found = membership(guard, intended, groups);
@@ -73,7 +73,7 @@ export const requiredPermits = (intended: IntendedAct, groups: Groups): readonly
   });
 };
 
-/** The guards whose members an act may harm, whatever it is, in the same order. */
+/** The guards whose members any operation on the host may harm, in the same order. */
 export const pacingGuards = (intended: IntendedAct, groups: Groups): readonly RequiredPermit[] =>
   GUARDS.filter(({ component }) => component).flatMap(guard => membership(guard, intended, groups) ?? []);
 export const isDeclaredHarmless = ({ written }: IntendedAct): boolean => written?.value === NONE;
@@ -82,7 +82,7 @@ const groupsOf = (guard: Guard, { byGroup }: Groups): readonly string[] =>
   [...byGroup].filter(([, name]) => name === guard.name).map(([group]) => group);
 
 const membership = (guard: Guard, { host, delegate, written }: IntendedAct, groups: Groups): RequiredPermit | undefined => {
-  // What is written holds without a config, too.
+  // An explicit `guard:` applies even if the configuration has no guards for the group.
   const watched = [...groupsOf(guard, groups), ...(written && namedGuards(written).includes(guard) ? [guard.group] : [])];
   for (const machine of delegate === undefined ? [host] : [delegate, host])
     for (const group of watched) {
@@ -102,6 +102,6 @@ const namedGuards = ({ value, at }: WrittenGuard): readonly Guard[] => {
   const names = value.split(/[\s,]+/);
   for (const name of names)
     if (!guardNamed(name))
-      throw new KplayError('E_SYNTAX', `there is no guard '${name}'`, { at, hint: `guards are: ${[...guardNames(), NONE].join(', ')}` });
+      throw new KplayError('E_SYNTAX', `unknown guard '${name}'`, { at, hint: `available guards: ${[...guardNames(), NONE].join(', ')}` });
   return GUARDS.filter(({ name }) => names.includes(name));
 };

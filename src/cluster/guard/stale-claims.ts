@@ -2,12 +2,12 @@ import { removeStaleClaims } from './claiming.ts';
 import type { GuardClient } from './guard.ts';
 import type { RequiredPermit } from './required-permits.ts';
 
-/** A guard that acts of a run were under, whether or not they had to ask it. */
+/** A guard that covered operations of this run, whether or not they needed its permit. */
 export interface GuardUse extends Pick<RequiredPermit, 'guard' | 'group' | 'on'> {
   readonly ask: () => GuardClient;
 }
 
-/** A run that was killed leaves its claims. They go at the end of the next one, also where that needed no permit; no login is made to look for them. */
+/** Removes the locks of killed runs at the end of a run, even one that needed no permit. Opens no new SSH connection for that. */
 export const removeClaims = async (all: Iterable<GuardUse>, isReached: (host: string) => boolean): Promise<void> => {
   for (const { guard, group, on, ask: begin } of all) {
     const ask = begin();

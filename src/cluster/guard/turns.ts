@@ -6,25 +6,25 @@ import type { PermitOptions } from './permit-types.ts';
 import type { Permits } from './permits.ts';
 import type { RequiredPermit } from './required-permits.ts';
 
-/** How long an action is waited for before the next one may start beside it, if no member has gone down. */
+/** How long to wait for an action before the next one may start in parallel, provided that no member has gone down. */
 export const PATIENCE_MS = 60_000;
-/** Claims cost several requests on each member, so consecutive turns share them. */
+/** Locking costs several requests on each member, so consecutive turns share the locks. */
 const IDLE_MS = 1_000;
-/** A claim is written again after this time, so that other runs see progress and get their chance. */
+/** The locks are renewed after this time, so that other runs see progress and can take their turn. */
 const RENEW_MS = 5_000;
 
 export interface TurnRequest extends RequiredPermit {
   readonly ask: GuardClient;
   readonly waiting: (reason: string) => void;
-  /** The member, as it was before the wait. */
+  /** The member's inspection from before the wait. */
   readonly seen: Inspection;
-  /** What the action is called. */
+  /** The action's name in messages. */
   readonly title: string;
-  /** Called when `holder` has used up the patience. Resolves to whether this action starts beside it; `down`: members that do not count. */
+  /** Called when `holder` exceeds PATIENCE_MS. Resolves to whether this action starts in parallel. `down`: members to disregard. */
   readonly overtakes: (holder: string, down: readonly string[]) => Promise<boolean>;
 }
 export interface Turn {
-  /** Since the last turn, a permit's holder or another run may have been at work. */
+  /** A permit holder or another run may have changed the cluster since the last turn. */
   readonly isAfterOthers: boolean;
   end(): void;
 }
@@ -42,14 +42,14 @@ interface Claimed {
   readonly at: number;
 }
 
-/** Lets one member of a group act at a time: after the member before it, after a permit's holder, and after other runs. */
+/** Serializes actions on the members of a group: each waits for the previous member, for a permit holder, and for other runs. */
 export class Turns {
   readonly #options: Pick<PermitOptions, 'clock' | 'signal'>;
   readonly #permits: Permits;
   readonly #queue: PermitQueue;
   #last: Running | undefined;
   #actions = 0;
-  /** Gives up the place in the queue for permits. */
+  /** Releases the place in the permit queue. */
   #freePermit: (() => void) | undefined;
   #claimed: Claimed | undefined;
   #idle = new AbortController();
@@ -83,7 +83,7 @@ export class Turns {
     }
   }
 
-  /** Lets permits and other runs in, unless an action is running. */
+  /** Releases the locks and the permit queue, unless an action is running. */
   async release(): Promise<void> {
     if (this.#options.signal.aborted) return;
     const free = await this.#queue.take('', () => undefined);
@@ -114,14 +114,14 @@ export class Turns {
     if (this.#actions > 0) return;
     const idle = (this.#idle = new AbortController());
     const release = (): Promise<void> | undefined => (idle.signal.aborted ? undefined : this.release());
-    // Both fail only when they are cancelled; a claim ends with its shell.
+    // Both reject only on cancellation, and a lock expires with its shell.
     this.#options.clock
       .wait(IDLE_MS, idle.signal)
       .then(release)
       .catch(() => undefined);
   }
 
-  /** False where it was overtaken. */
+  /** False if the wait was abandoned, so that the action starts in parallel. */
   async #waitFor(ended: Promise<unknown>, holder: string, down: readonly string[], request: TurnRequest): Promise<boolean> {
     const { clock, signal } = this.#options;
     const timer = new AbortController();
@@ -133,7 +133,7 @@ export class Turns {
     try {
       signal.throwIfAborted();
       if (await endsWithin(IDLE_MS)) return true;
-      request.waiting(`waits for ${holder} (${request.guard.name})`);
+      request.waiting(`waiting for ${holder} (${request.guard.name})`);
       for (let durationMs = PATIENCE_MS - IDLE_MS; !(await endsWithin(durationMs)); durationMs = PATIENCE_MS)
         if (await request.overtakes(holder, down)) return false;
       return true;
@@ -146,14 +146,14 @@ export class Turns {
   async #reservePermit(request: TurnRequest): Promise<void> {
     const reserved = this.#permits.reserve(request, () => undefined);
     if (await this.#waitFor(reserved, 'the host that holds the permit', [], request)) this.#freePermit = await reserved;
-    // It fails only when the run is interrupted.
+    // The reservation rejects only when the run is interrupted.
     else reserved.then(free => free()).catch(() => undefined);
   }
 
-  /** Returns whether another run was met. Hosts of members that are down may not answer, and any two runs still meet on the others. */
+  /** Returns whether another run was detected. Skips the hosts of members that are down: any two runs still overlap on the others. */
   async #claim({ guard, ask, waiting, seen: { peers, down }, overtakes }: TurnRequest): Promise<boolean> {
     const { clock, signal } = this.#options;
-    // A permit's holder has the same claim. An action that was overtaken keeps its host's shell busy.
+    // A permit holder already has the same lock. An overtaken action keeps its host's shell busy.
     const isCovered =
       this.#freePermit === undefined || (this.#claimed && (this.#actions > 1 || clock.tick() < this.#claimed.at + RENEW_MS));
     if (peers === undefined || isCovered) return false;

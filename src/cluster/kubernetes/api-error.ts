@@ -49,12 +49,12 @@ export class ApiError extends KplayError {
     this.retryAfterMs = code === 429 || code >= 500 ? retryAfterMs : undefined;
   }
 
-  /** The same request may succeed later, without anybody changing anything. */
+  /** The failure is transient: the same request may succeed later. */
   get isTemporary(): boolean {
     return TEMPORARY.has(this.status) || this.retryAfterMs !== undefined;
   }
 
-  /** The API server says that the object does not exist. A load balancer without a server answers 404 too, with another body. */
+  /** The API server reports that the object does not exist. A load balancer without a backend also returns 404, with another body. */
   get isMissing(): boolean {
     return this.status === 404 && /^\s*($|\{|404 page not found)/.test(this.detail ?? '');
   }
@@ -63,7 +63,7 @@ export class ApiError extends KplayError {
   static refused({ what, reads, secret }: FailedRequest, { status: code, body, retryAfterMs }: HttpResponse): ApiError {
     // The server's message about an invalid Secret may quote its values.
     if (secret && !QUOTES_NOTHING.has(code))
-      return new ApiError(`${what}: the Secret is refused with HTTP status ${code}`, reads, { status: code, retryAfterMs });
+      return new ApiError(`${what}: the Secret was rejected with HTTP status ${code}`, reads, { status: code, retryAfterMs });
     const said = status.safeParse(parseJson(body)).data;
     const causes = said?.details?.causes ?? [];
     // The budget's name is only in the cause.
@@ -74,7 +74,7 @@ export class ApiError extends KplayError {
   }
   static noAnswer(what: string, server: string, reads: boolean, cause: unknown): ApiError {
     const why = cause instanceof Error ? cause.message : String(cause);
-    return new ApiError(`${what}: the API server ${server} does not answer: ${why}`, reads, { status: 0, cause });
+    return new ApiError(`${what}: the API server ${server} is not responding: ${why}`, reads, { status: 0, cause });
   }
 }
 

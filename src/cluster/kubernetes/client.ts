@@ -20,7 +20,7 @@ export interface ObjectRef {
   /** Required if the resource is namespaced. */
   readonly namespace?: string | undefined;
 }
-/** One pod: a later one of the same name has another uid. */
+/** A specific pod: a later pod with the same name has another uid. */
 interface PodName {
   readonly namespace: string;
   readonly name: string;
@@ -33,7 +33,7 @@ export interface Selection {
 }
 export interface ApplyOptions {
   readonly fieldManager: string;
-  /** Takes over fields that another manager has set to something else. */
+  /** Takes ownership of fields that another field manager has set to other values. */
   readonly force: boolean;
   /** The server answers with the result and stores nothing. */
   readonly dryRun: boolean;
@@ -72,8 +72,8 @@ const listPage = z.object({
 });
 
 /**
- * The Kubernetes API behind one task's host. Not @kubernetes/client-node: it brings a class for every kind and two HTTP libraries
- * into a program that speaks ten requests of JSON over streams of its own. Fails with ApiError.
+ * A client of the Kubernetes API, tunneled through a task's host. Fails with ApiError. @kubernetes/client-node is not used: it brings a
+ * class for every kind and two HTTP libraries, and kplay needs about ten JSON requests over its own streams.
  */
 export class Kubernetes implements Disposable {
   readonly #requests: Requests;
@@ -84,7 +84,7 @@ export class Kubernetes implements Disposable {
     this.#resources = resources;
   }
 
-  /** Reads the kubeconfig on the task's host; nothing is asked of the server yet. */
+  /** Reads the kubeconfig on the task's host, without contacting the server. */
   static async connect(
     tunnel: ApiTunnel,
     { kubeconfig, context }: { kubeconfig: string; context?: string | undefined },
@@ -96,16 +96,16 @@ export class Kubernetes implements Disposable {
     return this.#requests.tunnel;
   }
 
-  /** The same connections with other limits: a deadline, or another signal for what must be cleaned up after the run was interrupted. */
+  /** The same connections with another deadline or signal, such as for a cleanup after an interruption. */
   withLimits(terms: Partial<RequestLimits>): Kubernetes {
     return new Kubernetes(this.#requests.withLimits(terms), this.#resources);
   }
 
-  /** By kind, plural, singular or short name; undefined where the API serves no such thing. */
+  /** Finds a resource by kind, plural, singular or short name; undefined if the API does not serve it. */
   async resource(apiVersion: string, kind: string): Promise<Resource | undefined> {
     // A resource that was missing may exist by now (a CustomResourceDefinition).
     if (this.#resources.get(apiVersion) === undefined) {
-      const found = await this.#findOptional({ path: apiPath(apiVersion), what: `look for ${apiVersion}` });
+      const found = await this.#findOptional({ path: apiPath(apiVersion), what: `discover ${apiVersion}` });
       this.#resources.set(apiVersion, found === undefined ? undefined : resourceList.parse(found));
     }
     const wanted = kind.toLowerCase();
@@ -126,7 +126,7 @@ export class Kubernetes implements Disposable {
     return (await this.snapshot(resource, selection)).items;
   }
 
-  /** The same with their version, after which `changes` goes on. */
+  /** Lists objects, with the resourceVersion from which `changes` can watch. */
   async snapshot(
     resource: Resource,
     { namespace, labelSelectors = [], fieldSelectors = [] }: Selection = {},
@@ -136,8 +136,8 @@ export class Kubernetes implements Disposable {
       const query = { ...more, labelSelector: labelSelectors.join(','), fieldSelector: fieldSelectors.join(',') };
       const what = `list ${resource.plural}`;
       const { data } = listPage.safeParse(await this.#requests.ask({ path: collectionPath(resource, namespace), query, what }));
-      // An empty list must be one that the server sent.
-      if (data === undefined) throw new KplayError('E_PROBE', `${what}: what comes back is no list`);
+      // An invalid response must not be mistaken for an empty list.
+      if (data === undefined) throw new KplayError('E_PROBE', `${what}: the response is not a list`);
       return data;
     };
     const items: Manifest[] = [];
@@ -145,7 +145,7 @@ export class Kubernetes implements Disposable {
     do {
       const { metadata, items: some } = await ask({ limit: PAGE, continue: next }).catch((error: unknown) => {
         if (next === '' || !(error instanceof ApiError) || error.status !== 410) throw error;
-        // The server no longer has the version that the pages are of. One request for everything, so that all items are of the same version.
+        // The continue token has expired. List everything in one request, so that all items are from the same resourceVersion.
         items.length = 0;
         return ask({});
       });
@@ -158,7 +158,7 @@ export class Kubernetes implements Disposable {
   }
 
   /**
-   * What becomes of objects after a version, as it happens, until the server ends it after some minutes.
+   * Watches the changes after a resourceVersion, until the server ends the watch after some minutes.
    * https://kubernetes.io/docs/reference/using-api/api-concepts/#efficient-detection-of-changes
    */
   changes(resource: Resource, { namespace }: Pick<Selection, 'namespace'>, resourceVersion: string): AsyncGenerator<Manifest> {
@@ -186,7 +186,7 @@ export class Kubernetes implements Disposable {
     });
   }
 
-  /** JSON merge patch (RFC 7386). With a resourceVersion in it, a conflict (409) where the object has changed meanwhile. */
+  /** JSON merge patch (RFC 7386). If it includes a resourceVersion, fails with 409 when the object has changed since. */
   patch(ref: ObjectRef, body: Manifest, fieldManager: string, part: '' | '/status' = ''): Promise<Manifest> {
     const type = 'application/merge-patch+json';
     return this.#requests.ask({
@@ -205,7 +205,7 @@ export class Kubernetes implements Disposable {
     return this.#findOptional({ path: objectPath(ref), method: 'DELETE', body, what: `delete ${describeObject(ref)}` });
   }
 
-  /** Requests the eviction once; disruption budgets may refuse it (429). Returns whether the pod existed; 409 if another pod has its name now. */
+  /** Requests an eviction once. Returns whether the pod existed. Fails with 429 if a budget forbids it, 409 if the pod was replaced. */
   async evict({ namespace, name, uid }: PodName, gracePeriodSeconds: number | undefined): Promise<boolean> {
     const ref = { resource: PODS, name, namespace };
     const body = {
@@ -218,7 +218,7 @@ export class Kubernetes implements Disposable {
     return (await this.#findOptional(request)) !== undefined;
   }
 
-  /** A stream to a port on a pod's own loopback, as `kubectl port-forward` has it. */
+  /** A stream to a port on a pod's loopback interface, as with `kubectl port-forward`. */
   forward(pod: ObjectRef, port: number): Promise<Duplex> {
     const what = `forward a port of ${describeObject(pod)}`;
     return this.#requests.forward({ path: `${objectPath(pod)}/portforward`, query: { ports: String(port) }, what });
@@ -239,7 +239,7 @@ export class Kubernetes implements Disposable {
   }
 }
 
-/** `Kind namespace/name`, as messages say it. */
+/** `Kind namespace/name`, for messages. */
 export const objectTitle = (kind: string, name: string, namespace: string | undefined): string =>
   `${kind} ${namespace === undefined ? '' : `${namespace}/`}${name}`;
 export const describeObject = ({ resource, name, namespace }: ObjectRef): string => objectTitle(resource.kind, name, namespace);

@@ -2,7 +2,7 @@ import * as z from 'zod';
 import type { Changes } from '../../model/module.ts';
 import type { Manifest } from './manifest.ts';
 
-/** Annotations for whoever finds a cordon after its run has ended: its owner, its run, and what the node was before. */
+/** Annotations that explain a cordon after its run has ended: its owner, its run, and the Node's previous state. */
 const OWNER = 'kplay.dev/cordon-owner';
 const RUN = 'kplay.dev/cordon-run';
 const PRIOR = 'kplay.dev/cordon-prior';
@@ -16,15 +16,15 @@ const readCordon = (node: Manifest): { readonly isCordoned: boolean; readonly pr
   return { isCordoned: spec.unschedulable, prior: metadata.annotations[PRIOR] };
 };
 
-/** Cordoned, with an annotation that says what the node was before. */
+/** Cordoned, with the annotation that records the Node's previous state. */
 export const isCordonRecorded = (node: Manifest): boolean => {
   const { isCordoned, prior } = readCordon(node);
   return isCordoned && prior !== undefined;
 };
 
 /**
- * Cordons and writes down who and what was before, in one request: a killed run leaves both or neither. What an earlier run wrote down of a
- * node that is still cordoned is kept, its owner and run are not.
+ * Cordons a Node and records the owner and the previous state in the same request, so that a killed run leaves both or neither. If an
+ * earlier run cordoned the Node, its record of the previous state is kept, and the owner and run are replaced.
  */
 export const cordonPatch = (node: Manifest, owner: string, run: string): Manifest => {
   const { isCordoned, prior } = readCordon(node);
@@ -33,8 +33,8 @@ export const cordonPatch = (node: Manifest, owner: string, run: string): Manifes
 };
 
 /**
- * Back to what was before; undefined where nothing is to be done. A cordon of somebody else stays, and one that was lifted meanwhile is not put
- * back. `force` makes any node schedulable.
+ * Restores the previous state; undefined if there is nothing to do. A cordon that kplay did not set stays, and one that was lifted
+ * meanwhile is not restored. `force` makes any Node schedulable.
  */
 export const restorePatch = (node: Manifest, force = false): Manifest | undefined => {
   const { isCordoned, prior } = readCordon(node);
@@ -43,7 +43,7 @@ export const restorePatch = (node: Manifest, force = false): Manifest | undefine
   return { metadata: { annotations: { [OWNER]: null, [RUN]: null, [PRIOR]: null } }, ...(!stays && { spec: { unschedulable: null } }) };
 };
 
-/** What a patch of either kind changes. */
+/** The changes that a cordon or uncordon patch makes. */
 export const cordonChanges = (name: string, node: Manifest, patch: Manifest | undefined): Changes => {
   if (patch === undefined) return [];
   const path = `Node ${name}`;

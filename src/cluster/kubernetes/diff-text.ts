@@ -2,7 +2,7 @@ import { stringify } from 'yaml';
 import type { Plain } from '../../model/module.ts';
 import type { Manifest } from './manifest.ts';
 
-/** Metadata that the server sets, and no definition. */
+/** Metadata that only the server sets. */
 const KEPT_BY_SERVER: ReadonlySet<string> = new Set([
   'managedFields',
   'resourceVersion',

@@ -26,12 +26,12 @@ export interface Drained {
   readonly warnings: readonly string[];
 }
 
-/** How long to try to restore a node after a failed drain; less where the run was interrupted, which should end soon. */
+/** How long to try to restore a Node after a failed drain; shorter after an interruption, when the run should end soon. */
 const RESTORE_MS = 60_000;
 const RESTORE_INTERRUPTED_MS = 10_000;
 export const nodeRef = (name: string): ObjectRef => ({ resource: NODES, name });
 
-/** A node, what runs on it, and what must not be disrupted. Fails where the API does not answer: nothing may be drained unseen. */
+/** Reads a Node, its pods and the disruption budgets. Fails if the API does not respond: a drain never starts without them. */
 export const observeNode = async (api: Kubernetes, { node: name, podSelectors }: Drain): Promise<DrainSeen> => {
   const node = await getExisting(api, nodeRef(name));
   const [pods, budgets] = await Promise.all([podsOn(api, name, podSelectors), api.list(DISRUPTION_BUDGETS)]);
@@ -40,7 +40,7 @@ export const observeNode = async (api: Kubernetes, { node: name, podSelectors }:
 const podsOn = async (api: Kubernetes, node: string, labelSelectors: readonly string[]): Promise<readonly Pod[]> =>
   (await api.list(PODS, { fieldSelectors: [`spec.nodeName=${node}`], labelSelectors })).map(parsePod);
 
-/** Before anything is done: E_STATE where the drain may not be finished. */
+/** Checks the drain before any change. E_STATE if it could not complete. */
 export const preflight = ({ node, consent }: Drain, { pods, budgets }: DrainSeen): Evictable => {
   const plan = selectEvictable(pods, consent);
   requireBudget(node, plan.pods, budgets);
@@ -49,7 +49,7 @@ export const preflight = ({ node, consent }: Drain, { pods, budgets }: DrainSeen
 
 export const drainChanges = (drain: Drain, seen: DrainSeen): Changes => {
   const { pods } = preflight(drain, seen);
-  // What a killed run has finished is left as it is: its annotations tell who did it.
+  // A drain that a killed run completed is left alone, so that its annotations still identify that run.
   const isDone = pods.length === 0 && isCordonRecorded(seen.node);
   return [
     ...cordonChanges(drain.node, seen.node, isDone ? undefined : cordonPatch(seen.node, drain.owner, '')),
@@ -57,7 +57,7 @@ export const drainChanges = (drain: Drain, seen: DrainSeen): Changes => {
   ];
 };
 
-/** Cordons the node, then evicts the pods that are on it by then. If that fails, the node becomes as schedulable as before. */
+/** Cordons the Node, then evicts the pods that are on it by then. On failure, restores the Node's previous state. */
 export const drain = async (api: Kubernetes, task: Drain): Promise<Drained> => {
   const ref = nodeRef(task.node);
   await updateObject(api, ref, node => cordonPatch(node, task.owner, api.tunnel.run));
@@ -70,17 +70,17 @@ export const drain = async (api: Kubernetes, task: Drain): Promise<Drained> => {
   }
 };
 
-/** Restores the node; gives the error to throw, which says whether that succeeded. */
+/** Restores the Node, and returns the error to throw, which reports whether the restore succeeded. */
 const restoreNode = async (api: Kubernetes, ref: ObjectRef, error: unknown): Promise<unknown> => {
   const node = `Node ${ref.name}`;
   const timeoutMs = api.tunnel.signal.aborted ? RESTORE_INTERRUPTED_MS : RESTORE_MS;
   try {
     const unaborted = api.withLimits({ signal: AbortSignal.timeout(timeoutMs) });
     await pollUntil(unaborted, { timeoutMs, pauseMs: 1_000 }, limited => updateObject(limited, ref, live => restorePatch(live)));
-    return withState(error, `${node} is as schedulable as before`);
+    return withState(error, `${node} was restored to its previous state`);
   } catch (failure) {
     const why = failure instanceof Error ? failure.message : String(failure);
-    return withState(error, `${node} stays cordoned, it could not be restored (${why}): drain it again, or k8s_uncordon`);
+    return withState(error, `${node} stays cordoned because it could not be restored (${why}): drain it again, or use k8s_uncordon`);
   }
 };
 const withState = (error: unknown, state: string): unknown =>

@@ -5,20 +5,20 @@ import { type Pod, podName } from './pods.ts';
 import { pollUntil } from './poll.ts';
 
 export interface EvictOptions {
-  /** Instead of each pod's own. */
+  /** Overrides each pod's own grace period. */
   readonly gracePeriodSeconds?: number | undefined;
   /** For all pods together. */
   readonly timeoutMs: number;
-  /** Between looks whether a pod is gone. */
+  /** The interval between checks whether a pod is gone. */
   readonly pauseMs: number;
 }
 
 /** How long kubectl waits before it retries an eviction that a disruption budget has refused. */
 const BUDGET_RETRY_MS = 5_000;
-/** A namespace that is being deleted refuses new objects for this cause, evictions too. */
+/** The cause with which a terminating namespace rejects new objects, including evictions. */
 const NAMESPACE_ENDS = 'NamespaceTerminating';
 
-/** Evicts pods side by side and waits until they are gone; the first failure ends all waiting and is thrown. */
+/** Evicts pods concurrently and waits until they are gone. The first failure cancels the other waits, and is thrown. */
 export const evictAll = async (api: Kubernetes, pods: readonly Pod[], options: EvictOptions): Promise<void> => {
   const stop = new AbortController();
   const end = api.tunnel.clock.tick() + options.timeoutMs;
@@ -57,16 +57,16 @@ const evict = async (api: Kubernetes, pod: Pod, { gracePeriodSeconds, timeoutMs,
       tunnel.waiting(`${podName(pod)}: ${error.message}`);
       await tunnel.clock.wait(Math.min(leftMs, pauseAfter(error)), tunnel.signal);
     }
-    // The pod may be gone though the answer was lost, and the budget of a new pod of the same name may refuse for ever.
+    // The eviction may have succeeded although its response was lost, and a new pod with the same name may be blocked forever.
     if (await isGone(api, pod).catch(assumePresent)) return;
   }
-  tunnel.waiting(`${podName(pod)} is ending`);
+  tunnel.waiting(`${podName(pod)} is terminating`);
   const limits = { timeoutMs: end - tunnel.clock.tick(), pauseMs };
   if ((await pollUntil(api, limits, async limited => ((await isGone(limited, pod)) ? true : undefined))) === undefined)
-    throw timeoutError('it is still ending');
+    throw timeoutError('it is still terminating');
 };
 
-/** An overloaded server says when to retry; what a budget refuses is retried as kubectl does. */
+/** An overloaded server sets the delay. An eviction that a budget blocks is retried at kubectl's interval. */
 const pauseAfter = ({ causes, retryAfterMs = BUDGET_RETRY_MS }: ApiError): number =>
   causes.includes(DISRUPTION_BUDGET) ? BUDGET_RETRY_MS : retryAfterMs;
 

@@ -1,6 +1,6 @@
 import * as z from 'zod';
 
-/** Fields of a kubeconfig as Go reads them: null, empty and missing are one. */
+/** Kubeconfig fields as Go reads them: null, empty and missing are equivalent. */
 export const text = z
   .string()
   .nullish()

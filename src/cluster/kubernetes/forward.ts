@@ -2,11 +2,11 @@ import { Duplex } from 'node:stream';
 import type { WebSocket } from 'ws';
 
 export const CHANNELS = 'v4.channel.k8s.io';
-/** What the kubelet reads at once. */
+/** The size of the kubelet's read buffer. */
 const MOST_FRAME_BYTES = 32 << 10;
 
 /**
- * The stream to one port of a pod. Each message begins with its channel, 0 for data and 1 for errors; the first of each has the port and nothing else
+ * A stream to one port of a pod. Each message starts with its channel, 0 for data and 1 for errors; a channel's first has only the port
  * (k8s.io/kubelet/pkg/cri/streaming/portforward/websocket.go).
  */
 export const forwardedStream = (socket: WebSocket): Duplex => {
@@ -31,7 +31,7 @@ export const forwardedStream = (socket: WebSocket): Duplex => {
     else if (channel !== 0) stream.push(null);
     else if (!stream.push(message.subarray(1))) socket.pause();
   });
-  // Why it ended changes nothing for whoever reads.
+  // The reader only needs to know that the stream has ended.
   socket.on('error', () => undefined).on('close', () => stream.push(null));
   return stream.on('error', () => undefined);
 };

@@ -9,36 +9,36 @@ import { literalPath, joinLiteral } from '../../hosts/shell/path.ts';
 export interface KubeconfigEntry {
   readonly tunnel: ApiTunnel;
   readonly path: string;
-  /** As messages call it: `user 'admin'`. */
+  /** Its name in messages: `user 'admin'`. */
   readonly title: string;
 }
 
 export const printablePath = (path: string): string => path.replaceAll('\0', '');
 
-/** E_STATE that names the file, the part and the fields; never what they hold. */
+/** An E_STATE error that names the file, the entry and the fields, but never their values. */
 export const entryError = ({ tunnel, path, title }: KubeconfigEntry, why: string, hint?: string): KplayError =>
   new KplayError('E_STATE', `${printablePath(path)} on ${tunnel.host}, ${title}: ${why}`, hint === undefined ? {} : { hint });
 
-/** E_PROBE where there is no such file, or it is not readable. */
+/** E_PROBE if the file is missing or unreadable. */
 export const readHostFile = async (tunnel: ApiTunnel, path: string, kind: ProbeKind<Buffer | undefined> = secret): Promise<Buffer> => {
   const bytes = await tunnel.observe<Buffer | undefined>({ kind, subject: path }).catch((cause: unknown) => {
     if (!(cause instanceof KplayError) || cause.code !== 'E_PROBE') throw cause;
-    throw extendError(cause, { message: printablePath(cause.message), hint: 'it is for root: become: true' });
+    throw extendError(cause, { message: printablePath(cause.message), hint: 'if only root can read the file, set become: true' });
   });
   if (bytes === undefined)
-    throw new KplayError('E_PROBE', `there is no ${printablePath(path)} on ${tunnel.host}`, {
+    throw new KplayError('E_PROBE', `${printablePath(path)} does not exist on ${tunnel.host}`, {
       hint: path.includes(':')
-        ? 'kubeconfig is one file: lists of them are not merged'
-        : 'run the task on a master or delegate it to one, or name another file: kubeconfig',
+        ? 'kubeconfig must be a single file: a list of files is not merged'
+        : 'run the task on a control plane node, delegate it to one, or set kubeconfig to another file',
     });
   return bytes;
 };
 
-/** Relative to the folder of the kubeconfig; nothing in it is expanded. */
+/** Relative to the directory of the kubeconfig, without any expansion. */
 export const resolvePath = ({ path }: KubeconfigEntry, file: string): string =>
   posix.isAbsolute(file) ? literalPath(file) : joinLiteral(posix.dirname(path), `/${file}`);
 
-/** What a field holds in base64 or in a file; kubectl refuses both at once, too. */
+/** A field's content, from its base64 data or its file. Like kubectl, rejects both at once. */
 export const readCredential = async <Name extends string>(
   entry: KubeconfigEntry,
   name: Name,

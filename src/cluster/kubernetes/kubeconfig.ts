@@ -20,17 +20,17 @@ const cluster = z.object({
 });
 type Cluster = z.output<typeof cluster>;
 
-/** A list of named things; one that says nothing of itself is empty. */
+/** A list of named entries. An entry without a body is empty. */
 const named = <Key extends string, Shape extends z.ZodType>(key: Key, shape: Shape) =>
   list(z.looseObject({ name: text }))
     .transform((all, context) => {
       const things = new Map<string, unknown>(all.map(one => [one.name ?? '', one[key] ?? {}]));
-      if (things.size < all.length) context.addIssue({ code: 'custom', message: 'two have the same name' });
+      if (things.size < all.length) context.addIssue({ code: 'custom', message: 'duplicate name' });
       return things;
     })
     .pipe(z.map(z.string(), shape));
 
-/** https://kubernetes.io/docs/reference/config-api/kubeconfig.v1/. Fields that are not here decide neither who asks nor whom. */
+/** https://kubernetes.io/docs/reference/config-api/kubeconfig.v1/. The omitted fields affect neither the identity nor the server. */
 const schema = z.object({
   apiVersion: text.pipe(z.literal(['v1', undefined])),
   kind: text.pipe(z.literal(['Config', undefined])),
@@ -49,8 +49,8 @@ export interface Access {
 }
 
 /**
- * What a kubeconfig on the task's host says of a context, with the files it names. E_PROBE where a file is not there or not readable, E_STATE
- * where it says what is not supported. Messages name files and keys, never what they hold.
+ * Resolves a context of a kubeconfig on the task's host, and reads the files that it refers to. E_PROBE if a file is missing or unreadable,
+ * E_STATE for an unsupported setting. Messages name files and keys, never their values.
  */
 export const readKubeconfig = async (tunnel: ApiTunnel, path: string, wanted: string | undefined): Promise<Access> => {
   const config = parseKubeconfig(await readHostFile(tunnel, path), path);
@@ -59,11 +59,11 @@ export const readKubeconfig = async (tunnel: ApiTunnel, path: string, wanted: st
   if (name === undefined || context === undefined) {
     const missing = name === undefined ? `no 'current-context'` : `no context '${name}'`;
     const known = [...config.contexts.keys()].join(', ');
-    throw new KplayError('E_STATE', `${printablePath(path)} on ${tunnel.host} has ${missing}`, { hint: `contexts are: ${known}` });
+    throw new KplayError('E_STATE', `${printablePath(path)} on ${tunnel.host} has ${missing}`, { hint: `available contexts: ${known}` });
   }
   const entry = (title: string): KubeconfigEntry => ({ tunnel, path, title });
   const missing = (kind: 'cluster' | 'user'): KplayError =>
-    entryError(entry(`context '${name}'`), context[kind] === undefined ? `names no ${kind}` : `there is no ${kind} '${context[kind]}'`);
+    entryError(entry(`context '${name}'`), context[kind] === undefined ? `names no ${kind}` : `${kind} '${context[kind]}' does not exist`);
   const server = config.clusters.get(context.cluster ?? '');
   if (server === undefined) throw missing('cluster');
   const login = config.users.get(context.user ?? '');
@@ -77,15 +77,15 @@ const parseKubeconfig = (bytes: Buffer, path: string): z.output<typeof schema> =
   const config = schema.safeParse(firstDocument(bytes.toString(), path));
   if (config.success) return config.data;
   const wrong = config.error.issues.map(({ path: keys, code, message }) => keys.join('.') + (code === 'custom' ? ` (${message})` : ''));
-  const told = wrong.filter(key => key !== '').join(', ');
-  throw new KplayError('E_STATE', `${printablePath(path)} is not a kubeconfig${told && `: wrong is ${told}`}`);
+  const fields = wrong.filter(key => key !== '').join(', ');
+  throw new KplayError('E_STATE', `${printablePath(path)} is not a kubeconfig${fields && `: invalid ${fields}`}`);
 };
 const firstDocument = (yaml: string, path: string): unknown => {
   try {
     const [first] = parseYamlAll(yaml, path);
     return first && toPlain(first.value);
   } catch (error) {
-    // What the parser says may quote the text.
+    // The parser's message may quote the file.
     if (error instanceof KplayError) return undefined;
     throw error;
   }
@@ -97,9 +97,8 @@ const readServer = async (entry: KubeconfigEntry, given: Cluster): Promise<Pick<
   const url = parseServerUrl(entry, given.server ?? '');
   const ca = await readCredential(entry, 'certificate-authority', given);
   const isInsecure = given['insecure-skip-tls-verify'] === true;
-  if (ca !== undefined && isInsecure)
-    throw entryError(entry, `'insecure-skip-tls-verify' and a certificate authority are both given`, 'keep one of them');
-  if (ca?.includes('-----BEGIN CERTIFICATE-----') === false) throw entryError(entry, `'certificate-authority' holds no certificate`);
+  if (ca !== undefined && isInsecure) throw entryError(entry, `'insecure-skip-tls-verify' and a CA are both given`, 'keep one of them');
+  if (ca?.includes('-----BEGIN CERTIFICATE-----') === false) throw entryError(entry, `'certificate-authority' contains no certificate`);
   const servername = given['tls-server-name'];
   return {
     prefix: url.pathname.replace(/\/+$/, ''),
@@ -113,10 +112,9 @@ const readServer = async (entry: KubeconfigEntry, given: Cluster): Promise<Pick<
 const parseServerUrl = (entry: KubeconfigEntry, server: string): URL => {
   const url = URL.parse(server);
   if (url && (url.username !== '' || url.password !== ''))
-    throw entryError(entry, `'server' holds a login`, `give it to the context's user`);
-  if (url?.protocol !== 'https:') throw entryError(entry, `'server' is no https address: ${server}`);
-  // 010.0.0.1 is another host to a URL's parser than to whoever wrote it.
-  if (isIPv4(url.hostname) && !server.includes(url.hostname))
-    throw entryError(entry, `'server' is no address in its usual form: ${server}`);
+    throw entryError(entry, `'server' contains credentials`, `move them to the context's user`);
+  if (url?.protocol !== 'https:') throw entryError(entry, `'server' is not an https URL: ${server}`);
+  // A URL parser reads 010.0.0.1 as octal, which is probably not the intended host.
+  if (isIPv4(url.hostname) && !server.includes(url.hostname)) throw entryError(entry, `'server' is not a URL in canonical form: ${server}`);
   return url;
 };

@@ -38,28 +38,35 @@ export interface Login {
 export const readLogin = async (entry: KubeconfigEntry, given: User): Promise<Login> => {
   for (const key of ['exec', 'auth-provider'] as const)
     if (given[key] !== undefined && given[key] !== null)
-      throw entryError(entry, `logs in with '${key}', which is not supported`, 'give a kubeconfig with a client certificate or a token');
+      throw entryError(
+        entry,
+        `authenticates with '${key}', which is not supported`,
+        'use a kubeconfig with a client certificate or a token',
+      );
   const hasToken = given.token !== undefined || given.tokenFile !== undefined;
   if ((hasToken && given.username !== undefined) || (given.token !== undefined && given.password !== undefined))
     throw entryError(entry, `a token and 'username' or 'password' are both given`, 'keep one of them');
   const acting = impersonation(entry, given);
   const [tls, token] = [await readKeyPair(entry, given), await tokenSource(entry, given)];
   if (token === undefined && tls.cert === undefined && given.password !== undefined && given.username === undefined)
-    throw entryError(entry, `there is a 'password' without a 'username'`);
+    throw entryError(entry, `'password' is set without 'username'`);
   const basic = token === undefined ? basicAuthHeader(given) : {};
   return { tls, headers: async () => ({ ...acting, ...(token ? { authorization: `Bearer ${await token()}` } : basic) }) };
 };
 
 const readKeyPair = async (entry: KubeconfigEntry, given: User): Promise<Login['tls']> => {
   const cert = await readCredential(entry, 'client-certificate', given);
-  // As for kubectl, a key alone is no login.
+  // As in kubectl, a key without a certificate is ignored.
   if (cert === undefined) return {};
   const key = await readCredential(entry, 'client-key', given);
-  if (key === undefined) throw entryError(entry, `there is no 'client-key' for its 'client-certificate'`);
+  if (key === undefined) throw entryError(entry, `'client-certificate' is set without 'client-key'`);
   try {
     process.getBuiltinModule('node:tls').createSecureContext({ cert, key });
   } catch (cause) {
-    throw entryError(entry, `'client-certificate' and 'client-key' are no pair: ${cause instanceof Error ? cause.message : String(cause)}`);
+    throw entryError(
+      entry,
+      `'client-certificate' and 'client-key' do not match: ${cause instanceof Error ? cause.message : String(cause)}`,
+    );
   }
   return { cert, key };
 };
@@ -75,7 +82,7 @@ const impersonation = (entry: KubeconfigEntry, { as, 'as-uid': uid, 'as-groups':
   }
   const headers = new Map<string, readonly string[]>();
   const add = (field: string, name: string, values: readonly string[]): void => {
-    if (!values.every(isSendable)) throw entryError(entry, `'${field}' holds what no header can`);
+    if (!values.every(isSendable)) throw entryError(entry, `'${field}' contains characters that are not allowed in an HTTP header`);
     if (values.length > 0) headers.set(name, [...(headers.get(name) ?? []), ...values]);
   };
   add('as', 'impersonate-user', [as]);
@@ -91,14 +98,14 @@ const isSendable = (value: string): boolean => !/[^\P{Cc}\t]/u.test(value);
 
 /** How long a token from a file is used before the file is read again. Tokens are renewed minutes before the old one expires. */
 const RENEW_MS = 10_000;
-/** Other programs write the file, so that an earlier probe's result must not be used. */
+/** Other programs rotate the file, so a cached probe result must not be used. */
 const refreshedSecret: ProbeKind<Buffer | undefined> = { ...secret, name: 'renewed secret', looksAt: 'outside' };
 
 /** The file's token has precedence over `token`. If the file has none at the moment, the last one is used. */
 const tokenSource = async (entry: KubeconfigEntry, { token: fixed, tokenFile }: User): Promise<(() => Promise<string>) | undefined> => {
   const proper = (token: string, field: string): string => {
     const trimmed = token.trim();
-    if (trimmed === '' || !isSendable(trimmed)) throw entryError(entry, `'${field}' holds no token`);
+    if (trimmed === '' || !isSendable(trimmed)) throw entryError(entry, `'${field}' contains no valid token`);
     return trimmed;
   };
   const own = fixed === undefined ? undefined : proper(fixed, 'token');
@@ -114,7 +121,7 @@ const tokenSource = async (entry: KubeconfigEntry, { token: fixed, tokenFile }: 
   return async () => {
     if (clock.tick() < due) return last;
     due = clock.tick() + RENEW_MS;
-    // If the file cannot be read, the old token is used: the request will tell whether it is still valid.
+    // If the file cannot be read, the previous token is used: it may still be valid.
     last = await look().catch(() => last);
     return last;
   };

@@ -1,4 +1,4 @@
 import type { Plain } from '../../model/module.ts';
 
-/** An object as the API takes and gives it. */
+/** A Kubernetes object as JSON. */
 export type Manifest = { readonly [key: string]: Plain };

@@ -3,7 +3,7 @@ import { toPlain } from '../../ansible/value/plain.ts';
 import { parseYamlAll } from '../../ansible/yaml/parse.ts';
 import type { Manifest } from './manifest.ts';
 
-/** The objects in a text of YAML documents; empty documents are none. E_YAML, with the place in `file`. */
+/** Parses the objects in a stream of YAML documents, skipping empty ones. E_YAML has the position in `file`. */
 export const parseManifests = (text: string, file: string): readonly Manifest[] =>
   parseYamlAll(text, file).flatMap(node => {
     const value = toPlain(node.value);
@@ -11,6 +11,6 @@ export const parseManifests = (text: string, file: string): readonly Manifest[] 
     return (Array.isArray(value) ? (value as readonly Manifest[]) : [value]).flatMap((one): readonly Manifest[] => {
       if (one === null) return [];
       if (typeof one === 'object' && !Array.isArray(one)) return [one as Manifest];
-      throw new KplayError('E_YAML', 'an object of Kubernetes is a mapping', { at: node.at });
+      throw new KplayError('E_YAML', 'a Kubernetes object must be a mapping', { at: node.at });
     });
   });

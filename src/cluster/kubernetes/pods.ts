@@ -40,7 +40,7 @@ export interface Consent {
 }
 export interface Evictable {
   readonly pods: readonly Pod[];
-  /** Warnings about pods that are deleted with consent, and about pods that stay. */
+  /** Warnings about pods that are deleted only because an option allows it, and about pods that stay. */
   readonly warnings: readonly string[];
 }
 
@@ -50,7 +50,7 @@ const isFinished = ({ status: { phase } }: Pod): boolean => phase === 'Succeeded
 const controllerOf = ({ metadata: { ownerReferences } }: Pod): string | undefined =>
   ownerReferences.find(({ controller }) => controller)?.kind;
 
-/** By this annotation, the cluster autoscaler's, a pod names volumes whose content it can do without. */
+/** With this annotation of the cluster autoscaler, a pod lists the volumes whose content may be lost. */
 const SCRATCH = 'cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes';
 const hasLocalData = ({ metadata, spec }: Pod): boolean => {
   const scratch = metadata.annotations[SCRATCH]?.split(',') ?? [];
@@ -58,8 +58,8 @@ const hasLocalData = ({ metadata, spec }: Pod): boolean => {
 };
 
 /**
- * Which pods a drain takes away, by kubectl's rules (https://kubernetes.io/docs/tasks/administer-cluster/safely-drain-node/): mirror pods and
- * those of DaemonSets never. E_STATE for what it may not do without consent.
+ * Selects the pods to evict by kubectl's rules (https://kubernetes.io/docs/tasks/administer-cluster/safely-drain-node/): never mirror pods
+ * or DaemonSet pods. E_STATE if a pod needs an option that is not set.
  */
 export const selectEvictable = (pods: readonly Pod[], { force, ignoreDaemonSets, deleteEmptyDirData }: Consent): Evictable => {
   const own = pods.filter(({ metadata }) => metadata.annotations['kubernetes.io/config.mirror'] === undefined);
@@ -67,21 +67,26 @@ export const selectEvictable = (pods: readonly Pod[], { force, ignoreDaemonSets,
   const leaving = own.filter(each => controllerOf(each) !== 'DaemonSet');
   const unmanaged = leaving.filter(each => controllerOf(each) === undefined && !isFinished(each));
   const local = leaving.filter(each => !isFinished(each) && hasLocalData(each));
-  const told = [
-    consentMessage(unmanaged, force, 'Pods that nothing starts again', 'force'),
-    consentMessage(local, deleteEmptyDirData, 'Pods with local storage (emptyDir)', 'delete_emptydir_data'),
-    ...(ignoreDaemonSets ? [] : [consentMessage(ofDaemonSets, false, 'DaemonSet-managed Pods', 'ignore_daemonsets')]),
+  const violations = [
+    unsafeEvictionMessage(unmanaged, force, 'Pods without a controller', 'force'),
+    unsafeEvictionMessage(local, deleteEmptyDirData, 'Pods with local storage (emptyDir)', 'delete_emptydir_data'),
+    ...(ignoreDaemonSets ? [] : [unsafeEvictionMessage(ofDaemonSets, false, 'DaemonSet-managed Pods', 'ignore_daemonsets')]),
   ];
-  const errors = told.flatMap(({ error }) => error ?? []);
-  if (errors.length > 0) throw new KplayError('E_STATE', `Pod deletion errors: ${errors.join(' ')}`, { hint: 'nothing was done' });
+  const errors = violations.flatMap(({ error }) => error ?? []);
+  if (errors.length > 0) throw new KplayError('E_STATE', `Pod deletion errors: ${errors.join(' ')}`, { hint: 'nothing was changed' });
   const ignored = ofDaemonSets.length === 0 ? [] : [`Ignoring DaemonSet-managed Pods: ${names(ofDaemonSets)}.`];
-  return { pods: leaving, warnings: [...told.flatMap(({ warning }) => warning ?? []), ...ignored] };
+  return { pods: leaving, warnings: [...violations.flatMap(({ warning }) => warning ?? []), ...ignored] };
 };
 
 const names = (pods: readonly Pod[]): string => pods.map(podName).join(',');
-const consentMessage = (pods: readonly Pod[], consent: boolean, what: string, option: string): { error?: string; warning?: string } => {
+const unsafeEvictionMessage = (
+  pods: readonly Pod[],
+  isAllowed: boolean,
+  what: string,
+  option: string,
+): { error?: string; warning?: string } => {
   if (pods.length === 0) return {};
-  if (consent) return { warning: `Deleting ${what}: ${names(pods)}.` };
+  if (isAllowed) return { warning: `Deleting ${what}: ${names(pods)}.` };
   return { error: `cannot delete ${what} (use option ${option} set to yes): ${names(pods)}.` };
 };
 
@@ -90,9 +95,9 @@ export const requireBudget = (node: string, pods: readonly Pod[], budgets: reado
   const spent = budgets.map(each => budget.parse(each)).filter(({ status }) => status.disruptionsAllowed === 0);
   const blocked = pods.flatMap(each => spent.filter(one => blocksEviction(one, each)).map(one => ({ pod: each, one })));
   if (blocked.length === 0) return;
-  const told = blocked.map(({ pod: each, one: { metadata } }) => `${metadata.namespace}/${metadata.name} keeps ${podName(each)}`);
-  throw new KplayError('E_STATE', `Node ${node} cannot be drained: PodDisruptionBudget ${told.join(', ')}`, {
-    hint: 'nothing was done; wait until the budget allows a disruption (kubectl get pdb -A), or start more replicas',
+  const violations = blocked.map(({ pod: each, one: { metadata } }) => `${metadata.namespace}/${metadata.name} protects ${podName(each)}`);
+  throw new KplayError('E_STATE', `Node ${node} cannot be drained: PodDisruptionBudget ${violations.join(', ')}`, {
+    hint: 'nothing was changed; wait until the budget allows a disruption (kubectl get pdb -A), or start more replicas',
   });
 };
 

@@ -6,20 +6,20 @@ export interface PollLimits {
   readonly pauseMs: number;
 }
 /**
- * Calls `look` until it returns something; undefined when the time is up. An API server that does not answer does not end the wait. `look` must use the
- * API that it is given, whose requests end in time.
+ * Calls `check` until it returns a value; undefined on timeout. An API server that does not respond does not end the wait. `check` must
+ * use the client that it is given, whose requests have the deadline.
  */
 export const pollUntil = async <T>(
   api: Kubernetes,
   { timeoutMs, pauseMs }: PollLimits,
-  look: (api: Kubernetes) => Promise<T | undefined>,
+  check: (api: Kubernetes) => Promise<T | undefined>,
 ): Promise<T | undefined> => {
   const { clock, signal } = api.tunnel;
   const end = clock.tick() + timeoutMs;
   const limited = api.withLimits({ end });
   for (;;) {
     const isLast = clock.tick() >= end;
-    const seen = await look(limited).catch((error: unknown) => {
+    const seen = await check(limited).catch((error: unknown) => {
       if (!isLast && !signal.aborted && error instanceof ApiError && (error.isTemporary || error.status >= 500)) return undefined;
       throw error;
     });

@@ -17,7 +17,7 @@ export interface ApiRequest {
   readonly body?: Plain;
   /** What the request does, as the beginning of messages. */
   readonly what: string;
-  /** The caller decides what to do about a refusal. */
+  /** The caller handles a rejection itself. */
   readonly noRetry?: boolean;
 }
 export interface RequestLimits {
@@ -27,17 +27,17 @@ export interface RequestLimits {
 }
 
 const ANSWER_TIMEOUT_MS = 30_000;
-/** How long a server may take to answer though the time is up. */
+/** How long a server may still take to respond after the deadline. */
 const LAST_ANSWER_MS = 5_000;
-/** As client-go: the first and ten more. */
+/** As in client-go: the first attempt and ten retries. */
 const MAX_TRIES = 11;
 const PAUSE_MS = 1_000;
-/** Each takes as long as an answer may. */
+/** Each of these attempts lasts a whole response timeout. */
 const MAX_TIMEOUTS = 3;
 /** How long one request is retried where the caller sets no end. */
 const MAX_RETRY_MS = 300_000;
 
-/** Requests to one API server. They are retried when the server asks for it; those that only read also after a broken connection. */
+/** Requests to one API server. They are retried when the server asks for it, and reads also after a broken connection. */
 export class Requests implements Disposable {
   readonly tunnel: ApiTunnel;
   readonly #access: Access;
@@ -82,7 +82,7 @@ export class Requests implements Disposable {
     this.#http[Symbol.dispose]();
   }
 
-  /** Objects that the server sends one after another for as long as it likes, `limitMs` at most. Nothing is retried. */
+  /** A stream of objects, until the server ends it or `limitMs` has passed. It is not retried. */
   async *follow(request: ApiRequest, limitMs: number): AsyncGenerator<Manifest> {
     const { what } = request;
     const { signal } = this.tunnel;
@@ -98,7 +98,7 @@ export class Requests implements Disposable {
     }
   }
 
-  /** A stream to a pod's port, for as long as both ends like. Nothing is retried. */
+  /** A stream to a pod's port, until either end closes it. It is not retried. */
   async forward(request: ApiRequest): Promise<Duplex> {
     const { what } = request;
     const signal = AbortSignal.any([this.tunnel.signal, AbortSignal.timeout(ANSWER_TIMEOUT_MS)]);
@@ -139,13 +139,13 @@ export class Requests implements Disposable {
     const response = await this.#http
       .send({ ...message, signal: AbortSignal.any([this.tunnel.signal, AbortSignal.timeout(answerMs)]) })
       .catch((error: unknown) => {
-        // E_CONNECT would say that the task's host is unreachable; here it only cannot reach the API server.
+        // E_CONNECT would mark the task's host as unreachable, but only the API server is.
         throw error instanceof KplayError && error.code !== 'E_CONNECT' ? error : silent(error);
       });
     const secret = (body as Manifest | undefined)?.['kind'] === 'Secret';
     if (response.status >= 300 || response.status < 200) throw ApiError.refused({ what, reads, secret }, response);
     const answer = parseJson(response.body);
-    if (answer === undefined) throw silent('what it says is no JSON');
+    if (answer === undefined) throw silent('the response is not JSON');
     const failure = failureStatus(answer);
     if (failure !== undefined) throw ApiError.refused({ what, reads, secret }, { ...response, status: failure });
     return answer as Manifest;
@@ -154,12 +154,12 @@ export class Requests implements Disposable {
 
 const isRead = ({ method = 'GET', query }: ApiRequest): boolean => method === 'GET' || query?.['dryRun'] !== undefined;
 
-/** How long to wait before a retry; undefined: no retry. A request that changes something is only retried if the server has asked for it. */
+/** The delay before a retry, or undefined for no retry. A write is retried only if the server asks for it. */
 const pauseAfter = (error: unknown, reads: boolean, tries: number): number | undefined => {
   if (!(error instanceof ApiError) || tries === MAX_TRIES) return undefined;
   if (error.retryAfterMs !== undefined) return error.retryAfterMs;
   const { code, name } = (error.cause ?? {}) as NodeJS.ErrnoException;
-  // An API server that stops closes the connection, and one that is frozen says nothing; behind a load balancer another one answers.
+  // A stopping API server closes the connection, and a frozen one times out. Behind a load balancer, the retry reaches another.
   const isBroken = code === 'ECONNRESET' || code === 'EPIPE' || (name === 'TimeoutError' && tries < MAX_TIMEOUTS);
   if (!reads || !isBroken) return undefined;
   return tries === 1 ? 0 : PAUSE_MS;

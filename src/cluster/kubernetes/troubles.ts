@@ -18,7 +18,7 @@ const pod = z.object({
 
 const MOST_TOLD = 3;
 
-/** Why a Deployment or its like is not ready, a line for each of the first pods that are not. Nothing for other objects. */
+/** Why a workload such as a Deployment is not ready: a line for each of its first unready pods. Empty for other objects. */
 export const troublesOf = async (api: Kubernetes, object: Manifest): Promise<readonly string[]> => {
   const { data } = workload.safeParse(object);
   if (data === undefined) return [];

@@ -15,7 +15,7 @@ export const getExisting = async (api: Kubernetes, ref: ObjectRef): Promise<Mani
   return found;
 };
 
-/** Patches the object as it is now. If somebody else changes it meanwhile, the patch is made anew from the new version. No patch, no change. */
+/** Patches the current version of an object. On a conflict, computes the patch again from the new version. Without a patch, does nothing. */
 export const updateObject = async (
   api: Kubernetes,
   ref: ObjectRef,
@@ -33,7 +33,7 @@ export const updateObject = async (
     } catch (error) {
       if (!(error instanceof ApiError) || signal.aborted || tries === MAX_TRIES) throw error;
       if (error.status === 409) continue;
-      // The patch may have been applied though the answer was lost: the next read tells, and the resourceVersion keeps it from being applied twice.
+      // The patch may have been applied although its response was lost. The resourceVersion keeps it from being applied twice.
       if (!error.isTemporary || error.retryAfterMs !== undefined) throw error;
       await clock.wait(PAUSE_MS, signal);
     }

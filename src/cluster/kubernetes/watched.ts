@@ -27,7 +27,7 @@ interface Followed {
   readonly namespace?: string;
 }
 
-/** All objects of a kind as they are now, as long as `run` goes on. Of each only that is kept which `keep` makes of it. */
+/** A cache of all objects of a kind, like an informer, kept current while `run` is active. It stores only what `keep` extracts. */
 export class Watched<T extends object> {
   readonly #what: Followed;
   readonly #keep: (object: Manifest) => T;
@@ -42,25 +42,25 @@ export class Watched<T extends object> {
     this.#changed = changed;
   }
 
-  /** By their keys; undefined as long as not all are known. */
+  /** By key; undefined until the list is complete. */
   get objects(): ReadonlyMap<string, T> | undefined {
     return this.#objects;
   }
 
-  /** Asks for everything again: what is known afterwards is no older than this call. */
+  /** Lists everything again, so that the cache is no older than this call. */
   renew(): void {
     this.#objects = undefined;
     this.#round.abort();
   }
 
-  /** The same for these objects only, at their price. Where their changes do not arrive, everything is asked for again. */
+  /** Like `renew`, but fetches only these objects. Falls back to `renew` if their changes do not arrive. */
   async catchUp(names: readonly string[]): Promise<void> {
     const areKnown = async (api: Kubernetes): Promise<true | undefined> =>
       (await Promise.all(names.map(name => this.#isKnown(api, name)))).every(Boolean) || undefined;
     try {
       if (this.#objects && this.#api && (await pollUntil(this.#api, CATCHING_UP, areKnown))) return;
     } catch (error) {
-      // `run` tells of an API that is away.
+      // `run` reports an unavailable API.
       if (!(error instanceof KplayError) && this.#objects) throw error;
     }
     this.renew();
@@ -72,7 +72,7 @@ export class Watched<T extends object> {
     return isDeepStrictEqual(known, object && this.#keep(object));
   }
 
-  /** Fails when the API does not answer, or with the reason of its signal. */
+  /** Rejects when the API does not respond, or with the reason of its signal. */
   async run(api: Kubernetes): Promise<never> {
     const { signal } = api.tunnel;
     this.#api = api;
@@ -90,7 +90,7 @@ export class Watched<T extends object> {
     }
   }
 
-  /** Returns when the server no longer knows what has changed since then. */
+  /** Returns when the resourceVersion has expired. */
   async #follow(api: Kubernetes): Promise<void> {
     const { items, version } = await api.snapshot(this.#what.resource, this.#what);
     const objects = new Map(items.map(item => [keyOf(item), this.#keep(item)]));
@@ -105,7 +105,7 @@ export class Watched<T extends object> {
           if (type === 'BOOKMARK') continue;
           const key = keyOf(object as Manifest);
           const kept = type === 'DELETED' ? undefined : this.#keep(object as Manifest);
-          // Nodes report every few minutes, mostly what is known.
+          // Nodes update their status every few minutes, mostly without a relevant change.
           if (isDeepStrictEqual(objects.get(key), kept)) continue;
           if (kept === undefined) objects.delete(key);
           else objects.set(key, kept);

@@ -7,7 +7,7 @@ export interface Folders {
   readonly docker: string;
 }
 
-/** Runtimes write a long line in pieces, and their host's time or UTC. Prints the time and text of each whole line that is wanted. */
+/** Runtimes split long lines, and write local time or UTC. Prints the time and text of each reassembled line that matches. */
 const WHOLE_LINES = String.raw`
 function finish(stream) {
   since = ENVIRON[began[stream] ~ /Z$/ ? "since_utc" : "since_local"]
@@ -81,7 +81,7 @@ export const hostScript = ({ name = '', namespace = '', grep, since, tail }: Que
   return sh`${raw(FUNCTIONS)}
 name=${name} namespace=${namespace} tail=${tail} since=${Math.floor(Date.parse(since) / 1000)}
 export LC_ALL=C since_utc=${since.slice(0, 19)} since_local="$(date -d "@$since" +%Y-%m-%dT%H:%M:%S)"
-[ "$(id -u)" = 0 ] || echo 'only root reads all logs: --become' >&2
+[ "$(id -u)" = 0 ] || echo 'only root can read all logs: use --become' >&2
 date +%s
 [ ! -d ${folders.pods} ] || (cd ${folders.pods} && pods ${grep})
 [ -z "$namespace" ] || exit 0

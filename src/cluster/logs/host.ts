@@ -9,12 +9,12 @@ export interface LogHost {
   run(script: string): Promise<Response>;
 }
 
-/** A line is in its file this long after its time, at the latest. */
+/** The maximum delay between a line's timestamp and its arrival in the file. */
 const WRITING_MS = 5000;
-/** Of one source at one look. */
+/** The limit for one source in one poll. */
 const MOST_NEWS = 1_000_000;
 
-/** What a host has for one query, in its own files. */
+/** Reads the lines that match a query from a host's own log files. */
 export class HostLines {
   readonly #host: LogHost;
   readonly #query: Query;
@@ -32,7 +32,7 @@ export class HostLines {
     return this.#read(this.#query);
   }
 
-  /** Lines after that time that were written since it was last asked. */
+  /** The lines after that time that were written since the last call. */
   async news(after: string): Promise<readonly Line[]> {
     const lines = await this.#read({ ...this.#query, since: after > this.#readUpTo ? after : this.#readUpTo, tail: MOST_NEWS });
     return lines.filter(({ time }) => time > after);
@@ -67,7 +67,7 @@ const entriesOf = (section: string): readonly Entry[] => {
   });
 };
 
-/** Escape by escape: after a power cut a line may be no JSON as a whole. */
+/** Decodes each escape separately: after a power failure, a line may not be valid JSON. */
 const unescaped = (text: string): string =>
   text.replaceAll(/\\(u[\da-f]{4}|["\\/bfnrt])/g, escape => JSON.parse(`"${escape}"`) as string).replace(/\n$/, '');
 
@@ -78,7 +78,7 @@ const textOf = (field: Field): string => {
   return typeof field[0] === 'number' ? Buffer.from(field).toString() : field.map(textOf).join(' ');
 };
 
-/** Named as the collector names it. */
+/** Uses the same source names as the collector. */
 const journalEntry = (json: string): Entry => {
   const fields = JSON.parse(json) as Readonly<Record<string, Field>>;
   const field = (name: string): string => textOf(fields[name]);

@@ -9,18 +9,18 @@ export interface Line {
 }
 
 export interface Query {
-  /** Of an application, a pod or a component. Without one: everything. */
+  /** The name of an application, a pod or a component. Unset for all logs. */
   readonly name?: string | undefined;
   readonly namespace?: string | undefined;
-  /** Text that a line has, letter by letter. */
+  /** Literal text that a line must contain. */
   readonly grep: string;
-  /** As a line's time. */
+  /** In the format of a line's time. */
   readonly since: string;
-  /** So many of the newest. */
+  /** The number of most recent lines. */
   readonly tail: number;
 }
 
-/** A line's time of one in RFC 3339. What is none comes before all others. */
+/** Converts an RFC 3339 time to a line's format. An invalid time sorts first. */
 export const timeOf = (text: string): string => {
   const decimals = /\.(\d{1,9})/.exec(text)?.[1] ?? '';
   return `${new Date(Date.parse(text) || 0).toISOString().slice(0, 19)}.${decimals.padEnd(9, '0')}Z`;
@@ -30,10 +30,10 @@ export const timeAt = (epochMs: number): string => timeOf(new Date(Math.max(0, e
 export const inOrder = (lines: readonly Line[]): readonly Line[] =>
   lines.toSorted((one, other) => Number(one.time > other.time) - Number(one.time < other.time));
 
-/** The same for a line from the store, which has long ones in pieces, and from its host. */
+/** Identifies a line both in the store, which splits long lines, and on its host. */
 export const keyOf = ({ time, host, source, message }: Line): string => `${time} ${host} ${source} ${message.slice(0, 1000)}`;
 
-/** Whatever a terminal would obey, or reorder text by, as an escape that JSON knows too. Tabs stay. */
+/** Replaces terminal control and bidirectional characters with JSON escapes. Tabs stay. */
 export const harmless = (text: string): string =>
   text.replaceAll(/(?!\t)[\p{Cc}\p{Bidi_Control}\p{Zl}\p{Zp}]/gu, char => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`);
 

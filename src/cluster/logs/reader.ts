@@ -14,16 +14,16 @@ interface Reading {
 
 const HOSTS_AT_ONCE = 50;
 
-/** Lines from the store, and from each host itself from when the store fails to have its lines. */
+/** Reads from the log store, and falls back to each host from the time when the store lacks its lines. */
 export class LogReader {
-  /** Hosts that had to be asked, and did not answer. */
+  /** Hosts that were needed as a fallback and did not respond. */
   readonly unreached = new Set<string>();
   readonly #reading: Reading;
   readonly #direct = new Map<string, HostLines>();
   /** The time of each host's last line that came from the store. */
   readonly #storedUpTo = new Map<string, string>();
   #store: Store | undefined;
-  /** Older lines were not wanted. */
+  /** The start of the requested time range. */
   #start: string;
 
   constructor(reading: Reading) {
@@ -42,7 +42,7 @@ export class LogReader {
     return lines;
   }
 
-  /** What has come since the history, or since it was last asked. */
+  /** The lines that have arrived since the history or the last call. */
   async news(): Promise<readonly Line[]> {
     const stored = await this.#fromStore(async store => (await store.news(this.#start)).filter(({ host }) => !this.#direct.has(host)));
     return inOrder([...stored, ...(await this.#fromHosts((host, name) => host.news(this.#knownUpTo(name))))]);
@@ -59,14 +59,14 @@ export class LogReader {
     if (this.#store)
       try {
         const silent = await this.#store.silent(names);
-        if (silent.length > 0) warn(`the store has nothing of the last minute from ${silent.join(', ')}: asking there over SSH`);
+        if (silent.length > 0) warn(`the log store has no lines from ${silent.join(', ')} in the last minute: reading them over SSH`);
         this.#turnTo(silent);
         const lines = await ask(this.#store);
         for (const { host, time } of lines) if (time > this.#knownUpTo(host)) this.#storedUpTo.set(host, time);
         return lines;
       } catch (error) {
         signal.throwIfAborted();
-        warn(`the store does not answer (${(error as Error).message}): asking the hosts over SSH`);
+        warn(`the log store is not responding (${(error as Error).message}): reading from the hosts over SSH`);
         this.#store = undefined;
       }
     this.#turnTo(names);
@@ -83,7 +83,7 @@ export class LogReader {
     const answers = await pLimit(HOSTS_AT_ONCE).map([...this.#direct], ([name, host]) =>
       ask(host, name).catch((error: Error) => {
         signal.throwIfAborted();
-        warn(`lines of ${name} are missing: ${error.message}`);
+        warn(`cannot read the logs of ${name}: ${error.message}`);
         this.unreached.add(name);
         return [];
       }),

@@ -4,7 +4,7 @@ import { Kubernetes, type ObjectRef } from '../kubernetes/client.ts';
 import type { ApiTunnel } from '../../model/api-tunnel.ts';
 import { KplayError } from '../../model/errors.ts';
 
-/** What the role logs keeps in the Secret `reader`. */
+/** The content of the Secret `reader`, which role logs creates. */
 const access = z.object({
   url: z.url(),
   name: z.string(),
@@ -20,7 +20,7 @@ const secret = z.object({ data: z.object({ 'store.json': z.string() }) });
 const service = z.object({ spec: z.object({ clusterIP: z.string() }) });
 
 export interface StoreAccess extends Disposable {
-  /** Its collectors say every few seconds that they are there. */
+  /** Its collectors send a heartbeat every few seconds. */
   readonly hasPulse: boolean;
   search(request: object): Promise<unknown>;
 }
@@ -34,14 +34,14 @@ const refOf = (kind: string, name: string): ObjectRef => ({
   name,
 });
 
-/** The way to the store from a master; undefined where the cluster has none. */
+/** Connects to the log store through a control plane node; undefined if the cluster has no store. */
 export const findStore = async (tunnel: ApiTunnel, kubeconfig: string): Promise<StoreAccess | undefined> => {
   using patient = await Kubernetes.connect(tunnel, { kubeconfig });
   const api = patient.withLimits({ end: tunnel.clock.tick() + API_MS });
   const found = await api.get(refOf('Secret', 'reader'));
   if (!found) return undefined;
   const given = access.parse(JSON.parse(Buffer.from(secret.parse(found).data['store.json'], 'base64').toString()));
-  // Hosts do not ask the cluster's DNS.
+  // Hosts do not resolve names through the cluster's DNS.
   const address = given.inCluster ? service.safeParse(await api.get(refOf('Service', 'store'))).data?.spec.clusterIP : undefined;
   return storeAt(tunnel, given, address);
 };

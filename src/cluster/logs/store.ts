@@ -21,26 +21,26 @@ const pulses = z.object({
 
 const PAGE = 500;
 const PULSE = { term: { stream: 'pulse' } };
-/** By so much one indexer's lines may become visible after another's that were sent later. */
+/** The maximum delay with which one indexer's lines become visible after another's later lines. */
 const OVERTAKING_MS = 30_000;
 
-/** What the store has for one query. */
+/** Reads the lines that match a query from the log store. */
 export class StoredLines {
   readonly #access: StoreAccess;
   readonly #query: Query;
   readonly #filters: readonly object[];
-  /** When each of those was indexed that were given lately. */
+  /** The index times of recently returned lines, to drop duplicates. */
   readonly #seen = new Map<string, number>();
   #newestMs = 0;
 
-  /** Without `hosts`, also of those that the inventory no longer has. */
+  /** Without `hosts`, includes hosts that have left the inventory. */
   constructor(access: StoreAccess, query: Query, hosts?: readonly string[]) {
     const { name, namespace, since, grep } = query;
     this.#access = access;
     this.#query = query;
     this.#filters = [
       { range: { '@timestamp': { gte: since } } },
-      // Finds those too that have the same letters in another order, which are left out here.
+      // The index also matches the same characters in another order. Those lines are filtered out here.
       { match: { 'message.trigrams': { query: [...grep].slice(0, 200).join(''), operator: 'and', zero_terms_query: 'all' } } },
       ...(name === undefined ? [] : [{ bool: { should: [{ term: { app: name } }, { term: { pod: name } }] } }]),
       ...(namespace === undefined ? [] : [{ term: { namespace } }]),
@@ -52,7 +52,7 @@ export class StoredLines {
     return this.#newest([], this.#query.tail);
   }
 
-  /** Lines after that time that have arrived since it was last asked, however late. */
+  /** The lines after that time that have arrived since the last call, however late. */
   news(after: string): Promise<readonly Line[]> {
     const fromMs = this.#newestMs - OVERTAKING_MS;
     for (const [id, indexed] of this.#seen) if (indexed < fromMs) this.#seen.delete(id);
@@ -64,7 +64,7 @@ export class StoredLines {
     return this.#newest(filters, Number.POSITIVE_INFINITY);
   }
 
-  /** Those of the hosts of which nothing has arrived that is younger than a minute. */
+  /** The hosts from which no line has arrived in the last minute. */
   async silent(hosts: readonly string[]): Promise<readonly string[]> {
     if (!this.#access.hasPulse) return [];
     const answer = await this.#access.search({
@@ -94,7 +94,7 @@ export class StoredLines {
         size: PAGE,
         query: { bool: { filter: [...this.#filters, ...filters], must_not: PULSE } },
         sort: [{ '@timestamp': 'desc' }, { id: 'desc' }],
-        // As text: nanoseconds are too many for a number.
+        // Kept as text: a number cannot hold nanoseconds.
         ...(last && { search_after: [last['@timestamp'], last.id] }),
       });
       const page = hits.parse(answer).hits.hits.map(hit => hit['_source']);

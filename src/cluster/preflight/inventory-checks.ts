@@ -60,7 +60,7 @@ const vip: ClusterCheck = cluster => {
   return finding(
     'vip',
     owner.isControlPlane ? 'error' : errorForNewHosts(cluster),
-    `kube_vip ${cluster.vip} is a ${owner.isControlPlane ? 'master' : 'host'}'s own address (${owner.name})`,
+    `kube_vip ${cluster.vip} is a ${owner.isControlPlane ? 'control plane node' : 'host'}'s own address (${owner.name})`,
     `set kube_vip to a free address: the VIP moves between the ${controlPlaneOf(cluster).length} control plane nodes`,
   );
 };

@@ -12,12 +12,12 @@ import { argsOf, choice, list, optional, path, str } from '../arguments/args.ts'
 import { defineAction } from '../arguments/define.ts';
 
 const args = argsOf(() => ({
-  src: path.describe('A file of the controller.'),
-  dest: path.describe('Where the result goes, with mode 0600. A file that is there is replaced.'),
-  state: choice('encrypted', 'decrypted').default('encrypted').describe('What the result is.'),
-  passphrase: optional(str).describe('Encrypts and decrypts. Say `no_log: true`.'),
-  recipients: list.default([]).describe('Public keys (`age1…`): whoever has the identity of one of them can decrypt.'),
-  identity: optional(str).describe('The private key (`AGE-SECRET-KEY-1…`) to decrypt with. Say `no_log: true`.'),
+  src: path.describe('The input file on the controller.'),
+  dest: path.describe('The output file, written with mode 0600. An existing file is replaced.'),
+  state: choice('encrypted', 'decrypted').default('encrypted').describe('Whether to encrypt or decrypt.'),
+  passphrase: optional(str).describe('The passphrase to encrypt or decrypt with. Set `no_log: true`.'),
+  recipients: list.default([]).describe('The public keys (`age1…`) to encrypt to. The identity of any of them can decrypt.'),
+  identity: optional(str).describe('The private key (`AGE-SECRET-KEY-1…`) to decrypt with. Set `no_log: true`.'),
 })).superRefine(({ state, passphrase, recipients, identity }, context) => {
   const keys = state === 'encrypted' ? recipients.length : identity === undefined ? 0 : 1;
   if ((passphrase === undefined) === (keys === 0))
@@ -43,15 +43,15 @@ const converter = ({ state, passphrase, recipients, identity }: Args): Convert =
   return file => decrypter.decrypt(file);
 };
 
-/** Files that the age tool reads and writes, too: https://age-encryption.org/v1 */
+/** Compatible with the age tool: https://age-encryption.org/v1 */
 export const age = defineAction({
   name: 'age',
-  summary: 'Encrypt a file of the controller with a passphrase or for public keys, or decrypt one.',
+  summary: 'Encrypt or decrypt a file on the controller with age, using a passphrase or public keys.',
   args,
   async run(params, { check, signal }) {
     const { src, dest, state } = params;
     const found = await stat(src).catch(() => undefined);
-    if (!found?.isFile()) throw new KplayError('E_FILE', `there is no file ${src} on the controller`);
+    if (!found?.isFile()) throw new KplayError('E_FILE', `${src} is not a file on the controller`);
     if (check) return { changed: true, dest };
     const part = `${dest}.part`;
     try {
@@ -65,7 +65,7 @@ export const age = defineAction({
       signal.throwIfAborted();
       throw new KplayError('E_STATE', `${src} could not be ${state}: ${cause instanceof Error ? cause.message : String(cause)}`, {
         cause,
-        ...(state === 'decrypted' && { hint: 'is it the passphrase, or the identity, that it was encrypted for?' }),
+        ...(state === 'decrypted' && { hint: 'check that the passphrase or identity matches the one used for encryption' }),
       });
     }
     return { changed: true, dest, size: (await stat(dest)).size };

@@ -17,28 +17,28 @@ import { canonical, canonicalSet } from './names.ts';
 import { DAY_MS, daysLeft, describeCertificate, issuerOf, nameText, readCertificate, subjectOf, expiryText } from './read.ts';
 
 const args = argsOf(() => ({
-  path: path.describe('The certificate on the host.'),
-  key_path: path.describe('Its private key on the host.'),
-  common_name: str.describe('Who it is for (CN).'),
-  organization: list.default([]).describe('Organizations of the subject (O), which Kubernetes reads as groups.'),
+  path: path.describe('Path of the certificate on the host.'),
+  key_path: path.describe('Path of its private key on the host.'),
+  common_name: str.describe('The common name (CN) of the subject.'),
+  organization: list.default([]).describe('The organizations (O) of the subject, which Kubernetes uses as groups.'),
   subject_alt_names: list
     .default([])
-    .describe('Names and addresses it holds for: `DNS:kubernetes.default`, `IP:10.96.0.1`; what they are need not be said.'),
-  usages: listOf(choice('serverAuth', 'clientAuth')).default([]).describe('What it may be used for. Empty: anything.'),
-  days: int.default(365).describe('Days that a new certificate is valid.'),
-  renew_days: int.default(30).describe('It is renewed when fewer days than these are left.'),
-  ca: bool.default(false).describe('Make a self-signed CA. Give it to the controller (delegate_to: localhost): its key signs there.'),
-  ca_cert: optional(str).describe('Certificate of the CA that signs, on the controller.'),
-  ca_key: optional(str).describe('Key of the CA that signs, on the controller, which it never leaves.'),
+    .describe('The subject alternative names (SANs), such as `DNS:kubernetes.default` or `IP:10.96.0.1`. The prefix is optional.'),
+  usages: listOf(choice('serverAuth', 'clientAuth')).default([]).describe('The extended key usages. Empty allows any usage.'),
+  days: int.default(365).describe('The validity of a new certificate, in days.'),
+  renew_days: int.default(30).describe('Renew the certificate when it expires in fewer than this many days.'),
+  ca: bool
+    .default(false)
+    .describe('Create a self-signed CA. Use `delegate_to: localhost`, because certificates are signed on the controller.'),
+  ca_cert: optional(str).describe('Path of the signing CA certificate on the controller.'),
+  ca_key: optional(str).describe('Path of the signing CA key on the controller. The key never leaves the controller.'),
   key_type: choice(...KEY_TYPES)
     .default('ECDSA-P256')
-    .describe('Kind of the private key; a key of another kind is replaced, but that of a CA stays.'),
+    .describe('The type of the private key. A key of another type is replaced, unless it belongs to a CA.'),
   foreign: choice('replace', 'refuse')
     .default('replace')
-    .describe(
-      'What to do about a certificate that another CA signed. To refuse protects a cluster from a controller that has lost its CA.',
-    ),
-  rekey: bool.default(false).describe('With each new certificate make a new key too.'),
+    .describe('What to do with a certificate that another CA signed. `refuse` protects a cluster from a controller that has lost its CA.'),
+  rekey: bool.default(false).describe('Generate a new key with each new certificate.'),
   owner: optional(str).describe('User name or number that owns both files. Unset leaves the owner alone.'),
   group: optional(str).describe('Group name or number of both files. Unset leaves the group alone.'),
   mode: fileMode.default('0644').describe('Permissions of the certificate.'),
@@ -57,7 +57,7 @@ type Args = z.output<typeof args>;
 
 interface Ready {
   readonly params: Args;
-  /** Unset for a CA itself, and in check mode where an earlier task would have made the CA. */
+  /** Unset for a CA itself, and in check mode if an earlier task would have created the CA. */
   readonly authority: Required<Issuer> | undefined;
   readonly now: Date;
 }
@@ -68,16 +68,16 @@ interface Seen extends AccountIds {
   readonly keyPem: Buffer | undefined;
 }
 
-/** A new certificate is valid since a while ago, for hosts whose clock is behind the controller's. */
+/** New certificates are backdated, for hosts whose clock is behind the controller's. */
 const BACKDATE_MS = 3_600_000;
 
-/** The CA's certificate and key, found on the controller. E_FILE or E_ARGS where they are not what they should be. */
+/** Reads the CA's certificate and key on the controller. E_FILE or E_ARGS if they are missing or invalid. */
 const readAuthority = async (certPath: string, keyPath: string, controller: Controller, now: Date): Promise<Required<Issuer>> => {
   const certificate = readCertificate((await readSource(certPath, controller)).text);
-  if (certificate === undefined) throw new KplayError('E_FILE', `${certPath} holds no certificate`);
+  if (certificate === undefined) throw new KplayError('E_FILE', `${certPath} contains no certificate`);
   const key = readKey((await readSource(keyPath, controller)).text, keyPath);
-  if (key === undefined) throw new KplayError('E_FILE', `${keyPath} holds no private key`);
-  if (!certificate.ca) throw new KplayError('E_ARGS', `${certPath} is the certificate of ${subjectOf(certificate)}, which is no CA`);
+  if (key === undefined) throw new KplayError('E_FILE', `${keyPath} contains no private key`);
+  if (!certificate.ca) throw new KplayError('E_ARGS', `${certPath} is the certificate of ${subjectOf(certificate)}, which is not a CA`);
   if (!certificate.checkPrivateKey(key)) throw new KplayError('E_ARGS', `${keyPath} is not the key of ${certPath}`);
   if (certificate.validToDate < now)
     throw new KplayError('E_ARGS', `the CA ${certPath} expired at ${certificate.validToDate.toISOString()}`, {
@@ -104,7 +104,7 @@ const prepare = async (params: Args, controller: Controller): Promise<Ready> => 
 const wanted = ({ params, authority }: Ready): Fields => {
   const { common_name, organization, subject_alt_names, usages, ca, ca_cert, days } = params;
   const subject = nameText({ CN: common_name, O: organization });
-  const signer = authority ? subjectOf(authority.certificate) : `what ${ca_cert} will be`;
+  const signer = authority ? subjectOf(authority.certificate) : `the subject of ${ca_cert}`;
   return {
     subject,
     issuer: ca ? subject : signer,
@@ -134,8 +134,8 @@ const differences = (ready: Ready, certificate: X509Certificate | undefined, key
   const signer = authority?.certificate;
   const signed = signer === undefined || (certificate.checkIssued(signer) && certificate.verify(signer.publicKey));
   if (!signed && params.foreign === 'refuse')
-    throw new KplayError('E_STATE', `${params.path} was signed by another CA than ${params.ca_cert} (it says ${issuerOf(certificate)})`, {
-      hint: 'put back the CA that signed it; foreign: replace issues it anew',
+    throw new KplayError('E_STATE', `${params.path} was not signed by the CA ${params.ca_cert} (its issuer is ${issuerOf(certificate)})`, {
+      hint: 'restore the CA that signed it, or set foreign: replace to reissue it',
     });
   return [
     ...said,
@@ -150,12 +150,12 @@ const differences = (ready: Ready, certificate: X509Certificate | undefined, key
 const renewal = (ready: Ready, certificate: X509Certificate, key: KeyObject | undefined): Changes => {
   const { params } = ready;
   const refuse = (what: string): never => {
-    throw new KplayError('E_STATE', `${params.path} is there already, and ${what}`, {
-      hint: 'a CA is not replaced in place: what it has issued would become void. Put back what is missing, or move its files away',
+    throw new KplayError('E_STATE', `${params.path} already exists, and ${what}`, {
+      hint: 'replacing a CA would invalidate the certificates it has issued. Restore the missing files, or move the CA files away',
     });
   };
   const [found, want] = [subjectOf(certificate), wanted(ready)['subject']];
-  if (!certificate.ca) refuse('it is no CA');
+  if (!certificate.ca) refuse('it is not a CA');
   if (found !== want) refuse(`its subject is ${found}, not ${want}`);
   if (key === undefined) return refuse(`its key is not at ${params.key_path}`);
   if (!certificate.checkPrivateKey(key)) refuse(`${params.key_path} is not its key`);
@@ -167,9 +167,9 @@ const renewal = (ready: Ready, certificate: X509Certificate, key: KeyObject | un
 
 interface Plan {
   readonly files: { readonly certificate: FilePlan; readonly key: FilePlan };
-  /** What is there. */
+  /** The existing certificate. */
   readonly certificate: X509Certificate | undefined;
-  /** Unset: a new one is to be made. */
+  /** Unset if a new key must be generated. */
   readonly key: KeyObject | undefined;
   readonly reissue: boolean;
   readonly changes: Changes;
@@ -199,10 +199,10 @@ const plan = (ready: Ready, { at, keyAt, pem, keyPem, ...ids }: Seen, mode: Mode
   return { files, certificate, key, reissue, changes };
 };
 
-/** A certificate and its key, made on the controller. */
+/** A certificate and its key, both generated on the controller. */
 export const certificate = definePrepared<Seen, Ready, Plan>()({
   name: 'certificate',
-  summary: 'Keep an X.509 certificate with its private key, issued by a CA of the controller, or such a CA itself.',
+  summary: 'Issue and renew an X.509 certificate and its private key with a CA on the controller, or create that CA.',
   args,
   reach: 'host',
   prepare,
@@ -215,7 +215,7 @@ export const certificate = definePrepared<Seen, Ready, Plan>()({
   }),
   analyze: plan,
 
-  /** Writes the key first: if the run is killed in between, there is a key without a certificate, which the next run issues. */
+  /** Writes the key first: a run that is killed in between leaves a key without a certificate, which the next run issues. */
   act({ params, authority, now }, _seen, { files, key: old, reissue }) {
     const key = old ?? makeKey(params.key_type);
     const stated = {
@@ -228,7 +228,7 @@ export const certificate = definePrepared<Seen, Ready, Plan>()({
       notAfter: new Date(now.getTime() + params.days * DAY_MS),
     };
     const issuer = params.ca ? { key } : authority;
-    if (issuer === undefined) throw new KplayError('E_FILE', `${params.ca_cert} is not there`);
+    if (issuer === undefined) throw new KplayError('E_FILE', `${params.ca_cert} does not exist`);
     const text = reissue ? Buffer.from(issue(stated, key, issuer).toString()) : undefined;
     const show = { script: sh`cat -- ${files.certificate.path}`, writes: [] };
     return [...fileSteps(files.key, old ? undefined : privatePem(key)), ...fileSteps(files.certificate, text), show];

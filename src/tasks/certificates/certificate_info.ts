@@ -6,19 +6,21 @@ import { defineModule } from '../arguments/define.ts';
 import { daysLeft, describeCertificate, readCertificate } from './read.ts';
 
 const args = argsOf(() => ({
-  paths: listOf(path).describe('Certificates in PEM on the host, or kubeconfigs that hold one. What is not there is left out.'),
+  paths: listOf(path).describe(
+    'Paths on the host of PEM certificates, or of kubeconfigs with a client certificate. Missing files are skipped.',
+  ),
 }));
 
-/** The certificate that a kubeconfig logs in with. */
+/** The client certificate that is embedded in a kubeconfig. */
 const withinKubeconfig = (text: Buffer): X509Certificate | undefined => {
   const [, data] = /^\s*client-certificate-data:\s*["']?([\w+/=]+)/m.exec(text.toString()) ?? [];
   return readCertificate(data === undefined ? undefined : Buffer.from(data, 'base64'));
 };
 
-/** Of community.crypto.x509_certificate_info for many files at once: what certificates say, and how long they are good for. */
+/** A subset of community.crypto.x509_certificate_info, for many files at once. */
 export const certificateInfo = defineModule<readonly (Buffer | undefined)[]>()({
   name: 'certificate_info',
-  summary: 'Tell what certificates say, and how many days they are valid yet.',
+  summary: 'Read the subject, SANs, issuer and remaining validity of certificates.',
   reach: 'host',
   args,
   observe: ({ paths }) => paths.map(subject => ({ kind: content, subject })),
@@ -30,7 +32,7 @@ export const certificateInfo = defineModule<readonly (Buffer | undefined)[]>()({
       const pem = seen[index];
       if (pem === undefined) return [];
       const certificate = readCertificate(pem) ?? withinKubeconfig(pem);
-      if (certificate === undefined) throw new KplayError('E_STATE', `${file} holds no certificate`);
+      if (certificate === undefined) throw new KplayError('E_STATE', `${file} contains no certificate`);
       return [
         {
           path: file,

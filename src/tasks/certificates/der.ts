@@ -1,4 +1,4 @@
-/** DER (ITU-T X.690), as far as certificates need it. Every function gives a whole value: tag, length and content. */
+/** The subset of DER (ITU-T X.690) that certificates need. Every function returns a whole value: tag, length and content. */
 
 const bytesOf = (number: number): Buffer => {
   const hex = number.toString(16);
@@ -33,7 +33,7 @@ export const oid = (dotted: string): Buffer => {
   const [first = 0, second = 0, ...rest] = dotted.split('.').map(Number);
   return tagged(0x06)(Buffer.from([first * 40 + second, ...rest.flatMap(base128)]));
 };
-/** Seven bits a byte, the highest first; all but the last say that more follow. */
+/** Seven bits per byte, most significant first. All bytes but the last have the continuation bit. */
 const base128 = (number: number): number[] => {
   const digits = [number & 0x7f];
   for (let rest = number >> 7; rest > 0; rest >>= 7) digits.unshift(0x80 | (rest & 0x7f));

@@ -21,13 +21,13 @@ import { type Precondition, unchangedFile } from '../files/precondition.ts';
 /** A file mode; unlike copy's without `preserve`. */
 export const fileMode = modeArg.refine(value => value !== 'preserve', 'there is no source whose permissions could be preserved');
 
-/** One of the files that certificate and key_pair keep: where it is and the attributes it should have. Symlinks are followed. */
+/** The path and wanted attributes of a file that certificate or key_pair manages. Symlinks are followed. */
 export interface FilePlan {
   readonly path: string;
   readonly node?: Node | undefined;
   readonly precondition: Precondition;
   readonly attributes: ResolvedAttributes;
-  /** Of the attributes; each names its file. */
+  /** The attribute changes, each with its file's path. */
   readonly changes: Changes;
 }
 
@@ -43,7 +43,7 @@ export const planFile = (
   const { path, node } = followLink(seen, true);
   if (node && node.type !== 'file') throw new KplayError('E_STATE', `${path} is a ${node.type}, not a file`);
   if (rewrite && !mode.check && seen.parent === undefined)
-    throw new KplayError('E_STATE', `${posix.dirname(path)} does not exist`, { hint: 'make the folder first, with the file module' });
+    throw new KplayError('E_STATE', `${posix.dirname(path)} does not exist`, { hint: 'create the directory first with the file module' });
   // In check mode, an earlier task may be the one that would create the owner.
   const lenient = mode.check && node === undefined;
   const attributes = resolveAttributes(
@@ -62,7 +62,7 @@ export const planFile = (
   };
 };
 
-/** Writes the file in one rename; nobody can read it who should not. Without a text, it only sets the attributes. */
+/** Writes the file atomically, and never with wider permissions than wanted. Without a text, only sets the attributes. */
 export const fileSteps = ({ path, node, precondition, attributes, changes }: FilePlan, text?: Buffer): readonly Step[] => {
   if (text === undefined)
     return changes.length === 0 ? [] : [{ script: ['set -e', updateAttributes(path, attributes)].join('\n'), writes: [path] }];

@@ -22,7 +22,7 @@ import { addressBytes } from './names.ts';
 export const USAGES = { serverAuth: '1.3.6.1.5.5.7.3.1', clientAuth: '1.3.6.1.5.5.7.3.2' } as const;
 export type Usage = keyof typeof USAGES;
 
-/** What a certificate is to say. */
+/** The contents of a certificate to issue. */
 export interface CertificateFields {
   readonly commonName: string;
   readonly organization: readonly string[];
@@ -40,8 +40,8 @@ export interface Issuer {
 }
 
 /**
- * An X.509 v3 certificate (RFC 5280). Node reads, verifies and signs; only the text to be signed is put together here. E_ARGS where the issuer's
- * key is neither RSA nor ECDSA.
+ * Issues an X.509 v3 certificate (RFC 5280). Node.js parses, verifies and signs; only the TBSCertificate is encoded here. E_ARGS if the
+ * issuer's key is neither RSA nor ECDSA.
  */
 export const issue = (stated: CertificateFields, key: KeyObject, issuer: Issuer): X509Certificate => {
   const publicKey = createPublicKey(key).export({ type: 'spki', format: 'der' });
@@ -61,7 +61,7 @@ export const issue = (stated: CertificateFields, key: KeyObject, issuer: Issuer)
   return new X509Certificate(sequence(text, algorithm, bitString(sign('sha256', text, issuer.key))));
 };
 
-/** 127 bits from a random source, as CAs must use since guessable serials helped to forge one; the first bit set keeps the length. */
+/** 127 random bits: predictable serial numbers have helped to forge certificates. The set top bit keeps the length fixed. */
 const serial = (): Buffer => {
   const bytes = randomBytes(16);
   bytes[0] = ((bytes[0] ?? 0) & 0x7f) | 0x40;
@@ -79,7 +79,7 @@ const subjectOf = ({ organization, commonName }: CertificateFields): Buffer => {
   return sequence(...organization.map(name => attribute('2.5.4.10', name)), attribute('2.5.4.3', commonName));
 };
 
-/** SHA-1 of the public key, as RFC 5280 §4.2.1.2 proposes: a name, not a protection. */
+/** SHA-1 of the public key, as RFC 5280 §4.2.1.2 proposes. It is an identifier, with no security function. */
 const keyId = (publicKey: Buffer): Buffer => {
   const [, bits = Buffer.alloc(0)] = valuesIn(publicKey);
   return createHash('sha1').update(contentOf(bits).subarray(1)).digest();
@@ -113,7 +113,7 @@ const generalName = (name: string): Buffer =>
 const partsOf = ({ raw }: X509Certificate): { readonly subject: Buffer; readonly keyId?: Buffer } => {
   const [text = Buffer.alloc(0)] = valuesIn(raw);
   const values = valuesIn(text);
-  // A certificate of version 1 does not say its version, and has no extensions.
+  // A version 1 certificate has no version field and no extensions.
   const subject = values[values[0]?.[0] === 0xa0 ? 5 : 4] ?? Buffer.alloc(0);
   const extended = values.find(value => value[0] === 0xa3);
   const found = extended && valuesIn(valuesIn(extended)[0] ?? sequence()).find(value => valuesIn(value)[0]?.equals(SUBJECT_KEY_ID));

@@ -11,11 +11,11 @@ import { fileMode, fileSteps, type FilePlan, planFile } from './files.ts';
 import { KEY_TYPES, makeKey, privatePem, publicPem, readKey, typeOf } from './keys.ts';
 
 const args = argsOf(() => ({
-  path: path.describe('The private key, PKCS #8 in PEM. What is there stays.'),
-  public_path: path.describe('Its public key in PEM.'),
+  path: path.describe('Path of the private key (PKCS #8, PEM). An existing key is never replaced.'),
+  public_path: path.describe('Path of the public key (PEM).'),
   key_type: choice(...KEY_TYPES)
     .default('ECDSA-P256')
-    .describe('Kind of a new key.'),
+    .describe('The type of a new key.'),
   owner: optional(str).describe('User name or number that owns both files. Unset leaves the owner alone.'),
   group: optional(str).describe('Group name or number of both files. Unset leaves the group alone.'),
   mode: fileMode.default('0600').describe('Permissions of the private key.'),
@@ -31,7 +31,7 @@ interface Seen extends AccountIds {
 
 interface Plan {
   readonly files: { readonly secret: FilePlan; readonly public: FilePlan };
-  /** Unset: a new one is to be made. */
+  /** Unset if a new key must be generated. */
   readonly key: KeyObject | undefined;
   /** Whether the public key does not belong to the private key. */
   readonly publish: boolean;
@@ -44,9 +44,9 @@ const plan = (params: Args, { at, publicAt, pem, published, ...ids }: Seen, mode
   if (key === undefined && (pem ?? published) !== undefined)
     throw new KplayError(
       'E_STATE',
-      pem ? `${at.path} holds no private key` : `${publicAt.path} is there, but not its private key ${at.path}`,
+      pem ? `${at.path} contains no private key` : `${publicAt.path} exists, but its private key ${at.path} does not`,
       {
-        hint: 'a key that is in use is not replaced: put it back, or move its files away',
+        hint: 'a key that may be in use is never replaced: restore it, or move both files away',
       },
     );
   const publish = key === undefined || !published?.equals(publicPem(key));
@@ -66,10 +66,10 @@ const plan = (params: Args, { at, publicAt, pem, published, ...ids }: Seen, mode
   return { files, key, publish, changes };
 };
 
-/** A private key and its public key, for signatures without a certificate: tokens of service accounts. */
+/** A key pair for signatures without a certificate, such as those of service account tokens. */
 export const keyPair = defineModule<Seen, Plan>()({
   name: 'key_pair',
-  summary: 'Keep a private key and its public key.',
+  summary: 'Generate a private key and its public key if they do not exist.',
   args,
   reach: 'host',
   observe: params => ({

@@ -17,12 +17,12 @@ export const typeOf = ({ asymmetricKeyType: type, asymmetricKeyDetails: details 
   return details?.namedCurve === 'prime256v1' ? 'ECDSA-P256' : `ECDSA-${details?.namedCurve}`;
 };
 
-/** Parses a private key in PEM; undefined if the text is none. E_STATE if it needs a passphrase, as it must not be replaced like an invalid one. */
+/** Parses a PEM private key; undefined if the text is not one. E_STATE if it has a passphrase, so that it is not replaced as invalid. */
 export const readKey = (pem: Buffer | string | undefined, path: string): KeyObject | undefined => {
   if (pem === undefined) return undefined;
   if (pem.includes('ENCRYPTED'))
     throw new KplayError('E_STATE', `${path} is a private key with a passphrase`, {
-      hint: 'take the passphrase off, or move the file away',
+      hint: 'remove the passphrase, or move the file away',
     });
   try {
     return createPrivateKey(pem);

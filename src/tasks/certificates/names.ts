@@ -1,6 +1,6 @@
 import { isIP } from 'node:net';
 
-/** Subject alternative names as arguments write them: `DNS:kubernetes.default`, `IP:10.96.0.1`, or without their kind. */
+/** SANs as arguments specify them: `DNS:kubernetes.default`, `IP:10.96.0.1`, or without the prefix. */
 
 /** The bytes of an IP address: 4 or 16. */
 export const addressBytes = (address: string): Buffer =>
@@ -17,7 +17,7 @@ const hextets = (address: string): readonly string[] => {
   return [...head, ...zeros, ...tail].map(group => group.padStart(4, '0'));
 };
 
-/** One form for each name; what is not said to be an address and reads as none is a DNS name. Undefined where it is neither. */
+/** The canonical form of a SAN. Without a prefix, anything but an IP address is a DNS name. Undefined if it is invalid. */
 export const canonical = (name: string): string | undefined => {
   const [, kind = '', value = ''] = /^\s*(?:(DNS|IP):)?\s*(\S+)\s*$/i.exec(name) ?? [];
   const family = kind.toUpperCase() === 'DNS' ? 0 : isIP(value);
@@ -30,6 +30,6 @@ export const canonical = (name: string): string | undefined => {
 export const canonicalSet = (names: readonly string[]): readonly string[] =>
   [...new Set(names.map(name => canonical(name) ?? name))].toSorted();
 
-/** What Node's X509Certificate says: `DNS:a, IP Address:10.0.0.1`, with quotes around what holds a comma. */
+/** Parses the format of Node.js's X509Certificate: `DNS:a, IP Address:10.0.0.1`, with quotes around values that contain a comma. */
 export const namesIn = (said: string | undefined): readonly string[] =>
   canonicalSet((said?.match(/(?:"(?:\\.|[^"])*"|[^,"])+/g) ?? []).map(name => name.trim().replace(/^IP Address:/, 'IP:')));

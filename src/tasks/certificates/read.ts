@@ -3,7 +3,7 @@ import type { Fields } from '../../model/module.ts';
 import { type Usage, USAGES } from './issue.ts';
 import { namesIn } from './names.ts';
 
-/** Parses a certificate in PEM; undefined if the text is none. */
+/** Parses a PEM certificate; undefined if the text is not one. */
 export const readCertificate = (pem: Buffer | string | undefined): X509Certificate | undefined => {
   try {
     return pem === undefined ? undefined : new X509Certificate(pem);
@@ -12,7 +12,7 @@ export const readCertificate = (pem: Buffer | string | undefined): X509Certifica
   }
 };
 
-/** `CN=kubernetes-admin, O=system:masters`, in an order of its own, so that equal names are equal texts. */
+/** `CN=kubernetes-admin, O=system:masters`, in a fixed order, so that equal names compare equal. */
 export const nameText = (name: object): string =>
   Object.entries(name as Readonly<Record<string, string | readonly string[]>>)
     .flatMap(([type, value]) => [value].flat().map(each => `${type}=${each}`))
@@ -21,7 +21,7 @@ export const nameText = (name: object): string =>
 export const subjectOf = (certificate: X509Certificate): string => nameText(namesOf(certificate).subject);
 export const issuerOf = (certificate: X509Certificate): string => nameText(namesOf(certificate).issuer);
 
-/** Node.js 24 loads half of tls for it, and where that is the first half, tls is without createSecureContext for as long as the process lives. */
+/** Node.js 24 partly loads `tls` for this. If `tls` was not loaded before, it lacks createSecureContext for the rest of the process. */
 const namesOf = (certificate: X509Certificate): { readonly subject: object; readonly issuer: object } => {
   process.getBuiltinModule('node:tls');
   return certificate.toLegacyObject();
@@ -29,19 +29,19 @@ const namesOf = (certificate: X509Certificate): { readonly subject: object; read
 
 const USAGE_NAMES = new Map<string, Usage>(Object.entries(USAGES).map(([name, id]) => [id, name as Usage]));
 
-/** What a certificate says, as the certificate module's arguments say it. */
+/** A certificate's contents, in the form of the certificate module's arguments. */
 export const describeCertificate = (certificate: X509Certificate): Fields => ({
   subject: subjectOf(certificate),
   issuer: issuerOf(certificate),
   ca: certificate.ca,
   subject_alt_names: namesIn(certificate.subjectAltName),
-  // Node means the extended ones.
+  // Node.js's keyUsage is the extended key usage.
   usages: (certificate.keyUsage ?? []).map(id => USAGE_NAMES.get(id) ?? id).toSorted(),
   days: Math.floor((certificate.validToDate.getTime() - certificate.validFromDate.getTime()) / DAY_MS),
 });
 
 export const DAY_MS = 86_400_000;
-/** Whole days, rounded down: -1 since the moment it expired. */
+/** Whole days, rounded down: -1 from the moment of expiry. */
 export const daysLeft = ({ validToDate }: X509Certificate, now: Date): number =>
   Math.floor((validToDate.getTime() - now.getTime()) / DAY_MS);
 export const expiryText = (days: number): string => (days < 0 ? `${-1 - days} days ago` : `in ${days} days`);

@@ -48,7 +48,7 @@ const findProblems = async (params: z.output<typeof args>, controller: Controlle
 
 export const artifactCheck = defineApi({
   name: 'artifact_check',
-  summary: 'Report as `problems` which sources of the artifacts that the host still needs it cannot reach, or what a bundle lacks.',
+  summary: 'Check that the host can download the artifacts that it needs, or that the bundle has them. Returns `problems`.',
   args,
 
   prepare: (params, controller) => ({ params, controller }),

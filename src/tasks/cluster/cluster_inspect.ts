@@ -3,7 +3,7 @@ import { parseReport } from '../../cluster/preflight/report.ts';
 import { argsOf, path } from '../arguments/args.ts';
 import { defineAction } from '../arguments/define.ts';
 
-const args = argsOf(() => ({ etcd_data_dir: path.describe("Where the host has etcd's data, if it is a member.") }));
+const args = argsOf(() => ({ etcd_data_dir: path.describe("The path of etcd's data directory on a member.") }));
 
 const yesNo = (value: boolean): string => (value ? 'yes' : 'no');
 

@@ -7,25 +7,25 @@ import type { Fields } from '../../model/module.ts';
 import { argsOf, bool, choice, int, list, optional, path, str } from '../arguments/args.ts';
 import { defineApi } from '../arguments/define.ts';
 
-/** What a member can be; each includes those before it. */
+/** The roles of a member; each includes those before it. */
 const RANKS = ['absent', 'learner', 'voter', 'leader'] as const;
 type Rank = (typeof RANKS)[number];
 
 const args = argsOf(() => ({
-  name: optional(str).describe('The member. Without one nothing is changed, and the result tells what there is.'),
+  name: optional(str).describe('The member name. Without it, the module only returns the member list.'),
   state: choice(...RANKS)
     .default('learner')
-    .describe('What it is at least: registered without a vote, with one, or leading. A new member always begins as a learner.'),
-  peer_urls: list.default([]).describe('Where the others reach it; needed to add it, and to know one that was added but never started.'),
-  force: bool.default(false).describe('Remove one of two members.'),
-  wait_sleep: int.default(1).describe('Seconds between tries.'),
-  wait_timeout: int.default(120).describe('Seconds that a learner may take until it is in sync with the leader.'),
+    .describe('The minimum role of the member, or `absent` to remove it. A new member always joins as a learner.'),
+  peer_urls: list.default([]).describe('The peer URLs. Required to add a member, and to identify one that was added but never started.'),
+  force: bool.default(false).describe('Allow removing one of only two members.'),
+  wait_sleep: int.default(1).describe('Seconds between attempts.'),
+  wait_timeout: int.default(120).describe('Seconds to wait for a learner to catch up with the leader.'),
   endpoint: str
     .default('http://127.0.0.1:2379')
-    .describe('The member that is asked, as the host reaches it; not one that is to be removed.'),
-  ca: optional(path).describe('File on the host with the authority that vouches for the members.'),
-  cert: optional(path).describe('File on the host with the certificate to log in with.'),
-  key: optional(path).describe('File on the host with its key.'),
+    .describe('The client URL of the member to contact from the host. It must not be the member to remove.'),
+  ca: optional(path).describe('Path on the host of the CA certificate that verifies the members.'),
+  cert: optional(path).describe('Path on the host of the client certificate.'),
+  key: optional(path).describe('Path on the host of the client key.'),
 })).superRefine(({ name, endpoint }, context) => {
   if (name === '') context.addIssue({ code: 'custom', path: ['name'], message: 'must not be empty' });
   if (!/^https?:$/.test(URL.parse(endpoint)?.protocol ?? ''))
@@ -49,7 +49,7 @@ const readCluster = async (api: Etcd): Promise<ClusterState> => {
   return { cluster, leader, health, versions };
 };
 
-/** By name; one that never started has none, and is known by where it will be reached. */
+/** Finds a member by name, or by peer URL if it has never started. */
 const find = ({ name, peer_urls }: Args, { members }: Cluster): Member | undefined =>
   members.find(member => member.name === name) ??
   members.find(member => member.name === '' && member.peerUrls.join() === peer_urls.toSorted().join());
@@ -63,26 +63,25 @@ const refuse = (what: string, { why, hint }: Refusal): never => {
 };
 const make = (name: string, rank: Rank): string => (rank === 'absent' ? `remove ${name}` : `make ${name} a ${rank}`);
 
-/** Whatever etcd itself would take that could cost the quorum. */
+/** Refuses changes that etcd would accept but that could cost the quorum. */
 const checkQuorum = (params: Args, member: Member | undefined, { health, leader }: ClusterState): void => {
   const name = params.name ?? '';
-  if (leader === undefined)
-    refuse(make(name, params.state), { why: 'the cluster has no leader, so it agrees on nothing', hint: 'bring a quorum back first' });
+  if (leader === undefined) refuse(make(name, params.state), { why: 'the cluster has no leader', hint: 'restore quorum first' });
   const reason =
     member === undefined ? whyNotAdd(health) : params.state === 'absent' ? whyNotRemove(member, health, params.force) : undefined;
   if (reason !== undefined) refuse(member === undefined ? `add ${name}` : make(name, params.state), reason);
   if (member === undefined && params.peer_urls.length === 0)
-    throw new KplayError('E_ARGS', `${name} is no member: peer_urls is required to add it`);
+    throw new KplayError('E_ARGS', `${name} is not a member: peer_urls is required to add it`);
 };
 const checkPeerUrls = ({ peer_urls: urls }: Args, { name, peerUrls }: Member): void => {
   if (urls.length > 0 && urls.toSorted().join() !== peerUrls.join())
     refuse(`member ${name}`, {
       why: `it is registered with ${peerUrls.join(', ')}, not with ${urls.join(', ')}`,
-      hint: 'one that moved is another member: remove it, then add it',
+      hint: 'to change the peer URLs, remove the member and add it again',
     });
 };
 
-/** Tries until etcd is ready for it: a learner in sync, members that have known each other for some seconds. E_TIMEOUT when it does not get there. */
+/** Retries while a learner is catching up or the members have only just connected. E_TIMEOUT after `wait_timeout`. */
 const retryWhileEarly = async (params: Args, api: Etcd, attempt: () => Promise<void>): Promise<void> => {
   const { clock, signal } = api.tunnel;
   const end = clock.tick() + params.wait_timeout * 1000;
@@ -95,7 +94,7 @@ const retryWhileEarly = async (params: Args, api: Etcd, attempt: () => Promise<v
         throw extendError(error, {
           code: 'E_TIMEOUT',
           message: `${error.message}, still after ${params.wait_timeout} s`,
-          hint: `look at the log of etcd on ${params.name}`,
+          hint: `check the etcd log on ${params.name}`,
         });
       api.tunnel.waiting(error.message);
     }
@@ -109,18 +108,18 @@ const transferLeadership = async (to: Member, { cluster, leader }: ClusterState,
 };
 
 const remove = async (params: Args, member: Member, seen: ClusterState, api: Etcd): Promise<void> => {
-  // A leader that is merely removed costs the writers an election.
+  // Removing the leader without a transfer blocks writes during an election.
   const down = unhealthyOf(votersOf(seen.health), seen.health);
   const heir = votersOf(seen.health).find(other => other !== member && !down.includes(other));
   if (member.id === seen.leader && heir !== undefined) await transferLeadership(heir, seen, api);
   await retryWhileEarly(params, api, () => api.remove(member));
 };
 
-/** Learner, voter, leader: step by step up to what is wanted. */
+/** Raises the member step by step, through learner, voter and leader, to the wanted role. */
 const promoteTo = async (params: Args, seen: ClusterState, api: Etcd): Promise<void> => {
   if (find(params, seen.cluster) === undefined) await retryWhileEarly(params, api, () => api.add(params.peer_urls));
   const member = find(params, await api.cluster());
-  if (member === undefined) throw new KplayError('E_ACT', `${params.name} was added, and is not registered`);
+  if (member === undefined) throw new KplayError('E_ACT', `${params.name} was added, but is not in the member list`);
   if (member.isLearner && isAtLeast(params.state, 'voter')) await retryWhileEarly(params, api, () => api.promote(member));
   if (params.state === 'leader') await transferLeadership(member, await readCluster(api), api);
 };
@@ -139,10 +138,10 @@ const clusterFields = ({ cluster, leader, health, versions }: ClusterState): Fie
   return { cluster_id: hex(cluster.id), members, leader: members.find(({ role }) => role === 'leader')?.name ?? '' };
 };
 
-/** https://etcd.io/docs/v3.5/op-guide/runtime-configuration/, and what it leaves to the operator's care. */
+/** https://etcd.io/docs/v3.5/op-guide/runtime-configuration/, with the safety checks that etcd leaves to the operator. */
 export const etcdMember = defineApi({
   name: 'etcd_member',
-  summary: 'Add, promote or remove a member of etcd, or make it the leader, through a member; and tell who the members are.',
+  summary: 'Add, promote or remove an etcd member, transfer leadership to it, or list the members.',
   args,
 
   prepare: (params: Args) => params,

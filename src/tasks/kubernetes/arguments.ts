@@ -8,8 +8,8 @@ export const collections = ['kubernetes.core', 'community.kubernetes'];
 
 /** How the API is reached. */
 export const accessArgs = {
-  kubeconfig: path.default('/etc/kubernetes/admin.conf').describe('File on the host that names the server, its CA and the login.'),
-  context: optional(str).describe('Context of the kubeconfig, if not its current one.'),
+  kubeconfig: path.default('/etc/kubernetes/admin.conf').describe('Path of the kubeconfig on the host.'),
+  context: optional(str).describe('The kubeconfig context. Default: the current context.'),
 };
 
 const conditionArgs = argsOf(() => ({
@@ -20,12 +20,10 @@ const conditionArgs = argsOf(() => ({
 export const waitArgs = {
   wait: bool
     .default(false)
-    .describe('Wait until it is ready (Deployment, DaemonSet, StatefulSet, Pod), has the condition, or with state absent is gone.'),
-  wait_sleep: int.default(5).describe('Seconds between looks.'),
-  wait_timeout: int.default(120).describe('Seconds to wait at most.'),
-  wait_condition: optional(conditionArgs).describe(
-    'Condition of the status to wait for: `type`, `status` (True, False, Unknown), `reason`.',
-  ),
+    .describe('Wait until the object is ready (Deployment, DaemonSet, StatefulSet, Pod), meets `wait_condition`, or is deleted.'),
+  wait_sleep: int.default(5).describe('Seconds between checks.'),
+  wait_timeout: int.default(120).describe('The timeout in seconds.'),
+  wait_condition: optional(conditionArgs).describe('The status condition to wait for: `type`, `status` (True, False, Unknown), `reason`.'),
 };
 interface WaitArgs {
   readonly wait: boolean;
@@ -38,8 +36,8 @@ export const patienceOf = ({ wait_sleep, wait_timeout }: WaitArgs): PollLimits =
   timeoutMs: wait_timeout * 1000,
   pauseMs: wait_sleep * 1000,
 });
-/** A condition without a type is none. */
+/** A condition without a type is ignored. */
 export const conditionOf = ({ wait_condition: params }: WaitArgs): Condition | undefined =>
   params?.type === undefined ? undefined : { type: params.type, status: params.status, reason: params.reason };
 
-export const ownerArg = str.default('kplay').describe('Written on the node as the one who cordons it.');
+export const ownerArg = str.default('kplay').describe('The name to record on the Node as the owner of the cordon.');

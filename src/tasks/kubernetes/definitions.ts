@@ -7,7 +7,7 @@ import { parseManifests } from '../../cluster/kubernetes/manifests.ts';
 import { argsOf, bool, optional, str } from '../arguments/args.ts';
 import { readDecrypted } from '../files/content-source.ts';
 
-/** What a k8s task says of the objects it is about. */
+/** The arguments of a k8s task that specify its objects. */
 interface DefinitionArgs {
   readonly definition?: Plain | undefined;
   readonly src?: string | undefined;
@@ -17,7 +17,7 @@ interface DefinitionArgs {
   readonly name?: string | undefined;
   readonly namespace?: string | undefined;
 }
-/** One object that a task is about. */
+/** One object of a task. */
 export interface Definition {
   readonly apiVersion: string;
   readonly kind: string;
@@ -37,7 +37,7 @@ const templateArgs = argsOf(() => ({
   lstrip_blocks: bool.default(false),
 }));
 
-/** All objects in the order they are written; lists are taken apart. What a definition does not say of itself, the arguments say. */
+/** All objects in the order given, with lists flattened. The arguments supply the fields that a definition omits. */
 export const definitionsOf = async (params: DefinitionArgs, controller: Controller): Promise<readonly Definition[]> => {
   const written = await manifestsOf(params, controller);
   return written.flatMap(manifest => expandList(manifest, params)).map(manifest => definitionOf(manifest, params));
@@ -55,7 +55,7 @@ const parseDefinition = (definition: Plain, where: string): readonly Manifest[] 
   if (typeof definition === 'string') return parseManifests(definition, where);
   if (Array.isArray(definition)) return (definition as readonly Plain[]).flatMap(one => parseDefinition(one, where));
   if (isFields(definition)) return [definition as Manifest];
-  throw new KplayError('E_ARGS', `${where}: an object is a mapping, got ${JSON.stringify(definition)}`);
+  throw new KplayError('E_ARGS', `${where}: an object must be a mapping, got ${JSON.stringify(definition)}`);
 };
 const readManifests = async (file: string, controller: Controller): Promise<readonly Manifest[]> => {
   try {
@@ -84,7 +84,7 @@ const rendered = async (template: Plain, controller: Controller): Promise<readon
   return parseManifests(text, file);
 };
 
-/** A `List`, and a list of one kind (`ConfigMapList`), is the objects in it. */
+/** A `List`, or a list of one kind such as `ConfigMapList`, stands for its items. */
 const expandList = (manifest: Manifest, params: DefinitionArgs): readonly Manifest[] => {
   const { kind, apiVersion, items } = { kind: params.kind ?? null, apiVersion: params.api_version, ...manifest } as Manifest;
   if (typeof kind !== 'string' || !kind.endsWith('List') || !Array.isArray(items)) return [manifest];
@@ -112,7 +112,7 @@ const definitionOf = (written: Manifest, { kind, api_version, name, namespace }:
   const known = identity.safeParse(manifest);
   if (!known.success) {
     const missing = known.error.issues.map(({ path }) => path.join('.')).join(', ');
-    throw new KplayError('E_ARGS', `a definition does not say which object it is: ${missing}`, {
+    throw new KplayError('E_ARGS', `a definition does not identify its object: ${missing}`, {
       detail: JSON.stringify(Object.keys(manifest)),
     });
   }

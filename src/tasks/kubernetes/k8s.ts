@@ -11,19 +11,19 @@ import { apply, changeOf, explainConflict, resolveRef, diffApply, diffRemoval, t
 import { untilGone, untilReady } from './waiting.ts';
 
 const args = argsOf(() => ({
-  state: choice('present', 'absent').default('present').describe('Applied, or deleted.'),
+  state: choice('present', 'absent').default('present').describe('Whether to apply or delete the objects.'),
   definition: optional(any).describe('The objects: a mapping, a list of them, or YAML of one or more documents.'),
-  src: optional(path).describe('File of the controller with such YAML.'),
-  template: optional(any).describe('Template of the controller that gives such YAML: its path, a mapping with `path`, or a list.'),
-  kind: optional(str).describe('Kind of an object that does not say it.'),
+  src: optional(path).describe('Path of a YAML manifest on the controller.'),
+  template: optional(any).describe('A manifest template on the controller: its path, a mapping with `path`, or a list of those.'),
+  kind: optional(str).describe('The kind, for a definition that omits it.'),
   api_version: str.default('v1').describe('Its API version.'),
-  name: optional(str).describe('Its name.'),
-  namespace: optional(str).describe('Its namespace.'),
-  field_manager: str.default('kplay').describe('Whose fields they are from then on (server-side apply).'),
-  force_conflicts: bool.default(false).describe('Take over fields that another manager has set otherwise.'),
-  apply: bool.default(true).describe('Taken: objects are always applied, by the server.'),
+  name: optional(str).describe('The name, for a definition that omits it.'),
+  namespace: optional(str).describe('The namespace, for a definition that omits it.'),
+  field_manager: str.default('kplay').describe('The field manager for server-side apply.'),
+  force_conflicts: bool.default(false).describe('Take ownership of fields that another field manager has set to other values.'),
+  apply: bool.default(true).describe('Accepted and ignored: the module always uses server-side apply.'),
   server_side_apply: optional(z.strictObject({ field_manager: optional(str), force_conflicts: optional(bool) })).describe(
-    '`field_manager` and `force_conflicts`, written as kubernetes.core does.',
+    '`field_manager` and `force_conflicts`, in the form that kubernetes.core uses.',
   ),
   delete_options: dict.default({}).describe('`propagationPolicy`, `gracePeriodSeconds`, `preconditions` of a deletion.'),
   ...waitArgs,
@@ -39,7 +39,7 @@ interface Prepared {
 }
 interface Seen {
   readonly diffs: readonly ObjectDiff[];
-  /** Where nothing differs and the task waits: the objects as they are in the end. */
+  /** If nothing differs and the task waits: the final state of the objects. */
   readonly waited?: readonly (Manifest | undefined)[];
 }
 
@@ -59,11 +59,11 @@ const waitForAll = async ({ params, definitions }: Prepared, api: Kubernetes): P
   return all;
 };
 
-/** kubernetes.core.k8s, by server-side apply: the server says what would differ before anything is done. */
+/** kubernetes.core.k8s with server-side apply. A dry run on the server computes the diff before any change. */
 export const k8s = defineApi({
   name: 'k8s',
   collections,
-  summary: 'Apply or delete objects of Kubernetes, through a master.',
+  summary: 'Apply or delete Kubernetes objects.',
   args,
   aliases: { resource_definition: 'definition', inline: 'definition', api: 'api_version', version: 'api_version' },
 
@@ -91,7 +91,7 @@ export const k8s = defineApi({
   async act(ready, { diffs }, _changes, api): Promise<readonly (Manifest | undefined)[]> {
     const { params, definitions } = ready;
     const done: (Manifest | undefined)[] = [];
-    // Objects are deleted in the opposite order: what is in a namespace before the namespace.
+    // Delete in reverse order: the contents of a namespace before the namespace.
     const order = [...definitions.entries()];
     for (const [index, definition] of params.state === 'absent' ? order.toReversed() : order) {
       if (!diffs[index]?.differs) done[index] = diffs[index]?.after;

@@ -9,10 +9,10 @@ import { argsOf, bool, str } from '../arguments/args.ts';
 import { defineApi } from '../arguments/define.ts';
 import { accessArgs, ownerArg } from './arguments.ts';
 
-const cordonArgs = argsOf(() => ({ name: str.describe('The node.'), owner: ownerArg, ...accessArgs }));
+const cordonArgs = argsOf(() => ({ name: str.describe('The name of the Node.'), owner: ownerArg, ...accessArgs }));
 const uncordonArgs = argsOf(() => ({
-  name: str.describe('The node.'),
-  force: bool.default(false).describe('Make it schedulable, whoever cordoned it.'),
+  name: str.describe('The name of the Node.'),
+  force: bool.default(false).describe('Make the Node schedulable even if kplay did not cordon it.'),
   ...accessArgs,
 }));
 type Cordon = z.output<typeof cordonArgs>;
@@ -21,17 +21,17 @@ type Uncordon = z.output<typeof uncordonArgs>;
 export const cordonMessage = (name: string, changes: Changes): string =>
   `node ${name} ${changes.length > 0 ? '' : 'already '}marked unschedulable.`;
 
-/** What becomes of a node that was seen so. */
+/** The result message for a Node in this state. */
 export const uncordonMessage = (name: string, node: Manifest, force = false): string => {
   const { spec } = { ...node, ...restorePatch(node, force) } as { readonly spec?: Manifest };
   return spec?.['unschedulable'] === true
-    ? `node ${name} stays unschedulable: it was before kplay came, or somebody else cordoned it.`
+    ? `node ${name} stays unschedulable: it was not cordoned by kplay.`
     : `node ${name} marked schedulable.`;
 };
 
 export const k8sCordon = defineApi({
   name: 'k8s_cordon',
-  summary: 'Keep new pods off a node, and write on it who does so and what it was before, through a master.',
+  summary: 'Cordon a Node, and record the owner of the cordon and the previous state in annotations.',
   args: cordonArgs,
   prepare: (params: Cordon) => params,
   connect: (params, tunnel) => Kubernetes.connect(tunnel, params),
@@ -43,7 +43,7 @@ export const k8sCordon = defineApi({
 
 export const k8sUncordon = defineApi({
   name: 'k8s_uncordon',
-  summary: 'Make a node what it was before kplay cordoned or drained it, through a master.',
+  summary: 'Restore a Node to its state before kplay cordoned or drained it.',
   args: uncordonArgs,
   prepare: (params: Uncordon) => params,
   connect: (params, tunnel) => Kubernetes.connect(tunnel, params),

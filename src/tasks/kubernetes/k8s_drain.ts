@@ -10,17 +10,17 @@ import { cordonMessage, uncordonMessage } from './k8s_cordon.ts';
 import { accessArgs, collections, ownerArg } from './arguments.ts';
 
 const options = z.strictObject({
-  force: bool.default(false).describe('Also pods that nothing starts again elsewhere.'),
-  delete_emptydir_data: bool.default(false).describe('Also pods with local storage, which is lost.'),
-  ignore_daemonsets: bool.default(true).describe('Leave the pods of DaemonSets where they are; else their presence is a failure.'),
-  terminate_grace_period: optional(int).describe('Seconds that pods get to end, instead of what they say themselves.'),
-  wait_timeout: int.default(300).describe('Seconds until all pods must be gone; 0: no limit.'),
-  wait_sleep: int.default(1).describe('Seconds between looks whether a pod is gone.'),
+  force: bool.default(false).describe('Also evict pods that have no controller to recreate them.'),
+  delete_emptydir_data: bool.default(false).describe('Also evict pods with emptyDir volumes, whose data is lost.'),
+  ignore_daemonsets: bool.default(true).describe('Leave DaemonSet pods running. If false, they fail the drain.'),
+  terminate_grace_period: optional(int).describe("The grace period in seconds. Default: each pod's own."),
+  wait_timeout: int.default(300).describe('Seconds to wait for all pods to terminate; 0 is no limit.'),
+  wait_sleep: int.default(1).describe('Seconds between checks.'),
 });
 const args = argsOf(() => ({
-  name: str.describe('The node.'),
+  name: str.describe('The name of the Node.'),
   state: choice('drain', 'cordon', 'uncordon').default('drain').describe('`cordon` and `uncordon` are k8s_cordon and k8s_uncordon.'),
-  pod_selectors: list.default([]).describe('Only pods with these labels.'),
+  pod_selectors: list.default([]).describe('Label selectors: evict only the pods that match.'),
   delete_options: options.prefault({}).describe(
     `Mapping: ${Object.entries(options.shape)
       .map(([name, type]) => `\`${name}\`: ${type.description}`)
@@ -44,13 +44,13 @@ const drainOf = ({ name, owner, pod_selectors, delete_options: params }: Args): 
 });
 
 /**
- * Nothing is done unless the drain can be finished as far as can be known before: the API answers, no pod needs a consent that was not given, no
- * disruption budget is spent. A drain that fails leaves the node as schedulable as it was before.
+ * The drain starts only if it can be expected to complete: the API responds, no pod needs an option that is not set, and no disruption
+ * budget is exhausted. A failed drain restores the Node's previous state.
  */
 export const k8sDrain = defineApi({
   name: 'k8s_drain',
   collections,
-  summary: 'Cordon a node and evict what runs on it, through a master; k8s_uncordon makes it what it was before.',
+  summary: 'Cordon a Node and evict its pods. k8s_uncordon restores its previous state.',
   args,
   aliases: { label_selectors: 'pod_selectors' },
   prepare: (params: Args) => ({ params, task: drainOf(params) }),
@@ -72,7 +72,7 @@ export const k8sDrain = defineApi({
     const planned = preflight(task, seen);
     const { pods, warnings } = done ?? { pods: planned.pods.map(podName), warnings: planned.warnings };
     const cordon = cordonMessage(task.node, changes);
-    const told = pods.length === 0 ? cordon : `${cordon} ${pods.length} Pod(s) deleted from node.`;
-    return { result: told, pods, ...(warnings.length > 0 && { warnings }) };
+    const message = pods.length === 0 ? cordon : `${cordon} ${pods.length} Pod(s) deleted from node.`;
+    return { result: message, pods, ...(warnings.length > 0 && { warnings }) };
   },
 });

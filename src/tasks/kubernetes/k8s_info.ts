@@ -9,18 +9,18 @@ import { defineApi } from '../arguments/define.ts';
 import { accessArgs, collections, conditionOf, patienceOf, waitArgs } from './arguments.ts';
 
 const args = argsOf(() => ({
-  kind: str.describe('Kind of the objects; plural, singular and short names do too.'),
+  kind: str.describe('The kind of the objects, or its plural, singular or short name.'),
   api_version: str.default('v1').describe('Its API version.'),
-  name: optional(str).describe('Only the object of this name.'),
-  namespace: optional(str).describe('Only in this namespace.'),
-  label_selectors: list.default([]).describe('Only with these labels: `app=web`, `tier in (a, b)`, `!old`.'),
-  field_selectors: list.default([]).describe('Only with these fields: `status.phase=Running`.'),
+  name: optional(str).describe('Return only the object with this name.'),
+  namespace: optional(str).describe('Return only objects in this namespace.'),
+  label_selectors: list.default([]).describe('Label selectors: `app=web`, `tier in (a, b)`, `!old`.'),
+  field_selectors: list.default([]).describe('Field selectors: `status.phase=Running`.'),
   ...waitArgs,
   ...accessArgs,
 }));
 type Args = z.output<typeof args>;
 
-/** Undefined: the API serves no such kind. */
+/** Undefined if the API does not serve the kind. */
 type Seen = readonly Manifest[] | undefined;
 
 const look = async (params: Args, api: Kubernetes): Promise<Seen> => {
@@ -31,13 +31,13 @@ const look = async (params: Args, api: Kubernetes): Promise<Seen> => {
   const found = (through: Kubernetes): Promise<readonly Manifest[]> =>
     through.list(resource, { namespace, labelSelectors, fieldSelectors });
   if (!params.wait) return found(api);
-  api.tunnel.waiting(`waits for ${resource.kind}${name === undefined ? '' : ` ${name}`}`);
+  api.tunnel.waiting(`waiting for ${resource.kind}${name === undefined ? '' : ` ${name}`}`);
   let last: readonly Manifest[] = [];
   const ready = await pollUntil(api, patienceOf(params), async limited => {
     last = await found(limited);
     return last.length > 0 && last.every(object => isReady(object, conditionOf(params))) ? last : undefined;
   });
-  // kubernetes.core: nothing found is no failure, something found that does not become ready is.
+  // As in kubernetes.core, finding nothing is not a failure, but an object that does not become ready is.
   if (ready !== undefined || last.length === 0) return last;
   throw new KplayError(
     'E_TIMEOUT',
@@ -48,7 +48,7 @@ const look = async (params: Args, api: Kubernetes): Promise<Seen> => {
 export const k8sInfo = defineApi({
   name: 'k8s_info',
   collections,
-  summary: 'Read objects of Kubernetes, through a master.',
+  summary: 'Get or list Kubernetes objects.',
   args,
   aliases: { api: 'api_version', version: 'api_version' },
   prepare: (params: Args) => params,

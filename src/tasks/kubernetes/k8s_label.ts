@@ -18,10 +18,10 @@ const labelled = z
 const args = argsOf(() => ({
   kind: str.default('Node').describe('Kind of the object.'),
   api_version: str.default('v1').describe('Its API version.'),
-  name: str.describe('Its name.'),
-  namespace: optional(str).describe('Its namespace.'),
-  labels: labelled.describe('Labels by name; a list of names where they are to be absent. A label of null is removed.'),
-  state: choice('present', 'absent').default('present').describe('Whether it is to have them.'),
+  name: str.describe('The name of the object.'),
+  namespace: optional(str).describe('The namespace of the object.'),
+  labels: labelled.describe('A mapping of labels, in which null removes a label. With `state: absent`, a list of names is enough.'),
+  state: choice('present', 'absent').default('present').describe('Whether to set or remove the labels.'),
   ...accessArgs,
 }));
 type Args = z.output<typeof args>;
@@ -30,7 +30,7 @@ interface Seen {
   readonly object: Manifest;
 }
 
-/** Labels to set, null for those to remove, as far as the object has them otherwise. */
+/** The labels that differ from the object's: the new value, or null to remove the label. */
 const missing = ({ labels, state }: Args, object: Manifest): Readonly<Record<string, string | null>> => {
   const present = labelsOf(object);
   const wanted = Object.entries(labels).map(
@@ -43,7 +43,7 @@ const labelsOf = (object: Manifest): Readonly<Record<string, Plain>> =>
 
 export const k8sLabel = defineApi({
   name: 'k8s_label',
-  summary: 'Label an object of Kubernetes, a node if nothing else is said, through a master.',
+  summary: 'Set or remove labels on a Kubernetes object, by default a Node.',
   args,
   prepare: (params: Args) => params,
   connect: (params, tunnel) => Kubernetes.connect(tunnel, params),

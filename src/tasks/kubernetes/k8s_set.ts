@@ -15,14 +15,16 @@ import { untilGone, untilReady } from './waiting.ts';
 const NAME = /^(?=.{1,63}$)[a-z0-9]+((-+|\.)[a-z0-9]+)*$/;
 
 const args = argsOf(() => ({
-  name: str.describe('Name of the set, one in the whole cluster. Its objects have it in the label `kplay.dev/set`.'),
-  state: choice('present', 'absent').default('present').describe('These objects and no others, or none at all.'),
+  name: str.describe('The name of the set, unique in the cluster. Its objects carry it in the label `kplay.dev/set`.'),
+  state: choice('present', 'absent')
+    .default('present')
+    .describe('`present` applies these objects and prunes the rest of the set; `absent` deletes the set.'),
   definition: optional(any).describe('The objects: a mapping, a list of them, or YAML of one or more documents.'),
-  template: optional(any).describe('Template of the controller that gives such YAML: its path, a mapping with `path`, or a list.'),
-  namespace: optional(str).describe('Namespace of objects that do not say theirs.'),
-  wait: bool.default(true).describe('Wait until the objects are ready before the others are deleted, and until those are gone.'),
-  wait_sleep: int.default(1).describe('Seconds between looks.'),
-  wait_timeout: int.default(300).describe('Seconds to wait at most for each object.'),
+  template: optional(any).describe('A manifest template on the controller: its path, a mapping with `path`, or a list of those.'),
+  namespace: optional(str).describe('The namespace, for definitions that omit it.'),
+  wait: bool.default(true).describe('Wait for the objects to be ready before pruning, and for pruned objects to be deleted.'),
+  wait_sleep: int.default(1).describe('Seconds between checks.'),
+  wait_timeout: int.default(300).describe('The timeout for each object, in seconds.'),
   ...accessArgs,
 })).superRefine(({ name, state, definition, template }, context) => {
   if (!NAME.test(name)) context.addIssue(`name: up to 63 lower-case letters and digits, with - or . between them, not ${name}`);
@@ -40,18 +42,18 @@ interface Member extends Definition {
 interface Seen {
   readonly recorded: readonly Definition[];
   readonly wanted: readonly Member[];
-  /** No longer wanted, and still there. */
+  /** Objects to prune: no longer in the set, but still in the cluster. */
   readonly leaving: readonly Member[];
   readonly kept: readonly Member[];
 }
 
 const OURS = { fieldManager: 'kplay', force: true };
-/** With these go data, or objects of others. A line that is missing from a template must not cost them: they go only with the whole set. */
+/** Deleting these kinds destroys data or other objects, so they are never pruned, only deleted with the whole set. */
 const HOLDERS = new Set(['Namespace', 'PersistentVolumeClaim', 'PersistentVolume', 'CustomResourceDefinition']);
 
 const uidOf = ({ before }: ObjectDiff): string | undefined => before && String((before['metadata'] as Manifest)['uid']);
 
-/** The server cannot judge an object by a definition of its kind that it is yet to get. */
+/** The server cannot validate an object against a CustomResourceDefinition that is not applied yet. */
 const diffOf = async (api: Kubernetes, definition: Definition, earlier: readonly Member[]): Promise<ObjectDiff> =>
   earlier.some(other => other.kind === 'CustomResourceDefinition' && other.diff.differs && provides(other, definition))
     ? { ...(await diffRemoval(api, definition)), after: definition.manifest, differs: true }
@@ -64,14 +66,14 @@ const wantedOf = async ({ params, definitions }: Prepared, api: Kubernetes): Pro
     const owner = setOf(diff.before) ?? params.name;
     if (owner !== params.name)
       throw new KplayError('E_STATE', `${diff.title} belongs to the set ${owner}`, {
-        hint: 'give it another name, or take it out of one of the two',
+        hint: 'rename the object, or remove it from one of the two sets',
       });
     wanted.push({ ...definition, diff });
   }
   return wanted;
 };
 
-/** By uid: one object goes by several versions of its API. One that has lost its label is somebody else's. */
+/** Compares by uid, because an object is served under several API versions. An object without the set's label is left alone. */
 const unwantedOf = async (
   api: Kubernetes,
   set: string,
@@ -94,7 +96,7 @@ const changesOf = ({ params }: Prepared, { recorded, wanted, leaving, kept }: Se
   return changes.length > 0 || before === after ? changes : [{ path: `set ${params.name}`, key: 'content', before, after }];
 };
 
-/** For five seconds after a kind was defined anew, whoever watches it gets objects without the new fields, and keeps them so. */
+/** For five seconds after a CustomResourceDefinition changes, watchers receive objects without the new fields, and cache them. */
 const OLD_WATCHES_MS = 6000;
 
 const applyAll = async (wanted: readonly Member[], api: Kubernetes): Promise<void> => {
@@ -107,12 +109,12 @@ const applyAll = async (wanted: readonly Member[], api: Kubernetes): Promise<voi
 };
 
 const untilAllReady = async (params: Args, wanted: readonly Member[], api: Kubernetes): Promise<void> => {
-  // What was changed is ready at once only where its kind needs no status for that.
+  // A changed object is ready immediately only if its kind needs no status to be ready.
   const pending = wanted.filter(({ diff, kind }) => !isReady((diff.differs ? undefined : diff.before) ?? { kind }));
   if (params.wait) for (const member of pending) await untilReady(api, member, patienceOf(params));
 };
 
-/** The last one first, each after its pods: they may need what was made before them to end in order. */
+/** Deletes in reverse order, each object after its pods, which may need earlier objects to shut down cleanly. */
 const removeAll = async (params: Args, leaving: readonly Member[], api: Kubernetes): Promise<void> => {
   for (const member of leaving.toReversed()) {
     const propagationPolicy =
@@ -123,10 +125,10 @@ const removeAll = async (params: Args, leaving: readonly Member[], api: Kubernet
   if (params.wait) for (const member of leaving) await untilGone(api, member, patienceOf(params));
 };
 
-/** Objects that belong together: what is no longer among them is deleted. */
+/** Apply with pruning: objects that are no longer in the set are deleted. */
 export const k8sSet = defineApi({
   name: 'k8s_set',
-  summary: 'Keep a set of objects of Kubernetes: apply these, and delete those that it had before.',
+  summary: 'Apply a named set of Kubernetes objects, and prune the objects that are no longer in it.',
   args,
 
   async prepare(params: Args, controller): Promise<Prepared> {
@@ -134,7 +136,9 @@ export const k8sSet = defineApi({
     const { definition, template, namespace } = params;
     const definitions = await definitionsOf({ definition, template, namespace, api_version: 'v1' }, controller);
     if (definitions.length === 0)
-      throw new KplayError('E_ARGS', `the set ${params.name} would have no objects`, { hint: 'to delete all of them: state: absent' });
+      throw new KplayError('E_ARGS', `the set ${params.name} would have no objects`, {
+        hint: 'to delete the whole set, use state: absent',
+      });
     return { params, definitions: definitions.map(one => asMemberOf(params.name, one)) };
   },
   connect: ({ params }, tunnel) => Kubernetes.connect(tunnel, params),
@@ -155,7 +159,7 @@ export const k8sSet = defineApi({
   analyze: changesOf,
 
   async act({ params }, { wanted, leaving, kept }, _changes, api): Promise<void> {
-    // On record before it is there: a run that is killed leaves nothing that the next one does not know of.
+    // Record each object before creating it, so that the next run can prune what a killed run left.
     await writeRecord(api, params.name, [...kept, ...wanted, ...leaving]);
     await applyAll(wanted, api);
     await untilAllReady(params, wanted, api);

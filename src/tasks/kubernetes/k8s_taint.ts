@@ -15,10 +15,10 @@ const taint = z.strictObject({
 type Taint = z.output<typeof taint>;
 
 const args = argsOf(() => ({
-  name: str.describe('The node.'),
+  name: str.describe('The name of the Node.'),
   taints: z.array(taint).describe('Taints: `key`, `value`, `effect`. To remove one, its key is enough.'),
-  state: choice('present', 'absent').default('present').describe('Whether it is to have them.'),
-  replace: bool.default(false).describe('The node is to have no others.'),
+  state: choice('present', 'absent').default('present').describe('Whether to add or remove the taints.'),
+  replace: bool.default(false).describe('Remove all other taints from the Node.'),
   ...accessArgs,
 })).superRefine(({ state, taints }, context) => {
   if (state === 'present' && taints.some(({ effect }) => effect === undefined)) context.addIssue('a taint needs an effect');
@@ -32,7 +32,7 @@ const isAlike = (one: Taint, other: Taint): boolean =>
   one.key === other.key && (one.effect === undefined || other.effect === undefined || one.effect === other.effect);
 const isSame = (one: Taint, other: Taint): boolean => isAlike(one, other) && (one.value ?? '') === (other.value ?? '');
 
-/** What the node is to have; undefined where that is what it has. One that stays keeps its place. */
+/** The Node's new taints, in their existing order; undefined if nothing changes. */
 const wanted = ({ state, taints, replace }: Args, present: readonly Taint[]): readonly Taint[] | undefined => {
   const others = present.filter(each => !taints.some(one => isAlike(one, each)));
   if (state === 'absent') return others.length === present.length ? undefined : others;
@@ -40,19 +40,21 @@ const wanted = ({ state, taints, replace }: Args, present: readonly Taint[]): re
   if (isThere && (!replace || others.length === 0)) return undefined;
   return [...(replace ? [] : others), ...taints];
 };
-const told = ({ key, value, effect }: Taint): string => `${key}${value === undefined ? '' : `=${value}`}:${effect ?? ''}`;
+const taintText = ({ key, value, effect }: Taint): string => `${key}${value === undefined ? '' : `=${value}`}:${effect ?? ''}`;
 
 export const k8sTaint = defineApi({
   name: 'k8s_taint',
   collections,
-  summary: 'Taint a node of Kubernetes, through a master.',
+  summary: 'Add or remove taints on a Node.',
   args,
   prepare: (params: Args) => params,
   connect: (params, tunnel) => Kubernetes.connect(tunnel, params),
   observe: ({ name }, api) => getExisting(api, nodeRef(name)),
   analyze(params, object) {
     const [before, after] = [taintsOf(object), wanted(params, taintsOf(object))];
-    return after === undefined ? [] : [{ path: `Node ${params.name}`, key: 'taints', before: before.map(told), after: after.map(told) }];
+    return after === undefined
+      ? []
+      : [{ path: `Node ${params.name}`, key: 'taints', before: before.map(taintText), after: after.map(taintText) }];
   },
   act: (params, _seen, _changes, api) =>
     updateObject(api, nodeRef(params.name), live => {

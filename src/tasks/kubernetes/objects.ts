@@ -9,11 +9,11 @@ import type { Change, Plain } from '../../model/module.ts';
 import { MAX_DIFF_BYTES } from '../../hosts/probes/content.ts';
 import type { Definition } from './definitions.ts';
 
-/** What is, and what would be. */
+/** An object's current and desired state. */
 export interface ObjectDiff {
   readonly title: string;
   readonly before: Manifest | undefined;
-  /** Undefined: it is to be gone. */
+  /** Undefined if the object is to be deleted. */
   readonly after: Manifest | undefined;
   readonly differs: boolean;
 }
@@ -27,7 +27,7 @@ export const changeOf = ({ title, before, after }: ObjectDiff, definition: Defin
   return { path: title, key: 'state', before: before ? 'present' : 'absent', after: after ? 'applied' : 'absent' };
 };
 
-/** Where the API serves an object. E_STATE where it serves no such kind. */
+/** Resolves an object's API resource. E_STATE if the API does not serve its kind. */
 export const resolveRef = async (api: Kubernetes, { apiVersion, kind, name, namespace }: Definition): Promise<ObjectRef> => {
   const resource = await api.resource(apiVersion, kind);
   if (resource === undefined)
@@ -41,8 +41,8 @@ const namespaceOf = ({ namespaced, apiVersion, kind }: Resource, namespace: stri
 };
 
 /**
- * What applying an object would make of it, asked of the server. What an earlier object of the same task is to bring, its namespace or its kind,
- * may be missing: then the definition itself is what would be.
+ * The result of applying an object, from a dry run on the server. If its namespace or its CustomResourceDefinition is created earlier in the
+ * same task and does not exist yet, the definition itself is the result.
  */
 export const diffApply = async (
   api: Kubernetes,
@@ -60,7 +60,7 @@ export const diffApply = async (
   for (let tries = 1; ; tries += 1) {
     const before = await api.get(ref);
     const after = await api.apply(ref, manifestFor(manifest, ref), { ...options, dryRun: true });
-    // Somebody else changed it between the two.
+    // The object changed between the read and the dry run.
     if (before !== undefined && versionOf(before) !== versionOf(after) && tries < MOST_TRIES) continue;
     const differs = before === undefined || !isDeepStrictEqual(definedFields(before, manifest), definedFields(after, manifest));
     return { title: objectTitle(kind, name, ref.namespace), before, after, differs };
@@ -71,7 +71,7 @@ const MOST_TRIES = 5;
 
 export const diffRemoval = async (api: Kubernetes, definition: Definition): Promise<ObjectDiff> => {
   const { apiVersion, kind, name } = definition;
-  // Of a kind that nobody knows there is no object.
+  // An unknown kind has no objects.
   if ((await api.resource(apiVersion, kind)) === undefined)
     return { title: objectTitle(kind, name, undefined), before: undefined, after: undefined, differs: false };
   const ref = await resolveRef(api, definition);
@@ -80,10 +80,10 @@ export const diffRemoval = async (api: Kubernetes, definition: Definition): Prom
   return { title: objectTitle(kind, name, ref.namespace), before, after: undefined, differs: before !== undefined && !isEnding };
 };
 
-/** How long a kind may take to be served after its definition was applied, and a namespace to take objects. */
+/** How long a new CustomResourceDefinition or namespace may take to accept objects. */
 const PROMISE = { timeoutMs: 30_000, pauseMs: 500 };
 
-/** Applies an object, for which one of the same task may just have made the place. */
+/** Applies an object, with retries if the same task has just created its namespace or its CustomResourceDefinition. */
 export const apply = async (
   api: Kubernetes,
   definition: Definition,
@@ -99,7 +99,7 @@ export const apply = async (
   return api.apply(ref, manifestFor(definition.manifest, ref), { ...options, dryRun: false });
 };
 
-/** What is in no namespace must not say that it is. */
+/** A cluster-scoped object must not have a namespace. */
 const manifestFor = (manifest: Manifest, { resource }: ObjectRef): Manifest => {
   const { namespace: _, ...metadata } = manifest['metadata'] as Manifest;
   return { ...manifest, kind: resource.kind, ...(!resource.namespaced && { metadata }) };
@@ -118,8 +118,8 @@ export const provides = (other: Definition, { namespace, apiVersion, kind }: Def
 
 const versionOf = (manifest: Manifest): Plain | undefined => (manifest['metadata'] as Manifest)['resourceVersion'];
 
-/** Which fields somebody else has set otherwise. */
+/** Adds a hint to a conflict with another field manager. */
 export const explainConflict = (error: unknown): unknown => {
   if (!(error instanceof ApiError) || !error.causes.includes('FieldManagerConflict')) return error;
-  return extendError(error, { code: 'E_STATE', hint: 'take them out of the definition, or take them over: force_conflicts' });
+  return extendError(error, { code: 'E_STATE', hint: 'remove those fields from the definition, or set force_conflicts to take ownership' });
 };

@@ -4,7 +4,7 @@ import type { Manifest } from '../../cluster/kubernetes/manifest.ts';
 import { KplayError } from '../../model/errors.ts';
 import type { Definition } from './definitions.ts';
 
-/** Has the name of the set that an object belongs to. */
+/** The label with the name of an object's set. */
 const LABEL = 'kplay.dev/set';
 
 const labelsOf = (object: Manifest): Manifest => ((object['metadata'] as Manifest)['labels'] ?? {}) as Manifest;
@@ -16,7 +16,7 @@ export const asMemberOf = (set: string, { manifest, ...identity }: Definition): 
   manifest: { ...manifest, metadata: { ...(manifest['metadata'] as Manifest), labels: { ...labelsOf(manifest), [LABEL]: set } } },
 });
 
-/** A set's record names its objects, so that they are found without asking for every kind in every namespace. */
+/** A set's record lists its objects, so that pruning need not list every kind in every namespace. */
 const recordRef = (set: string): ObjectRef => ({
   resource: { apiVersion: 'v1', kind: 'ConfigMap', plural: 'configmaps', namespaced: true },
   name: `kplay-set-${set}`,
@@ -38,8 +38,8 @@ export const readRecord = async (api: Kubernetes, set: string): Promise<readonly
   if (found === undefined) return [];
   const { data } = record.safeParse(found);
   if (data === undefined)
-    throw new KplayError('E_STATE', `ConfigMap kube-system/${recordRef(set).name} is no record of a set`, {
-      hint: 'delete it: the next run writes it anew',
+    throw new KplayError('E_STATE', `ConfigMap kube-system/${recordRef(set).name} is not a valid record of a set`, {
+      hint: 'delete it: the next run recreates it',
     });
   return (data.data.objects.match(/.+/g) ?? []).map(line => {
     const [apiVersion = '', kind = '', name = '', namespace] = line.split(' ');

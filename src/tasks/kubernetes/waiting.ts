@@ -9,7 +9,7 @@ import { resolveRef } from './objects.ts';
 
 const timedOut = ({ kind, name }: Definition): string => `"${kind}" "${name}": Timed out waiting on resource`;
 
-/** The object when it is ready. E_TIMEOUT tells what holds its pods up. */
+/** Resolves to the object once it is ready. E_TIMEOUT includes why its pods are not. */
 export const untilReady = async (
   api: Kubernetes,
   definition: Definition,
@@ -17,7 +17,7 @@ export const untilReady = async (
   condition?: Condition,
 ): Promise<Manifest> => {
   const ref = await resolveRef(api, definition);
-  api.tunnel.waiting(`waits for ${definition.kind} ${definition.name}`);
+  api.tunnel.waiting(`waiting for ${definition.kind} ${definition.name}`);
   let last: Manifest | undefined;
   const ready = await pollUntil(api, patience, async limited => {
     last = await limited.get(ref);
@@ -28,11 +28,11 @@ export const untilReady = async (
   throw new KplayError('E_TIMEOUT', [timedOut(definition), ...troubles].join('; '));
 };
 
-/** E_TIMEOUT if it stays. */
+/** E_TIMEOUT if the object is not deleted in time. */
 export const untilGone = async (api: Kubernetes, definition: Definition, patience: PollLimits): Promise<undefined> => {
   if ((await api.resource(definition.apiVersion, definition.kind)) === undefined) return;
   const ref = await resolveRef(api, definition);
-  api.tunnel.waiting(`waits for ${definition.kind} ${definition.name}`);
+  api.tunnel.waiting(`waiting for ${definition.kind} ${definition.name}`);
   const isGone = await pollUntil(api, patience, async limited => ((await limited.get(ref)) === undefined ? true : undefined));
   if (!isGone) throw new KplayError('E_TIMEOUT', timedOut(definition));
 };

@@ -123,7 +123,7 @@ test('what a guard would refuse is refused before anything is changed', async ()
   const dir = site(['a'], text, inventory(`[all:vars]\netcd_client_port=${await sickCluster()}`, '[etcds]', 'a', 'b', 'c'));
   const { code, stdout, stderr } = await nightly(dir, '-l', 'a');
   expect({ code, stderr }).toEqual({ code: 6, stderr: '[WARNING]: a guard would refuse the repair: nothing was changed\n' });
-  expect(stdout).toContain('taking etcd on a down would leave 0 of 3');
+  expect(stdout).toContain('stopping etcd on a would leave 0 of 3');
   expect(readdirSync(dir).filter(name => name.startsWith('a.'))).toEqual([]);
   // A plain check asks no guard.
   expect((await kplay(dir, ['run', 'site.yml', '-i', 'hosts', '-l', 'a', '--check'])).code).toBe(0);

@@ -11,14 +11,14 @@ test('an act that a guard refuses is done only where that guard and that host ar
   const run = (...more: readonly string[]) => kplay(dir, ['run', 'site.yml', '-i', 'hosts', ...more]);
   for (const more of [[], ['--override', 'etcd_quorum@b'], ['--override', 'apiserver@a']]) {
     const refused = await run(...more);
-    expect([refused.code, refused.stdout]).toEqual([2, expect.stringContaining('or take it upon yourself: --override etcd_quorum@a')]);
+    expect([refused.code, refused.stdout]).toEqual([2, expect.stringContaining('to proceed at your own risk: --override etcd_quorum@a')]);
   }
   const { code, stdout } = await run('--override', 'etcd_quorum@a', '--json');
   const events = stdout
     .trimEnd()
     .split('\n')
     .map((line): Event => JSON.parse(line));
-  const lost = 'taking etcd on a down would leave 0 of 3 registered members, and 2 are needed: b, c are down';
+  const lost = 'stopping etcd on a would leave 0 of 3 members, and quorum needs 2: b, c are down';
   expect([code, events.flatMap(event => (event.type === 'warning' ? [event.message] : []))]).toEqual([
     0,
     [`--override etcd_quorum@a: ${lost}`],

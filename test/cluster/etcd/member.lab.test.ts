@@ -55,5 +55,8 @@ test('a cluster grows from one member to three, and shrinks again', async () => 
     message: 'remove h3: 2 members would be left, of which 2 must be healthy: h2 is down',
   });
   expect(rolesOf(await be('h1', 'absent', 'h2'))).toEqual({ h1: 'voter', h3: 'leader' });
-  expect(await be('h1', 'absent', 'h3')).toMatchObject({ status: 'failed', message: expect.stringContaining('of two members one') });
+  expect(await be('h1', 'absent', 'h3')).toMatchObject({
+    status: 'failed',
+    message: expect.stringContaining('a single member would be left'),
+  });
 });

@@ -33,7 +33,7 @@ test('over TLS, with the files on the host', async () => {
   const file = join(folder, 'ca.crt');
   await expect(runTask(etcdMember, { endpoint, ca: file })).rejects.toMatchObject({
     code: 'E_PROBE',
-    message: `there is no ${file} on here`,
+    message: `${file} does not exist on here`,
   });
   await expect(runTask(etcdMember, { endpoint })).rejects.toMatchObject({ code: 'E_ACT', message: expect.stringContaining('certificate') });
   writeFileSync(file, ca ?? '');
@@ -106,17 +106,17 @@ test.for<[string, (gateway: Gateway) => unknown, string, string, object, RegExp]
     {},
     /^remove h1: 2 members would be left, of which 2 must be healthy: h3 is down$/,
   ],
-  ['to remove one of two', g => g.members.splice(2), 'absent', 'h1', {}, /of two members one would be left/],
+  ['to remove one of two', g => g.members.splice(2), 'absent', 'h1', {}, /a single member would be left/],
   [
     'to remove the only one, by force even',
     g => g.members.splice(0, 3, { ...g.members[1]! }),
     'absent',
     'h2',
     { force: true },
-    /the only member with a vote/,
+    /the only voting member/,
   ],
   ['to add one while another is down', g => g.down.add('h3'), 'learner', 'h4', {}, /^add h4: h3 is not healthy$/],
-  ['to add one while another is a learner', g => (g.members[2]!.isLearner = true), 'learner', 'h4', {}, /^add h4: h3 is a learner still$/],
+  ['to add one while another is a learner', g => (g.members[2]!.isLearner = true), 'learner', 'h4', {}, /^add h4: h3 is still a learner$/],
   ['to change anything without a leader', g => (g.leader = undefined), 'absent', 'h3', {}, /no leader/],
   [
     'one that is registered elsewhere',
@@ -161,6 +161,6 @@ test('a member that is not there is added with an address, and etcd that does no
   const silent = { ...gateway, endpoint: 'http://127.0.0.1:1' };
   await expect(be(silent, 'learner', 'h4')).rejects.toMatchObject({
     code: 'E_ACT',
-    message: /etcd at http:\/\/127.0.0.1:1 does not answer/,
+    message: /etcd at http:\/\/127.0.0.1:1 is not responding/,
   });
 });

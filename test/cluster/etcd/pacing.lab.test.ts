@@ -87,7 +87,7 @@ describe('on three members, with 50 forks', () => {
     writeFileSync(repair, JSON.stringify([{ hosts: 'etcds', gather_facts: false, tasks: [{ shell: `iptables -D ${rule} || :` }] }]));
     expect((await kplay('-i', INVENTORY, repair)).rc).toBe(0);
     expect([run.rc, blocked.length, run.fewest >= 2]).toEqual([2, 1, true]);
-    expect(told(run)).toMatch(/task "firewall" \(.*p\.yml:1:\d+\) took etcd on \S+ down/);
+    expect(told(run)).toMatch(/task "firewall" \(.*p\.yml:1:\d+\) stopped etcd on \S+/);
     await healthy(...MEMBERS);
   });
 });

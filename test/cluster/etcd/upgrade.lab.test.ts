@@ -73,7 +73,7 @@ describe('what an upgrade refuses, with nothing changed', () => {
     }
     // The guard says the same where nobody asked first.
     const run = await converge('-e', `etcd_version=${NEW}`, '--limit', first);
-    expect(told(run)).toMatch(/would leave 1 of 3 registered members, and 2 are needed/);
+    expect(told(run)).toMatch(/would leave 1 of 3 members, and quorum needs 2/);
     expect(fingerprint()).toEqual(before);
     on(third, 'docker start etcd >/dev/null');
     await healthy(...MEMBERS);

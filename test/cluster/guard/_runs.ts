@@ -268,7 +268,7 @@ class Run {
       if (!(error instanceof KplayError) || error.code !== 'E_GUARD') throw error;
       this.#stopped = true;
       // What does not come back is no refusal.
-      if (!isDone && !error.message.includes('did not come back'))
+      if (!isDone && !error.message.includes('did not recover'))
         this.#watch.refused(host, this.#name, this.#script.known, since, error.message);
     } finally {
       this.#watch.taken.delete(this.#world.part(host)!);

@@ -31,7 +31,7 @@ test('one that lives and is not ready may just be starting, and is waited for', 
     expect(await may({ ...THREE, h3: 'starting' }, auth)).toMatchObject({
       permit: 'unsettled',
       why: 'h3 not ready',
-      otherwise: { permit: 'refused', hint: expect.stringContaining('bring h3 back') },
+      otherwise: { permit: 'refused', hint: expect.stringContaining('recover h3 first') },
     });
 });
 
@@ -40,7 +40,7 @@ test.for<State>(['down', 'frozen', 'looping'])('not while another one is %s, whi
     expect(await may({ ...THREE, h3 }, auth)).toMatchObject({
       permit: 'refused',
       why: expect.stringContaining('h3 is not ready'),
-      hint: expect.stringContaining('bring h3 back'),
+      hint: expect.stringContaining('recover h3 first'),
     });
 });
 
@@ -106,7 +106,10 @@ test('it leaves every load balancer before it goes down, and comes back when it 
 
 test('where the address answers nobody without it, it is put back and stays up', async () => {
   const { orders, handOver } = balancers([200, 503]);
-  expect(await handOver()).toMatchObject({ why: 'without h1 the load balancer answers nobody', otherwise: { permit: 'refused' } });
+  expect(await handOver()).toMatchObject({
+    why: 'the VIP stops responding when h1 is drained from the load balancer',
+    otherwise: { permit: 'refused' },
+  });
   expect(orders.at(-1)).toBe('h3: s=h1&action=ready&b=masters');
 });
 

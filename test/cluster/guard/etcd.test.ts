@@ -28,11 +28,11 @@ test.for<[what: string, members: Members, more: Partial<Shape>]>([
 });
 
 test.for<[what: string, members: Members, why: string]>([
-  ['another one is down', { ...THREE, h3: 'down' }, '1 of 3 registered members, and 2 are needed: h3 is down'],
+  ['another one is down', { ...THREE, h3: 'down' }, '1 of 3 members, and quorum needs 2: h3 is down'],
   ['another one ends again and again', { ...THREE, h3: 'looping' }, 'h3 is down'],
   ['another one says nothing', { ...THREE, h3: 'frozen' }, 'h3 is down'],
-  ['half are up', { ...THREE, h4: 'down' }, '2 of 4 registered members, and 3 are needed'],
-  ['the other one with a vote would be left with a learner', { h1: 'up', h2: 'up', 'h3+': 'up' }, '1 of 2 registered members'],
+  ['half are up', { ...THREE, h4: 'down' }, '2 of 4 members, and quorum needs 3'],
+  ['the other one with a vote would be left with a learner', { h1: 'up', h2: 'up', 'h3+': 'up' }, '1 of 2 members'],
   ['an alarm says that another one is corrupt', { h1: 'up', h2: 'up', 'h3!': 'up' }, 'h3 is down'],
   ['it is the only one', { h1: 'up' }, 'there is no other member'],
 ])('it may not where %s', async ([, members, why]) => {
@@ -53,7 +53,7 @@ test('a member that is down has nothing to lose; what was never there needs no p
 
 test('a closed port is no proof: a process that runs, or what starts it again, keeps the host up', async () => {
   const http: GuardClient['http'] = async () => ({ status: 'refused', why: 'refused' });
-  expect(await may(THREE, 'h1', {}, { http })).toMatchObject(later(refusedFor('its process 1 runs')));
+  expect(await may(THREE, 'h1', {}, { http })).toMatchObject(later(refusedFor('is present on h1 (process 1)')));
   const view = async (): Promise<HostView> => ({
     processes: [],
     ports: new Set(),
@@ -65,7 +65,7 @@ test('a closed port is no proof: a process that runs, or what starts it again, k
   expect(await may(THREE, 'h1', {}, { http, view })).toMatchObject(later(refusedFor('unit etcd.service')));
   const noView = { cause: 'listing its processes failed: timed out', hint: 'check the host' };
   expect(await may(THREE, 'h1', {}, { http, view: async () => noView })).toMatchObject(
-    later({ ...refusedFor(`cannot be seen: nothing answers, and ${noView.cause}`), hint: noView.hint }),
+    later({ ...refusedFor(`cannot determine whether etcd runs on h1: no member responds, and ${noView.cause}`), hint: noView.hint }),
   );
 });
 
@@ -91,7 +91,7 @@ test('after the act it must be healthy, and nobody else may have fallen since', 
   expect(await well({ ...THREE, h3: 'down' })).toEqual({ healthy: false, why: 'h3 not healthy' });
   expect(await well({ ...THREE, h4: 'up', h5: 'down' }, { down: ['h5'] })).toEqual({ healthy: true, why: '' });
   expect(await well({ ...THREE, h1: 'starting' })).toEqual({ healthy: false, why: 'etcd on h1 is not healthy' });
-  expect(await well({ ...THREE, h1: 'down' })).toEqual({ healthy: false, why: 'etcd on h1 does not answer' });
+  expect(await well({ ...THREE, h1: 'down' })).toEqual({ healthy: false, why: 'etcd on h1 is not responding' });
 });
 
 test('a leader hands over to a healthy member with a vote before it goes down; a follower has nothing to hand over', async () => {

@@ -88,7 +88,7 @@ test('a node that was drained may go down; what comes back by itself may be on i
 test.for<[name: string, given: Cluster, why: string]>([
   ['nobody cordoned it', { nodes: [node({}, false)] }, 'not drained: Node node-1 is not cordoned'],
   ['the cordon was lifted', { nodes: [node(DRAINED, false)] }, 'not cordoned'],
-  ['somebody else cordoned it', { nodes: [node({}, true)] }, "by no drain of kplay's"],
+  ['somebody else cordoned it', { nodes: [node({}, true)] }, 'cordoned, but not by kplay'],
   ['pods are left', { nodes: [node(DRAINED, true)], pods: [...STAYING, pod('a', owned('ReplicaSet')), pod('b')] }, 'web/a, web/b'],
   ['many are left', { nodes: [node(DRAINED, true)], pods: [...'abcdefg'].map(name => pod(name)) }, 'web/e and 2 more'],
   ['it is lost, and its pods may run on', { nodes: [node({}, false, 'Unknown')], pods: [pod('a')] }, 'not cordoned'],
@@ -126,7 +126,11 @@ test('the first master that answers counts, with whichever client it lets see', 
 test('where no master answers it may be passing; then nothing is taken down unseen', async () => {
   expect(await cluster({ up: [] }).assess()).toMatchObject({
     permit: 'unsettled',
-    otherwise: { permit: 'refused', why: expect.stringContaining('no API server'), hint: expect.stringContaining('unseen') },
+    otherwise: {
+      permit: 'refused',
+      why: expect.stringContaining('no API server'),
+      hint: expect.stringContaining('unless its drain can be verified'),
+    },
   });
 });
 

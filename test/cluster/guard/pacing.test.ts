@@ -74,7 +74,7 @@ describe.for([
     const restart: Work = host => stop(host).then(() => start(host));
     return { world, time, seen, batchOf, stop, start, restart, ...batchOf('run') };
   };
-  const TOOK_DOWN = `${guard}: task "make" (p.yml:3:5) took ${component} on h1 down, and it did not come back within 120 s`;
+  const TOOK_DOWN = `${guard}: task "make" (p.yml:3:5) stopped ${component} on h1, and it did not recover within 120 s`;
 
   test('a restart that nothing announces goes to one member at a time, and the hosts stay in step', async () => {
     const { time, all, restart, seen } = setUp();
@@ -176,7 +176,7 @@ describe.for([
     const { time, permits, act, play, stop, seen } = setUp();
     await time.until(permits.acquire(act('h1', { disruptive: true })).then(() => stop('h1')));
     const errors = await time.until(Promise.all([play('h2', stop), play('h1')]));
-    expect(errors).toEqual([expect.stringContaining('h1 did not come back'), expect.stringContaining('h1 did not come back')]);
+    expect(errors).toEqual([expect.stringContaining('h1 did not recover'), expect.stringContaining('h1 did not recover')]);
     expect(seen.fewest).toBe(2);
   });
 

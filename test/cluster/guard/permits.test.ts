@@ -90,7 +90,7 @@ test('one host at a time: the next is let in when the first has left in health',
   const second = acquire('h2');
   await time.until(permits.leave('h1', written, silent));
   await time.until(second);
-  expect(told).toEqual(['h1 leaves', 'h2: waits for the etcd_quorum permit', 'h1 joins', 'h2 leaves']);
+  expect(told).toEqual(['h1 leaves', 'h2: waiting for the etcd_quorum permit', 'h1 joins', 'h2 leaves']);
 });
 
 test('a permit is held to the end of what carries its guard, and no longer', async () => {
@@ -116,7 +116,7 @@ test('what was taken down with the permit may be worked on, and must be healthy 
   await time.until(acquire('h1'));
   fall(world, 'h1');
   await time.until(acquire('h1'));
-  await expect(time.until(permits.leave('h1', written, silent))).rejects.toThrow('h1 did not come back within 120 s');
+  await expect(time.until(permits.leave('h1', written, silent))).rejects.toThrow('h1 did not recover within 120 s');
   // It is down now, and the next one would be the second.
   await expect(time.until(acquire('h2'))).rejects.toThrow('h1 is down');
 });
@@ -137,7 +137,7 @@ test('an override is for one guard and one host, and says what it is for', async
   await expect(time.until(acquire('h2'))).rejects.toMatchObject({ code: 'E_GUARD' });
   await time.until(acquire('h1'));
   expect(told).toEqual([
-    expect.stringMatching(/^--override etcd_quorum@h1: taking etcd on h1 down would leave 1 of 3 .* h3 is down$/),
+    expect.stringMatching(/^--override etcd_quorum@h1: stopping etcd on h1 would leave 1 of 3 .* h3 is down$/),
     'h1 leaves',
   ]);
 });
@@ -174,8 +174,8 @@ test('a host of two guarded groups asks both guards, and gives each permit back 
   await time.until(permits.leave('h1', 'play', silent));
   await time.until(Promise.all(waiting));
   expect(told.filter(line => line.startsWith('h1'))).toEqual(['h1 leaves', 'h1 joins']);
-  expect(told).toContain('h2: waits for the etcd_quorum permit');
-  expect(told).toContain('h3: waits for the apiserver permit');
+  expect(told).toContain('h2: waiting for the etcd_quorum permit');
+  expect(told).toContain('h3: waiting for the apiserver permit');
   await time.until(permits.drop('h2'));
   await time.until(permits.drop('h3'));
   await time.until(acquire('h2', { written: both }));
@@ -201,7 +201,7 @@ test('another run, from wherever, is waited for; it is told who', async () => {
   const other = second.acquire({ host: 'h2', written, disruptive: false, ask, waiting: why => told.push(why) });
   time.at(time.tick() + 5_000, () => void first.permits.leave('h1', written, silent));
   await time.until(other);
-  expect(told[0]).toBe('waits for the etcd_quorum permit: run is at work on h1');
+  expect(told[0]).toBe('waiting for the etcd_quorum permit: run is working on h1');
   expect(time.tick()).toBeGreaterThanOrEqual(5_000);
 });
 
@@ -215,7 +215,7 @@ test('where a run was cut off, its last act may go on: until that can be asked t
   for (const host of ['h1', 'h3'])
     await expect(time.until(acquire(host, { ask }))).rejects.toMatchObject({
       message: expect.stringContaining('h2 is down'),
-      hint: expect.stringContaining('a run that was cut off may still be at work on h2: put it into the inventory'),
+      hint: expect.stringContaining('an interrupted run may still be working on h2: add the host to the inventory'),
     });
   await time.until(acquire('h1'));
   await time.until(permits.leave('h1', written, silent));

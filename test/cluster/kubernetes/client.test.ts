@@ -31,18 +31,18 @@ describe('a kubeconfig', () => {
   const reading = (config: unknown, context?: string): Promise<unknown> =>
     Kubernetes.connect(lineHere(), { kubeconfig: write(config), context });
   test.for([
-    ['no such file', undefined, 'E_PROBE', /there is no .* on here/],
+    ['no such file', undefined, 'E_PROBE', /does not exist on here/],
     ['no YAML', '{a: [', 'E_STATE', /is not a kubeconfig/],
     ['not one', { clusters: 3 }, 'E_STATE', /is not a kubeconfig/],
-    ['http', configFor({ server: 'http://x' }), 'E_STATE', /no https address/],
+    ['http', configFor({ server: 'http://x' }), 'E_STATE', /not an https URL/],
     ['a program that logs in', configFor({ server: 'https://x' }, { exec: { command: 'x' } }), 'E_STATE', /'exec'/],
-    ['a file that is not there', configFor({ server: 'https://x' }, { tokenFile: 'token' }), 'E_PROBE', /there is no .*\/token on here/],
+    ['a file that is not there', configFor({ server: 'https://x' }, { tokenFile: 'token' }), 'E_PROBE', /\/token does not exist on here/],
   ] as const)('%s', async ([, config, code, message]) => {
     const read = config === undefined ? Kubernetes.connect(lineHere(), { kubeconfig: '/nope/admin.conf' }) : reading(config);
     await expect(read).rejects.toMatchObject({ code, message: expect.stringMatching(message) });
   });
   test('no such context', async () => {
-    const hint = 'contexts are: one';
+    const hint = 'available contexts: one';
     await expect(reading(configFor({ server: 'https://x' }), 'two')).rejects.toMatchObject({ code: 'E_STATE', hint });
   });
   test('its secrets are in no message', async () => {
@@ -106,7 +106,7 @@ describe('a server of its own', () => {
     const place = { resource: PODS, name: 'x', namespace: 'a' };
     expect(await api.get(place)).toEqual({ metadata: { name: 'x' } });
     asked.length = 0;
-    await expect(api.patch(place, {}, 'kplay')).rejects.toMatchObject({ message: expect.stringContaining('does not answer') });
+    await expect(api.patch(place, {}, 'kplay')).rejects.toMatchObject({ message: expect.stringContaining('is not responding') });
     expect(asked).toHaveLength(1);
   });
 
@@ -160,7 +160,7 @@ describe('disruption budgets', () => {
     ['selects everything with an empty one', pod(true), budget(spent, { selector: {} }), true],
   ] as const)('%s', ([, each, one, isBlocked]) => {
     const preflight = (): void => requireBudget('n', [each], [one]);
-    if (isBlocked) expect(preflight).toThrow('PodDisruptionBudget a/b keeps a/p');
+    if (isBlocked) expect(preflight).toThrow('PodDisruptionBudget a/b protects a/p');
     else preflight();
   });
   test('neither do volumes that a pod calls safe to lose, but its others do', () => {

@@ -81,7 +81,7 @@ describe('nodes of a real API server', () => {
       pods: ['default/web'],
       warnings: ['Ignoring DaemonSet-managed Pods: default/agent.'],
     });
-    expect(told).toEqual(['default/web is ending', 'default/web is gone, 0 of 1 left']);
+    expect(told).toEqual(['default/web is terminating', 'default/web is gone, 0 of 1 left']);
     expect([await stateOf('plain'), await podsOn('plain')]).toEqual([held('r7', 'schedulable'), ['agent', 'static']]);
     expect(await drain('plain', {}, { run: 'r8' })).toMatchObject({ changes: [], result: { changed: false } });
     expect(await stateOf('plain')).toEqual(held('r7', 'schedulable'));
@@ -114,7 +114,7 @@ describe('nodes of a real API server', () => {
     await addBudget('db', 1, 0);
     await expect(drain('tight')).rejects.toMatchObject({
       code: 'E_STATE',
-      message: 'Node tight cannot be drained: PodDisruptionBudget default/db keeps default/db',
+      message: 'Node tight cannot be drained: PodDisruptionBudget default/db protects default/db',
     });
     expect([await stateOf('tight'), await podsOn('tight')]).toEqual([free, ['db']]);
   });
@@ -146,7 +146,7 @@ describe('nodes of a real API server', () => {
     await expect(drain('stuck', { wait_timeout: 60 }, { clock: clockOf() })).rejects.toMatchObject({
       code: 'E_TIMEOUT',
       message: expect.stringMatching(
-        /^Pod default\/t[12] was not gone after 60 s: .*disruption budget.*; Node stuck is as schedulable as before$/,
+        /^Pod default\/t[12] was not gone after 60 s: .*disruption budget.*; Node stuck was restored to its previous state$/,
       ),
     });
     expect(await stateOf('stuck')).toEqual(free);
@@ -157,7 +157,7 @@ describe('nodes of a real API server', () => {
     await cluster.api('PATCH', '/api/v1/namespaces/default/pods/t3', { metadata: { finalizers: ['example.com/never'] } }, MERGE);
     await expect(drain('stuck', { wait_timeout: 10 }, { clock: clockOf() })).rejects.toMatchObject({
       code: 'E_TIMEOUT',
-      message: expect.stringContaining('Pod default/t3 was not gone after 10 s: it is still ending'),
+      message: expect.stringContaining('Pod default/t3 was not gone after 10 s: it is still terminating'),
     });
     // An operator's cordon is still there, and nothing else.
     expect(await stateOf('stuck')).toEqual({ cordoned: true });
@@ -173,7 +173,7 @@ describe('nodes of a real API server', () => {
     await addNode(cluster, 'theirs', { unschedulable: true });
     expect((await uncordon('theirs')).result).toEqual({
       changed: false,
-      result: 'node theirs stays unschedulable: it was before kplay came, or somebody else cordoned it.',
+      result: 'node theirs stays unschedulable: it was not cordoned by kplay.',
     });
     expect((await cordon('theirs')).changes).toEqual([
       { path: 'Node theirs', key: 'kplay.dev/cordon-prior', before: null, after: 'unschedulable' },

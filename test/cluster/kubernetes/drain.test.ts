@@ -101,7 +101,7 @@ describe('a drain ends, and the node is what it was', () => {
   ] as const)('after an eviction %s', async ([, answer, expected, message]) => {
     const { done, waits, changes } = await drain({ [EVICT]: [answer], [POD]: [there] }, { wait_timeout: 12 });
     expect(done).toMatchObject({ message: expect.stringMatching(message) });
-    expect(done).toMatchObject({ message: expect.stringMatching(/Node n is as schedulable as before$/) });
+    expect(done).toMatchObject({ message: expect.stringMatching(/Node n was restored to its previous state$/) });
     expect(waits).toEqual(expected);
     expect(changes.at(-1)).toMatchObject(back);
   });
@@ -109,7 +109,7 @@ describe('a drain ends, and the node is what it was', () => {
   test('also where the API is away for a while just then', async () => {
     const away = { status: 503 };
     const { done, changes } = await drain({ [EVICT]: [refused(403, 'not you')], [NODE]: [node, node, away, away, 'hangs up', cordoned] });
-    expect(done).toMatchObject({ message: expect.stringMatching(/as schedulable as before$/) });
+    expect(done).toMatchObject({ message: expect.stringMatching(/was restored to its previous state$/) });
     expect(changes.at(-1)).toMatchObject(back);
   });
 

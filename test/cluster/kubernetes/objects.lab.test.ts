@@ -153,7 +153,10 @@ items:
     expect((await apply(secret('hunter3'))).result['changed']).toBe(false);
     // The server quotes what is no text.
     const wrong = await apply(secret(12345678 as never)).catch((error: unknown) => error);
-    expect(wrong).toMatchObject({ code: 'E_PROBE', message: expect.stringContaining('apply Secret default/login: the Secret is refused') });
+    expect(wrong).toMatchObject({
+      code: 'E_PROBE',
+      message: expect.stringContaining('apply Secret default/login: the Secret was rejected'),
+    });
     expect(`${(wrong as Error).message} ${(wrong as { detail?: string }).detail}`).not.toContain('12345678');
   });
 
@@ -177,7 +180,11 @@ items:
       if (looks === 3) await setStatus(rolled);
     });
     const done = await apply(deployment, { wait: true }, { clock, waiting: reason => waits.push(reason) });
-    expect([looks, waits, done.result]).toMatchObject([3, ['waits for Deployment slow'], { result: { status: { availableReplicas: 2 } } }]);
+    expect([looks, waits, done.result]).toMatchObject([
+      3,
+      ['waiting for Deployment slow'],
+      { result: { status: { availableReplicas: 2 } } },
+    ]);
     // Where nothing is to be done it waits just so.
     await setStatus({ availableReplicas: 1, unavailableReplicas: 1 });
     const end = clockOf();
@@ -285,7 +292,7 @@ items:
     );
     expect(silent).toMatchObject({
       code: 'E_PROBE',
-      message: expect.stringMatching(/the API server https:\/\/127.0.0.1:1 does not answer: .*refused/i),
+      message: expect.stringMatching(/the API server https:\/\/127.0.0.1:1 is not responding: .*refused/i),
     });
     const stranger = JSON.parse(readFileSync(cluster.kubeconfig, 'utf8')) as { users: { user: object }[] };
     const users = [{ name: 'admin', user: { token: 'wrong' } }];

@@ -104,7 +104,7 @@ test('that something is not there is believed of an API server only', async () =
   using api = await through(server, {});
   await expect(api.get(node)).rejects.toMatchObject({ status: 404, message: 'get Node n: HTTP status 404' });
   expect([await api.get(node), await api.get(node)]).toEqual([undefined, undefined]);
-  await expect(api.list(PODS)).rejects.toMatchObject({ code: 'E_PROBE', message: 'list pods: what comes back is no list' });
+  await expect(api.list(PODS)).rejects.toMatchObject({ code: 'E_PROBE', message: 'list pods: the response is not a list' });
 });
 
 test('a success that says it is a failure, and one that says nothing', async () => {

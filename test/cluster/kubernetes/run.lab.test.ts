@@ -95,7 +95,7 @@ describe('playbooks against a real API server', () => {
 `;
     const { code, stdout } = await run('worker', tasks, {}, '--json');
     expect(code).toBe(0);
-    expect(stdout).toMatch(/"host-wait".*default\/web is ending/);
+    expect(stdout).toMatch(/"host-wait".*default\/web is terminating/);
     expect(stdout).toContain('"result":"node worker marked schedulable."');
   });
 
@@ -111,7 +111,8 @@ describe('playbooks against a real API server', () => {
       stdio: ['ignore', 'pipe', 'inherit'],
     });
     const ended = once(child, 'exit');
-    for await (const line of createInterface({ input: child.stdout })) if (line.includes('default/endless is ending')) child.kill('SIGINT');
+    for await (const line of createInterface({ input: child.stdout }))
+      if (line.includes('default/endless is terminating')) child.kill('SIGINT');
     expect(await ended).toEqual([130, null]);
     const { metadata, spec } = (await cluster.api('GET', '/api/v1/nodes/busy')) as { metadata: Fields; spec: Fields };
     expect([metadata['annotations'], spec['unschedulable']]).toEqual([undefined, undefined]);

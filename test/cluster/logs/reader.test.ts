@@ -23,7 +23,7 @@ const reading = (hosts: readonly LogHost[], stored: readonly Line[], silent: rea
 test('only hosts whose lines do not arrive are asked, and one that does not answer is named', async () => {
   const { reader, warn } = reading([hostOf('a'), hostOf('b', 2, 4), hostOf('c')], [line('b', 1), line('b', 2), line('a', 3)], ['b', 'c']);
   expect(await reader.history()).toEqual([line('b', 1), line('b', 2), line('a', 3), line('b', 4)]);
-  expect(warn.mock.calls.join('\n')).toMatch(/from b, c: asking there over SSH\nlines of c are missing: no route$/);
+  expect(warn.mock.calls.join('\n')).toMatch(/from b, c in the last minute: reading them over SSH\ncannot read the logs of c: no route$/);
   expect([...reader.unreached]).toEqual(['c']);
 });
 
@@ -31,5 +31,5 @@ test('when the store goes away, each host goes on where the store was', async ()
   const { reader, warn } = reading([hostOf('a', 3, 4), hostOf('b', 1, 2)], [line('b', 1), line('a', 3)], []);
   await reader.history();
   expect([await reader.news(), await reader.news()]).toEqual([[line('b', 2), line('a', 4)], []]);
-  expect(warn.mock.calls).toEqual([['the store does not answer (refused): asking the hosts over SSH']]);
+  expect(warn.mock.calls).toEqual([['the log store is not responding (refused): reading from the hosts over SSH']]);
 });

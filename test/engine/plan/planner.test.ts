@@ -139,7 +139,7 @@ test('what a guard would say; the plan goes on behind it', async () => {
   const site = new Site([put('f', 'x', { guard: 'etcd_quorum' }), put('g')], { files: { hosts } });
   const { code, stdout } = await site.plan('-l', 'a');
   expect({ code, states: site.states() }).toEqual({ code: 6, states: { f: 'changes', g: 'changes' } });
-  expect(stdout).toContain('guard refuses: etcd_quorum: taking etcd on a down would leave 0 of 3');
+  expect(stdout).toContain('guard refuses: etcd_quorum: stopping etcd on a would leave 0 of 3');
   expect((await site.plan('-l', 'a', '--override', 'etcd_quorum@a')).stdout).toContain('guard permits: etcd_quorum');
 });
 

@@ -39,5 +39,5 @@ test('of a kubeconfig it tells the certificate within', async () => {
 test('a file that is no certificate is named', async () => {
   const other = join(dir, 'other');
   writeFileSync(other, 'hello');
-  await expect(runOnce(certificateInfo, { paths: [other] })).rejects.toThrow(`${other} holds no certificate`);
+  await expect(runOnce(certificateInfo, { paths: [other] })).rejects.toThrow(`${other} contains no certificate`);
 });
