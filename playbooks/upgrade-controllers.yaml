@@ -13,7 +13,7 @@
     - name: Check the version skew between the controllers and the API servers
       include_role:
         name: versions
-        tasks_from: beside
+        tasks_from: check-skew
       vars:
         versions_component: kube-controller-manager
         versions_wanted: ["{{ kube_version }}"]

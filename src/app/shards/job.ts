@@ -4,7 +4,7 @@ import * as z from 'zod';
 import { type Kubernetes, type ObjectRef, PODS } from '../../cluster/kubernetes/client.ts';
 import type { Manifest } from '../../cluster/kubernetes/manifest.ts';
 import { pollUntil } from '../../cluster/kubernetes/poll.ts';
-import { troublesOf } from '../../cluster/kubernetes/troubles.ts';
+import { troublesOf } from '../../cluster/kubernetes/unready-pods.ts';
 import { KplayError } from '../../model/errors.ts';
 import { POD_BOOTSTRAP, PORT, writablePathOf } from './pod-bootstrap.ts';
 

@@ -13,11 +13,11 @@ import {
   status,
   memberTitle,
   version,
-} from './answers.ts';
+} from './responses.ts';
 import { EtcdError } from './error.ts';
 import { type LoginFiles, readLogin } from './login.ts';
 
-export type { Member } from './answers.ts';
+export type { Member } from './responses.ts';
 
 export interface Cluster {
   readonly id: string;

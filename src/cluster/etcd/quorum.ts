@@ -1,4 +1,4 @@
-import { type Member, memberTitle } from './answers.ts';
+import { type Member, memberTitle } from './responses.ts';
 
 /** The votes needed among this many voting members: https://etcd.io/docs/v3.5/faq/#what-is-failure-tolerance */
 export const quorumOf = (voters: number): number => Math.floor(voters / 2) + 1;

@@ -11,7 +11,7 @@ import {
   type Verdict,
   viewIn,
 } from './guard.ts';
-import { addressOf, bracketed, loginsOf, portOf, registeredServers, type Serving, servingAt } from './masters.ts';
+import { addressOf, bracketed, loginsOf, portOf, registeredServers, type Serving, servingAt } from './control-plane.ts';
 
 interface Server {
   /** Its inventory name, or its address if it is not in the inventory. */

@@ -1,4 +1,4 @@
-import { healthPath, type Member, memberTitle } from '../etcd/answers.ts';
+import { healthPath, type Member, memberTitle } from '../etcd/responses.ts';
 import {
   addressesOf,
   carries,

@@ -8,7 +8,7 @@ import {
   status,
   memberTitle,
   version,
-} from '../etcd/answers.ts';
+} from '../etcd/responses.ts';
 import { endpointOf } from '../../model/endpoint.ts';
 import { type Access, accessOf } from './etcd-access.ts';
 import { type GuardClient, jsonOf, type Login, type Reply, type HostView, type NoView, viewIn } from './guard.ts';

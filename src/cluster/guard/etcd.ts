@@ -1,4 +1,4 @@
-import { type Member, status } from '../etcd/answers.ts';
+import { type Member, status } from '../etcd/responses.ts';
 import { quorumOf } from '../etcd/quorum.ts';
 import { checkUpgrade } from '../versions/upgrade-policy.ts';
 import { versionIn } from '../versions/version.ts';

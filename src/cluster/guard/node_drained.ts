@@ -1,6 +1,6 @@
 import * as z from 'zod';
 import { type GuardClient, type Guard, type Health, type Refused, type HostView, type Verdict, viewIn } from './guard.ts';
-import { addressOf, fromApi } from './masters.ts';
+import { addressOf, fromApi } from './control-plane.ts';
 
 const condition = z.object({ type: z.string(), status: z.string() });
 const place = z.object({ type: z.string(), address: z.string() });

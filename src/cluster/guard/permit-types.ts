@@ -1,8 +1,8 @@
 import type { Clock } from '../../model/clock.ts';
-import type { OwnClaims } from './claiming.ts';
+import type { OwnClaims } from './locks.ts';
 import type { GuardClient, Granted } from './guard.ts';
 import type { Groups, IntendedAct, RequiredPermit } from './required-permits.ts';
-import type { GuardUse } from './stale-claims.ts';
+import type { GuardUse } from './stale-locks.ts';
 
 /** How long a member may take to recover. */
 export const GATE_MS = 120_000;

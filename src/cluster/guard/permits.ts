@@ -1,5 +1,5 @@
 import { KplayError } from '../../model/errors.ts';
-import { claim, withdraw } from './claiming.ts';
+import { claim, withdraw } from './locks.ts';
 import type { GuardClient, Granted, Peers, Refused, FinalVerdict } from './guard.ts';
 import { PermitQueue } from './permit-queue.ts';
 import { type Act, GATE_MS, type HeldPermit, type OwedPermit, PAUSE_MS, type PermitOptions, SETTLE_MS } from './permit-types.ts';

@@ -1,4 +1,4 @@
-import { claim, type OwnClaims, withdraw } from './claiming.ts';
+import { claim, type OwnClaims, withdraw } from './locks.ts';
 import { KplayError } from '../../model/errors.ts';
 import type { GuardClient, Inspection } from './guard.ts';
 import { PermitQueue } from './permit-queue.ts';

@@ -1,6 +1,6 @@
 import * as z from 'zod';
 import { parseJson } from '../../model/json.ts';
-import { parsePeers } from '../etcd/answers.ts';
+import { parsePeers } from '../etcd/responses.ts';
 import type { Component, EtcdStatus, ProbeResult } from './state.ts';
 
 const KINDS: readonly Component['kind'][] = ['unit', 'container', 'pod'];

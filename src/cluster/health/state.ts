@@ -1,4 +1,4 @@
-import type { Member } from '../etcd/answers.ts';
+import type { Member } from '../etcd/responses.ts';
 import type { Node } from '../kubernetes/node.ts';
 import type { HostSpec } from './spec.ts';
 

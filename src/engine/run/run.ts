@@ -1,4 +1,4 @@
-import { removeClaims } from '../../cluster/guard/stale-claims.ts';
+import { removeClaims } from '../../cluster/guard/stale-locks.ts';
 import type { Clock } from '../../model/clock.ts';
 import { KplayError } from '../../model/errors.ts';
 import type { Counts, Emit, Event, Untimed } from '../../model/event.ts';

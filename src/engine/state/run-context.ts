@@ -2,7 +2,7 @@ import { reservedNames } from '../../ansible/vars/reserved.ts';
 import { randomBytes } from 'node:crypto';
 import { setImmediate } from 'node:timers/promises';
 import type { Outage } from '../../cluster/guard/pacer.ts';
-import type { GuardUse } from '../../cluster/guard/stale-claims.ts';
+import type { GuardUse } from '../../cluster/guard/stale-locks.ts';
 import type { Diagnostic } from '../../model/errors.ts';
 import { place, type Source } from '../../model/source.ts';
 import type { TaskInfo } from '../../model/event.ts';

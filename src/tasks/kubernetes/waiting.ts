@@ -2,7 +2,7 @@ import type { Kubernetes } from '../../cluster/kubernetes/client.ts';
 import type { Manifest } from '../../cluster/kubernetes/manifest.ts';
 import { type PollLimits, pollUntil } from '../../cluster/kubernetes/poll.ts';
 import { type Condition, isReady } from '../../cluster/kubernetes/ready.ts';
-import { troublesOf } from '../../cluster/kubernetes/troubles.ts';
+import { troublesOf } from '../../cluster/kubernetes/unready-pods.ts';
 import { KplayError } from '../../model/errors.ts';
 import type { Definition } from './definitions.ts';
 import { resolveRef } from './objects.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { etcdQuorum } from '../../../src/cluster/guard/etcd.ts';
-import { removeClaims } from '../../../src/cluster/guard/stale-claims.ts';
+import { removeClaims } from '../../../src/cluster/guard/stale-locks.ts';
 import type { Act, PermitOptions } from '../../../src/cluster/guard/permit-types.ts';
 import { Permits } from '../../../src/cluster/guard/permits.ts';
 import type { IntendedAct, WrittenGuard } from '../../../src/cluster/guard/required-permits.ts';

@@ -1,4 +1,4 @@
-import type { Member } from '../../../src/cluster/etcd/answers.ts';
+import type { Member } from '../../../src/cluster/etcd/responses.ts';
 import { diagnose } from '../../../src/cluster/health/diagnose.ts';
 import type { ClusterSpec } from '../../../src/cluster/health/spec.ts';
 import type { ClusterState, Component, EtcdStatus, HostState } from '../../../src/cluster/health/state.ts';

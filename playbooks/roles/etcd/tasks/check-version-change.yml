@@ -26,7 +26,7 @@
 - name: Check etcd_version against the upgrade policy
   include_role:
     name: versions
-    tasks_from: step
+    tasks_from: check-upgrade
   vars:
     versions_component: etcd
     versions_wanted: "{{ etcd_version }}"

@@ -10,7 +10,7 @@
 - name: Check the version skew between the API servers and the kubelets
   include_role:
     name: versions
-    tasks_from: beside
+    tasks_from: check-skew
   vars:
     versions_component: kubelet
     versions_wanted: "{{ masters_nodes.resources | map(attribute='status.nodeInfo.kubeletVersion') | map('regex_replace', '^v', '') | unique | list }}"
@@ -40,7 +40,7 @@
     - name: Check that kube_version is compatible with the running etcd
       include_role:
         name: versions
-        tasks_from: beside
+        tasks_from: check-skew
       vars:
         versions_component: kube-apiserver
         versions_wanted: ["{{ kube_version }}"]

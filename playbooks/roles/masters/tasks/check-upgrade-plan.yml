@@ -7,7 +7,7 @@
 - name: Check that the new API servers work with the new etcd
   include_role:
     name: versions
-    tasks_from: beside
+    tasks_from: check-skew
   vars:
     versions_component: kube-apiserver
     versions_wanted: ["{{ kube_version }}"]

@@ -7,7 +7,7 @@
 - name: Check kube_version against the upgrade policy
   include_role:
     name: versions
-    tasks_from: step
+    tasks_from: check-upgrade
   vars:
     versions_component: kube-apiserver
     versions_wanted: "{{ kube_version }}"

@@ -7,7 +7,7 @@
 - name: Check the version skew between the kubelet and the API servers
   include_role:
     name: versions
-    tasks_from: beside
+    tasks_from: check-skew
   vars:
     versions_component: kubelet
     versions_wanted: ["{{ kube_version }}"]

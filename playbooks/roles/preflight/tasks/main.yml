@@ -14,7 +14,7 @@
     - name: Check that kube_version is compatible with etcd_version
       include_role:
         name: versions
-        tasks_from: beside
+        tasks_from: check-skew
       vars:
         versions_component: kube-apiserver
         versions_wanted: ["{{ kube_version }}"]
@@ -40,7 +40,7 @@
 - name: Check that a new etcd cluster can run etcd_version
   include_role:
     name: versions
-    tasks_from: step
+    tasks_from: check-upgrade
   vars:
     versions_component: etcd
     versions_wanted: "{{ preflight_etcd }}"

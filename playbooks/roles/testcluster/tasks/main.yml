@@ -34,7 +34,7 @@
 - name: Check that the test cluster can change to kube_version
   include_role:
     name: versions
-    tasks_from: step
+    tasks_from: check-upgrade
   vars:
     versions_component: kube-apiserver
     versions_wanted: "{{ kube_version }}"

@@ -1,4 +1,4 @@
-import { removeStaleClaims } from './claiming.ts';
+import { removeStaleClaims } from './locks.ts';
 import type { GuardClient } from './guard.ts';
 import type { RequiredPermit } from './required-permits.ts';
 
