@@ -30,7 +30,7 @@ test.each([
   ['10.89.0.0/24', 1, /overlaps the lab's network 10.89.0.128\/25/],
   ['10.89.0.192/26', 1, /overlaps/],
   ['192.168.7.0/28', 5, /has no address for h5/],
-  ['192.168.7.1', 1, /--second-network is no network/],
+  ['192.168.7.1', 1, /--second-network is not a valid CIDR/],
 ])('the second network %s is refused for host %i', (cidr, number, message) => {
   expect(() => secondAddressOf(lab, hostOf(lab, number), cidr)).toThrow(message);
 });

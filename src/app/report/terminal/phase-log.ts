@@ -113,7 +113,7 @@ export class PhaseLog {
   }
 
   #details(outcome: Outcome, item?: string): readonly string[] {
-    if (hasFailed(outcome)) return failureLines(failureOf(outcome, item)).flatMap(line => line.slice(2).split('\n'));
+    if (hasFailed(outcome)) return failureDetails(outcome, item);
     if (isDebug(outcome)) return Object.values(shownFields(outcome, 0)).flatMap(messageLines);
     const { changes, result, task, diff = this.#options.diff } = outcome;
     const text = diff ? diffText(changes, result, task.action).trimEnd() : '';
@@ -134,12 +134,13 @@ export class PhaseLog {
   }
 
   #print({ task, groups }: HeldTask): void {
-    const order = this.#phase.hosts.map(({ name }) => name);
+    const positions = new Map(this.#phase.hosts.map(({ name }, index) => [name, index]));
+    const inInventoryOrder = (a: string, b: string): number => (positions.get(a) ?? 0) - (positions.get(b) ?? 0);
     const lines = [...TONES.keys()].flatMap(kind =>
       [...groups.values()]
         .filter(group => group.kind === kind)
-        .map(group => ({ group, hosts: [...group.hosts].toSorted((a, b) => order.indexOf(a) - order.indexOf(b)) }))
-        .toSorted((a, b) => order.indexOf(a.hosts[0]!) - order.indexOf(b.hosts[0]!))
+        .map(group => ({ group, hosts: [...group.hosts].toSorted(inInventoryOrder) }))
+        .toSorted((a, b) => inInventoryOrder(a.hosts[0]!, b.hosts[0]!))
         .flatMap(({ group, hosts }) => [...this.#entryLines(task, kind, hosts), ...this.#detailLines(group)]),
     );
     const heading = this.#hasHeading ? [] : ['', this.#paint('strong', firstLine(this.#phase.name))];
@@ -179,6 +180,12 @@ const kindOf = (outcome: Outcome): Kind | undefined => {
   if (isNewChange(outcome)) return 'changed';
   return status === 'ok' && isDebug(outcome) ? 'info' : undefined;
 };
+
+/** Without the task's name, which the entry already has. */
+const failureDetails = (outcome: Outcome, item?: string): readonly string[] =>
+  failureLines(failureOf(outcome, item))
+    .filter(line => !line.startsWith('  task: '))
+    .flatMap(line => line.slice(2).split('\n'));
 
 const messageLines = (value: Plain): readonly string[] => {
   if (Array.isArray(value)) return value.flatMap(messageLines);

@@ -1,4 +1,5 @@
 import type { Event } from '../../../model/event.ts';
+import { wrapText } from '../../../model/text/wrap-text.ts';
 import { durationText } from '../duration.ts';
 import { counted, fileName, hasFailed } from '../event-text.ts';
 import { failureOf, stoppedLines } from '../failure.ts';
@@ -13,6 +14,7 @@ export type RunResult = 'completed' | 'failed' | 'interrupted';
 
 /** The details of all failures are above the phase list. */
 const MAX_FAILED_TASKS = 3;
+const MAX_MESSAGE_LENGTH = 300;
 
 /** The lines below the final phase list: how the run ended, and what to do next. */
 export class RunSummary {
@@ -47,10 +49,11 @@ export class RunSummary {
     const changes = ran.reduce((sum, phase) => sum + phase.changes, 0);
     const hosts = new Set(ran.flatMap(phase => phase.hosts.map(host => host.name)));
     const verb = { completed: 'completed in', failed: 'failed after', interrupted: 'was interrupted after' }[result];
-    const head = paint(result === 'completed' ? 'ok' : 'failed', `${name} ${verb} ${durationText(endedMs - Date.parse(time))}`);
+    const head = `${name} ${verb} ${durationText(endedMs - Date.parse(time))}`;
     const totals = `${counted(hosts.size, 'host')}, ${changes === 0 ? 'no changes' : counted(changes, check ? 'pending change' : 'change')}`;
     const rest = result === 'completed' ? stepLines(this.#steps(ran, changes), paint) : this.#failureLines(columns, paint);
-    return [`${head}: ${totals}`, ...rest];
+    const gap = head.length + 2 + totals.length <= columns ? ' ' : '\n  ';
+    return [`${paint(result === 'completed' ? 'ok' : 'failed', head)}:${gap}${totals}`, ...rest];
   }
 
   #steps(phases: readonly Phase[], changes: number): readonly NextStep[] {
@@ -68,12 +71,14 @@ export class RunSummary {
     const failures = [...this.#failures];
     const hidden = failures.length - MAX_FAILED_TASKS;
     const stopped = this.#stopped;
+    const wrap = (text: string, indent: string): string[] =>
+      wrapText(text, Math.max(20, columns - indent.length), { breaksLong: false, atHyphens: false }).map(line => indent + line);
     return [
       ...failures
         .slice(0, MAX_FAILED_TASKS)
         .flatMap(([task, { message, hosts }]) => [
-          `  ${paint('failed', hostNames(hosts, NAMES_WIDTH.other))}: ${task}`,
-          `    ${truncate(message, Math.max(20, columns - 4))}`,
+          ...wrap(`${hostNames(hosts, NAMES_WIDTH.other)}: ${task}`, '  ').map(line => paint('failed', line)),
+          ...wrap(truncate(message, MAX_MESSAGE_LENGTH), '    '),
         ]),
       ...(hidden > 0 ? [`  and ${counted(hidden, 'more failed task')}`] : []),
       ...(stopped ? ['', paint('failed', `Stopped: ${stopped.message}`), ...stoppedLines(stopped).map(line => `  ${line}`)] : []),

@@ -112,7 +112,6 @@ test('hosts that fail alike share an entry, expected failures are not shown, and
   expect(screen).toBe(`Install etcd
   failed   Restart etcd  h1, h2
     h1: etcd on h1 is unhealthy
-    task: etcd : Restart etcd
     at: site.yml:12:5
     hint: read its log
 
