@@ -12,7 +12,7 @@ const HOST_FILE = '/etc/resolv.conf';
 const isReachableFromPods = (address: string): boolean => isIPv4(address) && !/^(127\.|0\.0\.0\.0$)/.test(address);
 
 /**
- * The first file that names a DNS server which pods can reach, from `grep nameserver FILE...`. Where there is none, the host's own file and no servers.
+ * The first file with a DNS server that pods can reach, from `grep nameserver FILE...`. Otherwise the host's own file, with no servers.
  */
 export const resolverOf = (grepLines: readonly string[]): Resolver => {
   const entries = grepLines.flatMap(line => {

@@ -4,7 +4,7 @@ import * as z from 'zod';
 import { type Kubernetes, type ObjectRef, PODS } from '../../cluster/kubernetes/client.ts';
 import type { Manifest } from '../../cluster/kubernetes/manifest.ts';
 import { pollUntil } from '../../cluster/kubernetes/poll.ts';
-import { troublesOf } from '../../cluster/kubernetes/unready-pods.ts';
+import { unreadyPodsOf } from '../../cluster/kubernetes/unready-pods.ts';
 import { KplayError } from '../../model/errors.ts';
 import { POD_BOOTSTRAP, PORT, writablePathOf } from './pod-bootstrap.ts';
 
@@ -131,6 +131,6 @@ const isListening = async (stream: Duplex, signal: AbortSignal): Promise<boolean
 
 const notStarted = async (api: Kubernetes, { name, namespace }: JobSpec, job: Manifest, how: string): Promise<KplayError> =>
   new KplayError('E_TIMEOUT', `the pods of Job ${namespace}/${name} did not start ${how}; no host was changed`, {
-    detail: (await troublesOf(api, job)).join('\n'),
+    detail: (await unreadyPodsOf(api, job)).join('\n'),
     hint: 'check that the image has `node` 22.18 or later and that all pods can be scheduled at once (kubectl get events)',
   });

@@ -8,7 +8,7 @@ export type Architecture = (typeof ARCHITECTURES)[number];
 export const MACHINES: Readonly<Record<string, Architecture>> = { x86_64: 'amd64', aarch64: 'arm64', arm64: 'arm64' };
 
 /**
- * The version of each upstream project in `kube_defaults: 2`. Clusters depend on these: a change would upgrade them unasked, so newer versions belong to a
+ * The version of each upstream project in `kube_defaults: 2`. A change would upgrade existing clusters, so newer versions belong to a
  * new set of defaults. `kplay init` writes those of Kubernetes and etcd into the inventory.
  */
 export const DEFAULT_VERSIONS = {

@@ -4,7 +4,7 @@ import { contains } from './blocks.ts';
 import type { Opening } from './ports.ts';
 import { ANYWHERE, isSameRule, type Rule, rulesFor } from './rules.ts';
 
-/** Rich rules have no comments, so this priority marks those that kplay may delete. A positive one lets the administrator's rules decide first. */
+/** Rich rules have no comments, so this priority marks kplay's. It is positive, so that the administrator's rules take precedence. */
 const PRIORITY = 6443;
 
 interface Zone {
@@ -66,7 +66,7 @@ const clusterZones = (
   ];
 };
 
-/** The commands that bring firewalld to these rules. The runtime and the permanent configuration are changed one by one, so nothing is reloaded. */
+/** The commands that apply these rules to firewalld. Runtime and permanent configuration are changed separately, to avoid a reload. */
 export const firewalldCommands = (state: FirewalldState, openings: readonly Opening[], networks: readonly string[]): readonly string[] => {
   const runtime = parseZones(state.runtime);
   const permanent = parseZones(state.permanent);

@@ -50,7 +50,7 @@ const stored = (cidr: string): string => {
   return block === undefined ? cidr : blockText(block);
 };
 
-/** The commands that bring ufw's rules to these. A rule of the administrator's for the same traffic stays as it is: ufw would replace it. */
+/** The commands that apply these rules to ufw. An administrator's rule for the same traffic is skipped, because ufw would replace it. */
 export const ufwCommands = (
   tuples: string,
   version: string,

@@ -100,11 +100,11 @@ export interface GuardClient {
   /** Also false if the host is unreachable. */
   hasFiles(host: string, paths: readonly string[]): Promise<boolean>;
   /** Whether any run has a lock on the host. */
-  isClaimed(host: string, permit: string): Promise<boolean>;
+  isLocked(host: string, permit: string): Promise<boolean>;
   /** Takes this run's lock on a host, and returns the locks of other runs; undefined if the host is unreachable. */
-  claim(host: string, permit: string, acting: string): Promise<Claims | undefined>;
+  lock(host: string, permit: string, acting: string): Promise<Locks | undefined>;
   /** Releases this run's lock, and removes the locks of dead runs whose operations on the `ended` members are over. */
-  unclaim(host: string, permit: string, ended: readonly string[]): Promise<void>;
+  unlock(host: string, permit: string, ended: readonly string[]): Promise<void>;
 }
 
 export interface Question {
@@ -163,15 +163,15 @@ export interface Process {
 }
 
 /** The locks on a host. Each identifies a run and the member that the run is changing. */
-export interface Claims {
+export interface Locks {
   /** This run already had its lock. */
   readonly isKept: boolean;
   /** Locks of other active runs, including killed runs whose command is still running. */
-  readonly live: readonly Claim[];
+  readonly live: readonly Lock[];
   /** Locks of runs that have no process left on this host. */
-  readonly dead: readonly Claim[];
+  readonly dead: readonly Lock[];
 }
-export interface Claim {
+export interface Lock {
   readonly by: string;
   readonly acting: string;
 }

@@ -1,12 +1,12 @@
 import { quorumOf } from '../etcd/quorum.ts';
 import type { Clock } from '../../model/clock.ts';
-import type { GuardClient, Claims, Peers, Refused } from './guard.ts';
+import type { GuardClient, Locks, Peers, Refused } from './guard.ts';
 
 /** How long to wait for another run that holds the permit. */
 const LOCK_TIMEOUT_MS = 900_000;
 const PAUSE_MS = 400;
 
-export interface ClaimResult {
+export interface LockResult {
   /** Members that a dead run was changing, and whose hosts cannot be reached to confirm that its operation has ended. */
   readonly doubted: ReadonlySet<string>;
   /** Set if too few hosts were reached to rule out a concurrent run. */
@@ -15,17 +15,17 @@ export interface ClaimResult {
   readonly hasMetOthers: boolean;
 }
 /** The locks that this run holds. */
-export interface OwnClaims {
+export interface OwnLocks {
   /** The hosts that have this run's lock. While a majority does, no other run can hold the permit. */
   readonly hosts: Set<string>;
   /** Members on whose hosts no other run was active. */
   ended: readonly string[];
 }
-export interface ClaimOptions {
+export interface LockOptions {
   readonly permit: string;
   readonly peers: Peers;
   readonly ask: GuardClient;
-  readonly ownClaims: OwnClaims;
+  readonly ownLocks: OwnLocks;
   readonly clock: Clock;
   readonly signal: AbortSignal;
   readonly waiting: (reason: string) => void;
@@ -34,21 +34,21 @@ export interface ClaimOptions {
 }
 
 /** Removes the locks of killed runs from the hosts of all registered members, if their operations have ended. */
-export const removeStaleClaims = async ({ permit, peers, ask }: Pick<ClaimOptions, 'permit' | 'peers' | 'ask'>): Promise<void> => {
-  const ownClaims: OwnClaims = { hosts: new Set(), ended: [] };
-  await placeClaims(partsOf(peers), permit, peers.own, ownClaims, ask);
-  await withdraw(ownClaims, permit, ask);
+export const removeStaleLocks = async ({ permit, peers, ask }: Pick<LockOptions, 'permit' | 'peers' | 'ask'>): Promise<void> => {
+  const ownLocks: OwnLocks = { hosts: new Set(), ended: [] };
+  await placeLocks(partsOf(peers), permit, peers.own, ownLocks, ask);
+  await releaseLocks(ownLocks, permit, ask);
 };
 
 /** Locks the hosts of all registered members. On a conflict with another run, releases its locks and retries. */
-export const claim = async (options: ClaimOptions): Promise<ClaimResult | Refused> => {
-  const { permit, peers, ask, ownClaims, clock, signal, waiting, givesUp } = options;
+export const lock = async (options: LockOptions): Promise<LockResult | Refused> => {
+  const { permit, peers, ask, ownLocks, clock, signal, waiting, givesUp } = options;
   const parts = partsOf(peers);
   const needed = quorumOf(peers.hosts.size);
   const until = clock.tick() + LOCK_TIMEOUT_MS;
   for (let hasWaited = false; ; hasWaited = true) {
-    const before = new Set(ownClaims.hosts);
-    const answers = await placeClaims(parts, permit, peers.own, ownClaims, ask);
+    const before = new Set(ownLocks.hosts);
+    const answers = await placeLocks(parts, permit, peers.own, ownLocks, ask);
     const kept = parts.filter(({ host }, index) => answers[index]?.isKept && before.has(host));
     const reached = parts.filter((_, index) => answers[index] !== undefined);
     const rival = kept.length >= needed ? undefined : answers.flatMap(answer => answer?.live ?? [])[0];
@@ -60,7 +60,7 @@ export const claim = async (options: ClaimOptions): Promise<ClaimResult | Refuse
         hasMetOthers: hasWaited || gone.length > 0,
       };
     }
-    await withdraw(ownClaims, permit, ask);
+    await releaseLocks(ownLocks, permit, ask);
     const reason = `${rival.by} is working on ${rival.acting}`;
     if (clock.tick() > until || (await givesUp?.(reason))) {
       const hint = 'wait for that run to finish; the lock of a killed run expires when its last command ends';
@@ -78,21 +78,21 @@ interface Part {
 }
 const partsOf = ({ hosts }: Peers): readonly Part[] => [...hosts].flatMap(([part, host]) => (host === undefined ? [] : [{ part, host }]));
 
-const placeClaims = async (
+const placeLocks = async (
   parts: readonly Part[],
   permit: string,
   own: string,
-  ownClaims: OwnClaims,
+  ownLocks: OwnLocks,
   ask: GuardClient,
-): Promise<readonly (Claims | undefined)[]> => {
-  const answers = await Promise.all(parts.map(({ host }) => ask.claim(host, permit, own)));
-  for (const [index, { host }] of parts.entries()) if (answers[index] !== undefined) ownClaims.hosts.add(host);
-  ownClaims.ended = parts.filter((_, index) => answers[index]?.live.length === 0).map(({ part }) => part);
+): Promise<readonly (Locks | undefined)[]> => {
+  const answers = await Promise.all(parts.map(({ host }) => ask.lock(host, permit, own)));
+  for (const [index, { host }] of parts.entries()) if (answers[index] !== undefined) ownLocks.hosts.add(host);
+  ownLocks.ended = parts.filter((_, index) => answers[index]?.live.length === 0).map(({ part }) => part);
   return answers;
 };
 
-export const withdraw = async ({ hosts, ended }: OwnClaims, permit: string, ask: GuardClient): Promise<void> => {
-  await Promise.all([...hosts].map(host => ask.unclaim(host, permit, ended)));
+export const releaseLocks = async ({ hosts, ended }: OwnLocks, permit: string, ask: GuardClient): Promise<void> => {
+  await Promise.all([...hosts].map(host => ask.unlock(host, permit, ended)));
   hosts.clear();
 };
 

@@ -122,7 +122,7 @@ export class Pacer {
     const until = clock.tick() + RESTART_MS;
     for (;;) {
       const found = await this.#inspect(action);
-      if (found || this.#degraded.has(on) || !(await ask.isClaimed(on, guard.name))) return found;
+      if (found || this.#degraded.has(on) || !(await ask.isLocked(on, guard.name))) return found;
       if (clock.tick() > until) this.#degraded.add(on);
       waiting(`waiting for health: another run may be restarting ${on}`);
       await clock.wait(PAUSE_MS, signal);

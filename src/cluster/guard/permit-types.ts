@@ -1,5 +1,5 @@
 import type { Clock } from '../../model/clock.ts';
-import type { OwnClaims } from './locks.ts';
+import type { OwnLocks } from './locks.ts';
 import type { GuardClient, Granted } from './guard.ts';
 import type { Groups, IntendedAct, RequiredPermit } from './required-permits.ts';
 import type { GuardUse } from './stale-locks.ts';
@@ -21,7 +21,7 @@ export interface HeldPermit extends RequiredPermit {
   readonly ask: GuardClient;
   /** The result of the latest assessment. */
   granted: Granted;
-  readonly ownClaims: OwnClaims;
+  readonly ownLocks: OwnLocks;
   /** Admits the next host in the queue. */
   readonly free: () => void;
   /** The permit was granted before the run was interrupted, and the health check uses the baseline from then. */

@@ -1,5 +1,5 @@
 import { KplayError } from '../../model/errors.ts';
-import { claim, withdraw } from './locks.ts';
+import { lock, releaseLocks } from './locks.ts';
 import type { GuardClient, Granted, Peers, Refused, FinalVerdict } from './guard.ts';
 import { PermitQueue } from './permit-queue.ts';
 import { type Act, GATE_MS, type HeldPermit, type OwedPermit, PAUSE_MS, type PermitOptions, SETTLE_MS } from './permit-types.ts';
@@ -71,7 +71,7 @@ export class Permits {
   /** A paced action has stopped a member: its host continues alone, as if it had acquired a permit. */
   adopt(host: string, permit: Pick<HeldPermit, keyof RequiredPermit | 'ask' | 'granted' | 'free' | 'recovery'>): void {
     const { guard, group, on, granted } = permit;
-    this.#keep(host, [...(this.#held.get(host) ?? []), { ...permit, ownClaims: { hosts: new Set(), ended: [] }, isRetaken: true }]);
+    this.#keep(host, [...(this.#held.get(host) ?? []), { ...permit, ownLocks: { hosts: new Set(), ended: [] }, isRetaken: true }]);
     this.#options.ledger?.granted(host, { guard: guard.name, group, on, down: granted.down });
   }
   /** The members on which the host holds this guard's permit. */
@@ -130,13 +130,13 @@ export class Permits {
     const { guard } = required;
     const wait = (): void => waiting(`waiting for the ${guard.name} permit`);
     const free = guard.exclusive ? await this.reserve(required, wait) : (): void => undefined;
-    return { ...required, ask, free, ownClaims: { hosts: new Set(), ended: [] }, granted: { permit: 'granted', down: [] } };
+    return { ...required, ask, free, ownLocks: { hosts: new Set(), ended: [] }, granted: { permit: 'granted', down: [] } };
   }
 
   /** False if the operation needs no permit. */
   async #isGranted(act: Act, held: HeldPermit): Promise<boolean> {
-    const { guard, ownClaims } = held;
-    const before = ownClaims.hosts.size > 0 ? held.granted : undefined;
+    const { guard, ownLocks } = held;
+    const before = ownLocks.hosts.size > 0 ? held.granted : undefined;
     let verdict = before ?? (await this.#settle(act, held, new Set()));
     const peers = guard.exclusive && verdict.permit !== 'not needed' ? verdict.peers : undefined;
     // Another run may have changed the cluster before it released the lock, so assess again while holding it.
@@ -151,7 +151,7 @@ export class Permits {
   async #settleAlone(act: Act, held: HeldPermit, peers: Peers): Promise<FinalVerdict> {
     const { clock, signal } = this.#options;
     const { ask, waiting } = act;
-    const met = await claim({ permit: held.guard.name, peers, ask, ownClaims: held.ownClaims, clock, signal, waiting });
+    const met = await lock({ permit: held.guard.name, peers, ask, ownLocks: held.ownLocks, clock, signal, waiting });
     if ('permit' in met) return met;
     const verdict = await this.#settle(act, held, met.doubted);
     // The member list may have been incomplete while a member was down.
@@ -261,8 +261,8 @@ export class Permits {
     this.#held.set(host, permits);
     if (before !== isAlone(permits)) this.#options.alone[before ? 'attach' : 'detach'](host);
   }
-  async #free({ guard, ask, ownClaims, free }: HeldPermit): Promise<void> {
-    await withdraw(ownClaims, guard.name, ask);
+  async #free({ guard, ask, ownLocks, free }: HeldPermit): Promise<void> {
+    await releaseLocks(ownLocks, guard.name, ask);
     free();
   }
 }

@@ -1,4 +1,4 @@
-import { claim, type OwnClaims, withdraw } from './locks.ts';
+import { lock, type OwnLocks, releaseLocks } from './locks.ts';
 import { KplayError } from '../../model/errors.ts';
 import type { GuardClient, Inspection } from './guard.ts';
 import { PermitQueue } from './permit-queue.ts';
@@ -35,8 +35,8 @@ interface Running {
   readonly ended: PromiseWithResolvers<void>;
   actions: number;
 }
-interface Claimed {
-  readonly claims: OwnClaims;
+interface HeldLocks {
+  readonly locks: OwnLocks;
   readonly permit: string;
   readonly ask: GuardClient;
   readonly at: number;
@@ -51,7 +51,7 @@ export class Turns {
   #actions = 0;
   /** Releases the place in the permit queue. */
   #freePermit: (() => void) | undefined;
-  #claimed: Claimed | undefined;
+  #locked: HeldLocks | undefined;
   #idle = new AbortController();
 
   constructor(options: Pick<PermitOptions, 'clock' | 'signal'>, permits: Permits) {
@@ -72,7 +72,7 @@ export class Turns {
       if (last) await this.#waitFor(last.ended.promise, `${last.title} on ${last.on}`, last.down, request);
       const hadPermit = this.#freePermit !== undefined;
       if (!hadPermit) await this.#reservePermit(request);
-      const hasMetOthers = await this.#claim(request);
+      const hasMetOthers = await this.#lock(request);
       this.#last = { on, title, down: seen.down, ended: Promise.withResolvers(), actions: 0 };
       return this.#join(this.#last, !hadPermit || hasMetOthers);
     } catch (error) {
@@ -90,9 +90,9 @@ export class Turns {
     try {
       if (this.#actions > 0) return;
       this.#idle.abort();
-      const claimed = this.#claimed;
-      this.#claimed = undefined;
-      if (claimed) await withdraw(claimed.claims, claimed.permit, claimed.ask);
+      const locked = this.#locked;
+      this.#locked = undefined;
+      if (locked) await releaseLocks(locked.locks, locked.permit, locked.ask);
       this.#freePermit?.();
       this.#freePermit = undefined;
     } finally {
@@ -151,13 +151,12 @@ export class Turns {
   }
 
   /** Returns whether another run was detected. Skips the hosts of members that are down: any two runs still overlap on the others. */
-  async #claim({ guard, ask, waiting, seen: { peers, down }, overtakes }: TurnRequest): Promise<boolean> {
+  async #lock({ guard, ask, waiting, seen: { peers, down }, overtakes }: TurnRequest): Promise<boolean> {
     const { clock, signal } = this.#options;
     // A permit holder already has the same lock. An overtaken action keeps its host's shell busy.
-    const isCovered =
-      this.#freePermit === undefined || (this.#claimed && (this.#actions > 1 || clock.tick() < this.#claimed.at + RENEW_MS));
+    const isCovered = this.#freePermit === undefined || (this.#locked && (this.#actions > 1 || clock.tick() < this.#locked.at + RENEW_MS));
     if (peers === undefined || isCovered) return false;
-    const claims = this.#claimed?.claims ?? { hosts: new Set(), ended: [] };
+    const locks = this.#locked?.locks ?? { hosts: new Set(), ended: [] };
     const hosts = new Map([...peers.hosts].map(([member, host]) => [member, down.includes(member) ? undefined : host]));
     const rival = { reason: '', since: 0, isOvertaken: false };
     const givesUp = async (reason: string): Promise<boolean> => {
@@ -166,11 +165,11 @@ export class Turns {
       rival.since = clock.tick();
       return (rival.isOvertaken = await overtakes('another run', []));
     };
-    this.#claimed = undefined;
-    const met = await claim({ permit: guard.name, peers: { ...peers, hosts }, ask, ownClaims: claims, clock, signal, waiting, givesUp });
+    this.#locked = undefined;
+    const met = await lock({ permit: guard.name, peers: { ...peers, hosts }, ask, ownLocks: locks, clock, signal, waiting, givesUp });
     if ('permit' in met && !rival.isOvertaken) throw new KplayError('E_GUARD', `${guard.name}: ${met.why}`, { hint: met.hint });
     if ('permit' in met) return true;
-    this.#claimed = { claims, permit: guard.name, ask, at: clock.tick() };
+    this.#locked = { locks, permit: guard.name, ask, at: clock.tick() };
     return met.hasMetOthers;
   }
 }

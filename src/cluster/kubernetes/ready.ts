@@ -27,7 +27,7 @@ const object = z.object({
 type Known = z.output<typeof object>;
 type Rolled = Known & { readonly status: NonNullable<Known['status']> };
 
-/** When an object counts as ready if the task names no condition (kubernetes.core's waiter.py). Objects of other kinds only have to exist. */
+/** Readiness by kind if the task sets no condition (kubernetes.core's waiter.py). Objects of other kinds only have to exist. */
 const READY: Readonly<Record<string, (object: Rolled) => boolean>> = {
   Deployment: ({ spec, status, metadata }) =>
     spec.replicas === status.replicas &&

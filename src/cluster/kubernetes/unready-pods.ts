@@ -19,7 +19,7 @@ const pod = z.object({
 const MOST_TOLD = 3;
 
 /** Why a workload such as a Deployment is not ready: a line for each of its first unready pods. Empty for other objects. */
-export const troublesOf = async (api: Kubernetes, object: Manifest): Promise<readonly string[]> => {
+export const unreadyPodsOf = async (api: Kubernetes, object: Manifest): Promise<readonly string[]> => {
   const { data } = workload.safeParse(object);
   if (data === undefined) return [];
   const refused = data.status.conditions.filter(({ type }) => type === 'ReplicaFailure').map(({ message }) => message);

@@ -15,7 +15,7 @@ export const getExisting = async (api: Kubernetes, ref: ObjectRef): Promise<Mani
   return found;
 };
 
-/** Patches the current version of an object. On a conflict, computes the patch again from the new version. Without a patch, does nothing. */
+/** Patches the current version of an object, and recomputes the patch on a conflict. Without a patch, does nothing. */
 export const updateObject = async (
   api: Kubernetes,
   ref: ObjectRef,

@@ -111,13 +111,13 @@ export const guardClient = ({ inventory, scopeOf, contextOf: reach, reset, run, 
       }
     },
     hasFiles: async (host, paths) => (await tell(host, sh`for path in ${paths}; do [ -e "$path" ] || exit; done`, true)) !== undefined,
-    isClaimed: async (host, permit) => (await tell(host, isLockedScript(permit))) === 'yes\n',
-    async claim(host, permit, acting) {
+    isLocked: async (host, permit) => (await tell(host, isLockedScript(permit))) === 'yes\n',
+    async lock(host, permit, acting) {
       const printed = await tell(host, lockScript(permit, { run, by, acting }));
       return printed === undefined ? undefined : parseLocks(printed, run);
     },
-    // A claim that cannot be removed becomes invalid with the shell that made it.
-    unclaim: async (host, permit, ended) => void (await tell(host, unlockScript(permit, ended))),
+    // A lock that cannot be removed becomes invalid with the shell that made it.
+    unlock: async (host, permit, ended) => void (await tell(host, unlockScript(permit, ended))),
   };
 };
 

@@ -1,4 +1,4 @@
-import type { Claim, Claims } from '../../cluster/guard/guard.ts';
+import type { Lock, Locks } from '../../cluster/guard/guard.ts';
 import { raw, sh } from '../../hosts/shell/sh.ts';
 
 /**
@@ -43,7 +43,7 @@ export const isLockedScript = (permit: string): string => sh`permit=${permit}
 ${raw(BEGIN)}
 for claim in "$dir/kplay-$permit".*; do [ ! -f "$claim" ] || { echo yes; break; }; done`;
 
-interface Signed extends Claim {
+interface Signed extends Lock {
   readonly run: string;
 }
 export const lockScript = (permit: string, { run, by, acting }: Signed): string =>
@@ -55,13 +55,13 @@ ${raw(BEGIN)}
 set -- ${ended}
 ${raw(UNCLAIM)}`;
 
-/** Claims of other runs. One that is being written is still empty, and counts. */
-export const parseLocks = (printed: string, ownRun: string): Claims => {
+/** Locks of other runs. One that is being written is still empty, and counts. */
+export const parseLocks = (printed: string, ownRun: string): Locks => {
   const [kept = '', ...others] = printed.split('\0');
   const all = others.flatMap(text => {
     const [state = '', run = '', by = '', acting = ''] = text.split('\n');
     return run === ownRun ? [] : [{ state, by: by || 'another run', acting: acting || 'a host' }];
   });
-  const of = (wanted: string): Claim[] => all.flatMap(({ state, by, acting }) => (state === wanted ? [{ by, acting }] : []));
+  const of = (wanted: string): Lock[] => all.flatMap(({ state, by, acting }) => (state === wanted ? [{ by, acting }] : []));
   return { isKept: kept.trim() === 'kept', live: of('live'), dead: of('dead') };
 };

@@ -1,4 +1,4 @@
-import { removeClaims } from '../../cluster/guard/stale-locks.ts';
+import { cleanUpLocks } from '../../cluster/guard/stale-locks.ts';
 import type { Clock } from '../../model/clock.ts';
 import { KplayError } from '../../model/errors.ts';
 import type { Counts, Emit, Event, Untimed } from '../../model/event.ts';
@@ -54,7 +54,7 @@ export const run = async (given: RunOptions): Promise<{ readonly exitCode: numbe
     if (exitCode(states) === EXIT.ok) warnOfPendingHandlers(options);
     // A plan changes nothing, not even that.
     if (context.options.interceptor?.foresees !== true)
-      await removeClaims(context.guardsUsed.values(), host => tookPart(states.get(host)) && !states.get(host)?.unreachable);
+      await cleanUpLocks(context.guardsUsed.values(), host => tookPart(states.get(host)) && !states.get(host)?.unreachable);
   } catch (error) {
     cut = cutBy(error, options);
     if (!cut) throw error;

@@ -146,7 +146,7 @@ const differences = (ready: Ready, certificate: X509Certificate | undefined, key
   ];
 };
 
-/** An existing CA is only renewed, and keeps its key, so that its certificates stay valid. E_STATE for any change that would need a new CA. */
+/** An existing CA is only renewed, and keeps its key so that its certificates stay valid. E_STATE for a change that needs a new CA. */
 const renewal = (ready: Ready, certificate: X509Certificate, key: KeyObject | undefined): Changes => {
   const { params } = ready;
   const refuse = (what: string): never => {

@@ -41,8 +41,8 @@ const namespaceOf = ({ namespaced, apiVersion, kind }: Resource, namespace: stri
 };
 
 /**
- * The result of applying an object, from a dry run on the server. If its namespace or its CustomResourceDefinition is created earlier in the
- * same task and does not exist yet, the definition itself is the result.
+ * The result of applying an object, from a dry run on the server. If its namespace or its CustomResourceDefinition is created earlier in
+ * the same task and does not exist yet, the definition itself is the result.
  */
 export const diffApply = async (
   api: Kubernetes,

@@ -2,7 +2,7 @@ import type { Kubernetes } from '../../cluster/kubernetes/client.ts';
 import type { Manifest } from '../../cluster/kubernetes/manifest.ts';
 import { type PollLimits, pollUntil } from '../../cluster/kubernetes/poll.ts';
 import { type Condition, isReady } from '../../cluster/kubernetes/ready.ts';
-import { troublesOf } from '../../cluster/kubernetes/unready-pods.ts';
+import { unreadyPodsOf } from '../../cluster/kubernetes/unready-pods.ts';
 import { KplayError } from '../../model/errors.ts';
 import type { Definition } from './definitions.ts';
 import { resolveRef } from './objects.ts';
@@ -24,7 +24,7 @@ export const untilReady = async (
     return last !== undefined && isReady(last, condition) ? last : undefined;
   });
   if (ready !== undefined) return ready;
-  const troubles = last === undefined ? [] : await troublesOf(api, last);
+  const troubles = last === undefined ? [] : await unreadyPodsOf(api, last);
   throw new KplayError('E_TIMEOUT', [timedOut(definition), ...troubles].join('; '));
 };
 

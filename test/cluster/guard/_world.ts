@@ -1,4 +1,4 @@
-import type { GuardClient, Claims, Question, Reply, HostView } from '../../../src/cluster/guard/guard.ts';
+import type { GuardClient, Locks, Question, Reply, HostView } from '../../../src/cluster/guard/guard.ts';
 import type { SimulatedTime } from './_time.ts';
 
 /** `starting` runs and follows nobody yet; `looping` ends as soon as it starts; `frozen` runs and says nothing. */
@@ -29,7 +29,7 @@ export interface Shape {
   renamed: boolean;
 }
 /** Senses that can be taken away, each of which mends a fault that was there. */
-export type Remedy = 'alarms' | 'learners' | 'users' | 'processes' | 'claims' | 'acts';
+export type Remedy = 'alarms' | 'learners' | 'users' | 'processes' | 'locks' | 'acts';
 
 interface Laid {
   readonly run: string;
@@ -48,7 +48,7 @@ export class World implements Shape {
   /** Runs that are gone. Their shells live on where an act goes on. */
   readonly killed = new Set<string>();
   readonly acting = new Map<string, number>();
-  readonly #claims = new Map<string, Laid[]>();
+  readonly #locks = new Map<string, Laid[]>();
   readonly #off: ReadonlySet<Remedy>;
 
   constructor(time: SimulatedTime, shape: Shape, off: ReadonlySet<Remedy> = new Set()) {
@@ -92,34 +92,34 @@ export class World implements Shape {
       http: (from, question) => answered(() => this.#answer(from, question)),
       view: host => answered(() => this.#look(host)),
       hasFiles: (_host, paths) => answered(() => paths.length === 0),
-      isClaimed: (host, permit) => answered(() => (this.#claims.get(`${permit} ${host}`) ?? []).length > 0),
-      claim: (host, permit, acting) => answered(() => this.#claim(`${permit} ${host}`, host, { run, acting })),
-      unclaim: (host, permit, ended) => answered(() => this.#unclaim(`${permit} ${host}`, host, run, ended)),
+      isLocked: (host, permit) => answered(() => (this.#locks.get(`${permit} ${host}`) ?? []).length > 0),
+      lock: (host, permit, acting) => answered(() => this.#lock(`${permit} ${host}`, host, { run, acting })),
+      unlock: (host, permit, ended) => answered(() => this.#unlock(`${permit} ${host}`, host, run, ended)),
     };
   }
 
-  #claim(key: string, host: string, mine: Laid): Claims {
-    const laid = this.#claims.get(key) ?? [];
+  #lock(key: string, host: string, mine: Laid): Locks {
+    const laid = this.#locks.get(key) ?? [];
     const isKept = laid.some(({ run }) => run === mine.run);
     const others = laid.filter(({ run }) => run !== mine.run);
-    this.#claims.set(key, [...others, mine]);
-    if (this.#off.has('claims')) return { isKept, live: [], dead: [] };
+    this.#locks.set(key, [...others, mine]);
+    if (this.#off.has('locks')) return { isKept, live: [], dead: [] };
     const living = this.#living(key, host);
-    const told = (claims: readonly Laid[]): Claims['live'] => claims.map(({ run, acting }) => ({ by: run, acting }));
+    const told = (locks: readonly Laid[]): Locks['live'] => locks.map(({ run, acting }) => ({ by: run, acting }));
     return {
       isKept,
-      live: told(others.filter(claim => living.includes(claim))),
-      dead: told(others.filter(claim => !living.includes(claim))),
+      live: told(others.filter(lock => living.includes(lock))),
+      dead: told(others.filter(lock => !living.includes(lock))),
     };
   }
-  #unclaim(key: string, host: string, run: string, ended: readonly string[]): void {
+  #unlock(key: string, host: string, run: string, ended: readonly string[]): void {
     const living = this.#living(key, host);
-    const isKept = (claim: Laid): boolean => claim.run !== run && (living.includes(claim) || !ended.includes(claim.acting));
-    this.#claims.set(key, (this.#claims.get(key) ?? []).filter(isKept));
+    const isKept = (lock: Laid): boolean => lock.run !== run && (living.includes(lock) || !ended.includes(lock.acting));
+    this.#locks.set(key, (this.#locks.get(key) ?? []).filter(isKept));
   }
   #living(key: string, host: string): Laid[] {
     const goesOn = (run: string): boolean => !this.#off.has('acts') && (this.acting.get(`${run} ${host}`) ?? 0) > 0;
-    return (this.#claims.get(key) ?? []).filter(({ run }) => !this.killed.has(run) || goesOn(run));
+    return (this.#locks.get(key) ?? []).filter(({ run }) => !this.killed.has(run) || goesOn(run));
   }
 
   #look(host: string): HostView {

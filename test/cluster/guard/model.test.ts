@@ -30,7 +30,7 @@ test.for<[remedy: Off, law: string]>([
   ['learners', 'needless refusal'],
   ['users', 'needless refusal'],
   ['processes', 'quorum'],
-  ['claims', 'quorum'],
+  ['locks', 'quorum'],
   ['acts', 'quorum'],
   ['again', 'quorum'],
   ['pacing', 'quorum'],

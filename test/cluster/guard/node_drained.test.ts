@@ -52,9 +52,9 @@ const cluster = (given: Cluster) => {
       expect([host, program]).toEqual(['n1', 'kubelet']);
       return sight ? { ...nothing, ...sight } : { cause: 'the host is unreachable', hint: 'check it' };
     },
-    claim: () => Promise.reject(new Error('several may hold this permit')),
-    isClaimed: () => Promise.reject(new Error('several may hold this permit')),
-    unclaim: () => Promise.reject(new Error('several may hold this permit')),
+    lock: () => Promise.reject(new Error('several may hold this permit')),
+    isLocked: () => Promise.reject(new Error('several may hold this permit')),
+    unlock: () => Promise.reject(new Error('several may hold this permit')),
     async http(host, { url, login }): Promise<Reply> {
       const { origin, pathname, searchParams } = new URL(url);
       expect(origin).toBe(`https://10.0.0.${host[1]}:6443`);

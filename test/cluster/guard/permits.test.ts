@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { etcdQuorum } from '../../../src/cluster/guard/etcd.ts';
-import { removeClaims } from '../../../src/cluster/guard/stale-locks.ts';
+import { cleanUpLocks } from '../../../src/cluster/guard/stale-locks.ts';
 import type { Act, PermitOptions } from '../../../src/cluster/guard/permit-types.ts';
 import { Permits } from '../../../src/cluster/guard/permits.ts';
 import type { IntendedAct, WrittenGuard } from '../../../src/cluster/guard/required-permits.ts';
@@ -208,7 +208,7 @@ test('another run, from wherever, is waited for; it is told who', async () => {
 test('where a run was cut off, its last act may go on: until that can be asked there, the member counts as down', async () => {
   const { world, time, permits, acquire } = setUp();
   const cutOff = world.senses('earlier', ['h1', 'h2', 'h3'], () => 0);
-  for (const host of ['h1', 'h2', 'h3']) await time.until(cutOff.claim(host, 'etcd_quorum', 'h2'));
+  for (const host of ['h1', 'h2', 'h3']) await time.until(cutOff.lock(host, 'etcd_quorum', 'h2'));
   world.killed.add('earlier');
   const ask = world.senses('run', ['h1', 'h3'], () => 0);
   // It is not forgotten by who has asked once.
@@ -243,13 +243,13 @@ test('an interrupted run waits for no permit, and holds nobody up', async () => 
 test('what a killed run has left goes at the end of the next one, also where that needed no permit', async () => {
   const { world, time, ask } = still('etcd_quorum', THREE);
   const earlier = world.senses('earlier', ['h1', 'h2', 'h3'], () => 0);
-  for (const host of ['h1', 'h2', 'h3']) await time.until(earlier.claim(host, 'etcd_quorum', 'h2'));
+  for (const host of ['h1', 'h2', 'h3']) await time.until(earlier.lock(host, 'etcd_quorum', 'h2'));
   world.killed.add('earlier');
   const left = async (): Promise<readonly boolean[]> =>
-    time.until(Promise.all(['h1', 'h2', 'h3'].map(host => ask.isClaimed(host, 'etcd_quorum'))));
+    time.until(Promise.all(['h1', 'h2', 'h3'].map(host => ask.isLocked(host, 'etcd_quorum'))));
   const passed = [{ guard: etcdQuorum, group: 'etcds', on: 'h1', ask: () => ask }];
-  await time.until(removeClaims(passed, () => false));
+  await time.until(cleanUpLocks(passed, () => false));
   expect(await left()).toEqual([true, true, true]);
-  await time.until(removeClaims(passed, () => true));
+  await time.until(cleanUpLocks(passed, () => true));
   expect(await left()).toEqual([false, false, false]);
 });

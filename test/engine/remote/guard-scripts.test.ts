@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { isLockedScript, lockScript, parseLocks, unlockScript } from '../../../src/engine/remote/lock-scripts.ts';
 import { readHostView, hostViewScript } from '../../../src/engine/remote/host-processes.ts';
-import type { Claims, HostView } from '../../../src/cluster/guard/guard.ts';
+import type { Locks, HostView } from '../../../src/cluster/guard/guard.ts';
 import type { Connection } from '../../../src/model/session.ts';
 import { ScriptCache } from '../../../src/hosts/shell/script-cache.ts';
 import { requestFrame, remoteShellCommand } from '../../../src/hosts/shell/remote-shell.ts';
@@ -70,9 +70,9 @@ describe.each(shells)('what a host shows on $name', ({ argv }) => {
   });
 });
 
-describe.each(shells)('claims of runs on $name', ({ argv }) => {
+describe.each(shells)('locks of runs on $name', ({ argv }) => {
   const PERMIT = `test${process.pid}`;
-  const asked = async (connection: Connection, run: string, acting = 'h1'): Promise<Claims> => {
+  const asked = async (connection: Connection, run: string, acting = 'h1'): Promise<Locks> => {
     const { rc, stdout, stderr } = await connection.run({ script: lockScript(PERMIT, { run, by: `run ${run}`, acting }) });
     expect([rc, stderr.toString()]).toEqual([0, '']);
     return parseLocks(stdout.toString(), run);
@@ -93,10 +93,10 @@ describe.each(shells)('claims of runs on $name', ({ argv }) => {
     expect(await asked(other, 'c')).toEqual({ isKept: false, live: [], dead: [a] });
     await other.run({ script: unlockScript(PERMIT, ['h1', 'h2']) });
     expect(await asked(other, 'c')).toEqual({ isKept: false, live: [], dead: [] });
-    const isClaimed = async (): Promise<string> => (await other.run({ script: isLockedScript(PERMIT) })).stdout.toString();
-    expect(await isClaimed()).toBe('yes\n');
+    const isLocked = async (): Promise<string> => (await other.run({ script: isLockedScript(PERMIT) })).stdout.toString();
+    expect(await isLocked()).toBe('yes\n');
     await other.run({ script: unlockScript(PERMIT, ['h1', 'h2']) });
-    expect(await isClaimed()).toBe('');
+    expect(await isLocked()).toBe('');
     await other.close();
   });
 

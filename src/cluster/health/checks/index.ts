@@ -7,7 +7,12 @@ import * as hosts from './hosts.ts';
 import * as nodes from './nodes.ts';
 import * as versions from './versions.ts';
 
-/** All health checks. Findings of the same severity are printed in this order, so a cause comes before its symptoms. */
+/**
+ * All health checks. Findings of the same severity are printed in this order, so a cause comes before its symptoms.
+ *
+ * To add one, write it with `hostCheck` or `clusterCheck`, list it here, and add a case to test/cluster/health/checks.test.ts. If it needs
+ * a new fact, print the fact in playbooks/roles/status/files/probe.sh, and add it to ../state.ts and ../parse-probe.ts.
+ */
 export const HEALTH_CHECKS: readonly HealthCheck[] = [
   etcd.etcdClusterId,
   etcd.etcdLeader,
