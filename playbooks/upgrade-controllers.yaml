@@ -20,7 +20,7 @@
         versions_other: kube-apiserver
         versions_running: "{{ cluster_running.values() | list }}"
         versions_subject: >-
-          controller managers and schedulers cannot go to {{ kube_version }} while the API servers run
+          controller managers and schedulers cannot change to {{ kube_version }} while the API servers run
           {{ cluster_running.values() | unique | sort | join(', ') }}
       when: not ansible_check_mode
 

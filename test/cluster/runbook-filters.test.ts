@@ -161,8 +161,6 @@ test("an adopted host's expiring certificates are reissued with their subjects, 
 
 test('running versions', () => {
   expect(filter('image_versions', ['r:5000/etcd:v3.5.16-0', 'r/etcd:latest', 'r:5000/etcd'])).toEqual(['3.5.16']);
-  // The result of a template is text.
-  expect([filter('oldest_minor', ['1.34.4', '1.9.0']), filter('oldest_minor', [])]).toEqual(['9', '']);
   const isNext = (wanted: string): Plain => filter('is_next_minor', wanted, ['1.34.4', '1.33.13']);
   expect(['1.33.14', '1.34.4', '1.35.0'].map(isNext)).toEqual([false, true, false]);
 });

@@ -73,7 +73,7 @@ const refusal = async ({ apis, kubelets = [], etcds = [] }: Cluster, role: strin
 const ETCD = ['3.5.35', '3.5.35'];
 test.for<[name: string, cluster: Cluster, role: string, version: string, said: RegExp]>([
   ['one minor version up', { apis: ['1.33.13', '1.33.13'], kubelets: ['1.33.13', '1.31.2'], etcds: ETCD }, 'masters', '1.34.4', /^$/],
-  ['two', { apis: ['1.33.13', '1.34.4'] }, 'masters', '1.35.4', /run 1\.33\.13, 1\.34\.4 and cannot go to 1\.35\.4: upgrades go one/],
+  ['two', { apis: ['1.33.13', '1.34.4'] }, 'masters', '1.35.4', /run 1\.33\.13, 1\.34\.4 and cannot change to 1\.35\.4: upgrades go one/],
   ['an upgrade goes on', { apis: ['1.33.13', '1.34.4'], kubelets: ['1.33.13'], etcds: ETCD }, 'masters', '1.34.4', /^$/],
   [
     'a kubelet was left behind',
@@ -96,7 +96,7 @@ test.for<[name: string, cluster: Cluster, role: string, version: string, said: R
     { apis: ['1.34.4', '1.33.13'], kubelets: ['1.33.13'] },
     'node',
     '1.34.4',
-    /kubelets cannot go to 1\.34\.4 while the API servers run 1\.33\.13, 1\.34\.4: a kubelet must not be newer/,
+    /kubelets cannot change to 1\.34\.4 while the API servers run 1\.33\.13, 1\.34\.4: a kubelet must not be newer/,
   ],
   [
     'too old for the newest API server',

@@ -46,7 +46,7 @@ export const etcdQuorum: Guard = {
     const { why, hint, see } = violation;
     return {
       permit: 'refused',
-      why: `etcd runs ${running.join(', ')} and cannot go to ${versionIn(image)}: ${why}`,
+      why: `etcd runs ${running.join(', ')} and cannot change to ${versionIn(image)}: ${why}`,
       hint: [hint, see && `(${see})`].filter(Boolean).join(' '),
     };
   },

@@ -166,11 +166,11 @@ describe('a cluster of three', () => {
     expect(report.acknowledged).toBeGreaterThan(20);
   });
 
-  test.for([OLD, '3.7.0', '3.3.27'])('a version that the cluster cannot go to: %s', async version => {
+  test.for([OLD, '3.7.0', '3.3.27'])('a version that the cluster cannot change to: %s', async version => {
     const before = fingerprint();
     const run = await converge('-e', `etcd_version=${version}`);
     expect(run.rc).toBe(2);
-    expect(told(run)).toContain(`the cluster is at minor version 5 (its members run ${NEW}) and cannot go to ${version}`);
+    expect(told(run)).toContain(`etcd runs ${NEW} and cannot change to ${version}`);
     expect(changedBy(run)).toEqual([]);
     expect(fingerprint()).toEqual(before);
   });

@@ -49,10 +49,10 @@ test('--check --diff tells the containers that would be recreated, and changes n
 
 describe('what an upgrade refuses, with nothing changed', () => {
   test.for([
-    ['3.6.4', /cannot go to 3\.6\.4.*one minor version at a time/s],
-    ['3.3.27', /cannot go to 3\.3\.27/],
-    ['4.0.0', /cannot go to 4\.0\.0/],
-    ['newest', /cannot go to newest/],
+    ['3.6.4', /cannot change to 3\.6\.4.*one minor version at a time/s],
+    ['3.3.27', /cannot change to 3\.3\.27/],
+    ['4.0.0', /cannot change to 4\.0\.0/],
+    ['newest', /cannot change to newest/],
     ['3.5.1', /can corrupt data/],
   ] as const)('%s', async ([version, why]) => {
     const before = fingerprint();
@@ -148,14 +148,14 @@ test('after the last member there is none', async () => {
   const before = fingerprint();
   const run = await to(OLD);
   expect(run.rc).toBe(2);
-  expect(told(run)).toMatch(/the cluster is at minor version 5 .* cannot go to 3\.4\.23/);
+  expect(told(run)).toMatch(/etcd runs 3\.5\..* cannot change to 3\.4\.23/);
   expect(fingerprint()).toEqual(before);
 });
 
 describe('3.6 wants a later 3.5 first', () => {
   const refuses = (run: Run): void => {
     expect(run.rc).toBe(2);
-    expect(told(run)).toMatch(/cannot go to 3\.6\.16: .*too many learner members.* 3\.5\.32 or a later 3\.5 first/);
+    expect(told(run)).toMatch(/cannot change to 3\.6\.16: .*too many learner members.* 3\.5\.32 or a later 3\.5 first/);
     expect(changedBy(run)).toEqual([]);
   };
   test('whoever asks', async () => {

@@ -16,7 +16,7 @@ node_interface: "{{ cluster_interface | default('') }}"
 kube_defaults: 1
 # Overrides of the default versions of upstream projects: {containerd: 2.4.2}.
 artifact_versions: {}
-# The leading dot keeps it from being read as an inventory when `-i` names its directory.
+# The leading dot keeps the lock file from being read as an inventory when `-i` names its directory.
 artifact_lock: "{{ inventory_dir ~ '/.' ~ inventory_file | basename ~ '.lock.json' if inventory_file | default(none) else '' }}"
 
 # The deployment mode: `docker` (docker run --restart=always), `systemd` (binaries under units), `systemd-docker` (docker run under units),

@@ -3,7 +3,7 @@
 - name: Reload HAProxy
   shell: |
     {{ lookup('template', 'own-pids.sh.j2') }}
-    # Of several haproxys those that were started with component_file.
+    # The processes of the HAProxy that was started with component_file.
     running() {
       echo $(for pid in $({{ 'pidof' if component_file else 'own' }} haproxy); do ! tr '\0' ' ' <"/proc/$pid/cmdline" | grep -qF {{ component_file | quote }} || echo "$pid"; done)
     }

@@ -32,8 +32,8 @@
     versions_wanted: "{{ etcd_version }}"
     versions_running: "{{ etcd_running + etcd_unresponsive }}"
     versions_subject: >-
-      {{ 'the cluster is at minor version ' ~ versions_running | kplay.cluster.oldest_minor ~ ' (its members run '
-      ~ versions_running | unique | join(', ') ~ ') and' if versions_running else 'a new cluster' }} cannot go to {{ etcd_version }}
+      {{ 'etcd runs ' ~ versions_running | unique | join(', ') ~ ' and cannot change to' if versions_running
+      else 'a new etcd cluster cannot run' }} {{ etcd_version }}
     # An image whose tag is not a version is ignored, so that the run can repair that member.
     etcd_unresponsive: >-
       {{ etcd_installed_images.results | default([]) | selectattr('stdout_lines', 'defined') | map(attribute='stdout_lines') | flatten

@@ -7,7 +7,7 @@ host_selinux: keep
 
 # Overrides of the package names in vars/main.yml, by program: {dockerd: docker-ce, docker: docker-ce-cli}.
 runtime_packages: {}
-# URL of a repository that has the packages; undefined: the host's own sources. It is signed with runtime_repository_key (a file on the host, or the
-# key as text), or runtime_repository_trusted accepts it unsigned. Suites and components are for apt only.
+# The URL of an extra package repository. Set either runtime_repository_key to its signing key (a file on the host, or the key as text),
+# or runtime_repository_trusted to accept it unsigned. Suites and components apply to apt only.
 # runtime_repository: http://packages.example.net/
 runtime_repository_suites: [./]

@@ -48,7 +48,8 @@ host_sysctl_conflict: >-
   ^([[:space:]]*-?net[./](ipv4[./](ip_forward|conf[./]all[./]forwarding)|bridge[./]bridge-nf-call-iptables)[[:space:]]*=[[:space:]]*)0
 host_fstab_swap: ^[[:space:]]*[^#[:space:]]+[[:space:]]+[^[:space:]]+[[:space:]]+swap([[:space:]]|$)
 
-# Prints the package manager. Debian can have dnf installed as a tool and Fedora apt, so the database that has the system's packages decides.
+# Prints the package manager. Debian can have dnf installed as a tool, and Fedora apt,
+# so the database that has the system's packages decides.
 host_find_package_manager: >-
   if [ -s /var/lib/dpkg/status ] && command -v apt-get >/dev/null; then echo apt; elif command -v dnf >/dev/null; then echo dnf; else echo none; fi
 host_package_manager: "{{ host_programs_probe.stdout_lines[0] }}"

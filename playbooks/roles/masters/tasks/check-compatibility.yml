@@ -17,7 +17,7 @@
     versions_other: kube-apiserver
     versions_running: ["{{ kube_version }}"]
     versions_subject: >-
-      the API servers cannot go to {{ kube_version }} while kubelets run {{ versions_wanted | sort | join(', ') }}
+      the API servers cannot change to {{ kube_version }} while kubelets run {{ versions_wanted | sort | join(', ') }}
 
 # In check mode etcd has not been upgraded.
 - name: Check the API servers against the running etcd
@@ -46,4 +46,4 @@
         versions_wanted: ["{{ kube_version }}"]
         versions_other: etcd
         versions_running: "{{ masters_etcd.results | selectattr('json', 'defined') | map(attribute='json.etcdserver') | list }}"
-        versions_subject: "the API servers cannot go to {{ kube_version }} while etcd runs {{ versions_running | unique | sort | join(', ') }}"
+        versions_subject: "the API servers cannot change to {{ kube_version }} while etcd runs {{ versions_running | unique | sort | join(', ') }}"

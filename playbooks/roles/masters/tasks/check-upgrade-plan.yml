@@ -13,7 +13,7 @@
     versions_wanted: ["{{ kube_version }}"]
     versions_other: etcd
     versions_running: ["{{ masters_planned_etcd }}"]
-    versions_subject: "kube_version {{ kube_version }} does not go with etcd_version {{ masters_planned_etcd }}"
+    versions_subject: "kube_version {{ kube_version }} is not compatible with etcd_version {{ masters_planned_etcd }}"
     masters_planned_etcd: "{{ groups['etcds'] | default([]) | map('extract', hostvars, 'etcd_version') | select('defined') | first | default('') }}"
   when: masters_planned_etcd != ''
 

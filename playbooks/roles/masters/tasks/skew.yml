@@ -12,7 +12,9 @@
     versions_component: kube-apiserver
     versions_wanted: "{{ kube_version }}"
     versions_running: "{{ cluster_running.values() | list }}"
-    versions_subject: "the API servers run {{ cluster_running.values() | unique | sort | join(', ') or 'nowhere yet' }} and cannot go to {{ kube_version }}"
+    versions_subject: >-
+      {{ 'the API servers run ' ~ cluster_running.values() | unique | sort | join(', ') ~ ' and cannot change to' if cluster_running
+      else 'a new cluster cannot run Kubernetes' }} {{ kube_version }}
 
 - name: Check that the kubelets and etcd are compatible with kube_version
   include_tasks: check-compatibility.yml

@@ -8,7 +8,7 @@
         path=$(readlink -f "$(command -v kubelet)") || exit
         echo "$path"
         ! rpm -qf "$path" >/dev/null 2>&1 || { echo "$path belongs to an RPM, which kplay does not upgrade. Upgrade it manually, then run again." >&2; exit 1; }
-        # Not every host has all of them.
+        # Not every host has all three packages.
         ! dpkg-query -S "$path" >/dev/null 2>&1 || dpkg-query -W -f '${db:Status-Abbrev} ${Package}\n' kubelet kubeadm kubectl 2>/dev/null || :
       register: node_source
       changed_when: false

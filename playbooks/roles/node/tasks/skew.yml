@@ -13,7 +13,7 @@
     versions_wanted: ["{{ kube_version }}"]
     versions_other: kube-apiserver
     versions_running: "{{ cluster_running.values() | list }}"
-    versions_subject: "kubelets cannot go to {{ kube_version }} while the API servers run {{ cluster_running.values() | unique | sort | join(', ') }}"
+    versions_subject: "kubelets cannot change to {{ kube_version }} while the API servers run {{ cluster_running.values() | unique | sort | join(', ') }}"
   # In check mode the API servers have not been upgraded.
   when: cluster_running | length > 0 and not (ansible_check_mode and kube_version | kplay.cluster.is_next_minor(cluster_running.values()))
 

@@ -36,7 +36,10 @@
         public_path: "{{ pki_dir }}/next/sa.pub"
       when: pki_step == 'trusted' and not pki_is_rotating
 
-    - name: "{{ {'trusted': 'Trust both the old and the new CAs', 'tokens': 'Activate the new service account key', 'sign': 'Activate the new CAs', 'forgotten': 'Stop trusting the old CAs', 'done': 'Remove the transitional trust bundles'}[pki_step] }}"
+    - name: >-
+        {{ {'trusted': 'Trust both the old and the new CAs', 'tokens': 'Activate the new service account key',
+        'sign': 'Activate the new CAs', 'forgotten': 'Stop trusting the old CAs',
+        'done': 'Remove the transitional trust bundles'}[pki_step] }}
       guard: none
       script: rotate-ca.sh {{ pki_step }} {{ pki_dir | quote }} {{ pki_cas | map(attribute='file') | join(' ') }}
       register: pki_rotation

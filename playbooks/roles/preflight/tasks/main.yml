@@ -20,7 +20,7 @@
         versions_wanted: ["{{ kube_version }}"]
         versions_other: etcd
         versions_running: ["{{ preflight_etcd }}"]
-        versions_subject: "kube_version {{ kube_version }} does not go with etcd_version {{ preflight_etcd }}"
+        versions_subject: "kube_version {{ kube_version }} is not compatible with etcd_version {{ preflight_etcd }}"
   always:
     - name: Report the preflight problems
       import_tasks: report.yml
@@ -45,5 +45,5 @@
     versions_component: etcd
     versions_wanted: "{{ preflight_etcd }}"
     versions_running: []
-    versions_subject: a new cluster cannot go to {{ preflight_etcd }}
+    versions_subject: a new etcd cluster cannot run {{ preflight_etcd }}
   when: preflight_may_bootstrap | bool and 'yes' not in groups['etcds'] | map('extract', hostvars, ['preflight_facts', 'etcd_data'])

@@ -80,7 +80,7 @@
     enabled: true
   when: not ansible_check_mode or runtime_unit_written is not changed
 
-# The kubelet would pull them by tag, and could not pull them again in an air gap.
+# The kubelet would pull these images by tag, and could not pull them again in an air gap.
 - name: Pull the images of pods that can run on any node
   include_role:
     name: artifacts

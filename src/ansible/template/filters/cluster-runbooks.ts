@@ -6,7 +6,7 @@ import { type PeerEntry, whyNotResumeBootstrap } from '../../../cluster/etcd/boo
 import { unlistedMembers } from '../../../cluster/etcd/unlisted-members.ts';
 import { hostsDown, type Readiness, staleNodes, unreadyDaemonSetPods } from '../../../cluster/kubernetes/readiness.ts';
 import { removedApis, unavailableWebhooks } from '../../../cluster/preflight/upgrade-checks.ts';
-import { imageVersions, isNextMinor, oldestMinor } from '../../../cluster/versions/running.ts';
+import { imageVersions, isNextMinor } from '../../../cluster/versions/running.ts';
 import { evaluationError, requireDefined } from '../../value/errors.ts';
 import { iterate } from '../../value/iterate.ts';
 import { isDict, typeName } from '../../value/kinds.ts';
@@ -151,7 +151,6 @@ export const clusterRunbookFilters: Filters = {
   ),
   image_versions: defineFilter([], images => [...imageVersions(textsOf(images))]),
   is_next_minor: defineFilter(['running'], (wanted, [running = null]) => isNextMinor(textOf(wanted), textsOf(running)), 1),
-  oldest_minor: defineFilter([], running => oldestMinor(textsOf(running)) ?? null),
   removed_apis: defineFilter(['version'], (samples, [version = '']) => [...removedApis(textsOf(samples), textOf(version))], 1),
   stale_nodes: defineFilter(['known_names'], (nodes, [names = null]) => [...staleNodes(readinessOf(nodes), textsOf(names))], 1),
   unavailable_webhooks: webhooksDown,
