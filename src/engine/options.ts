@@ -145,11 +145,3 @@ export interface ConnectionDefaults {
   /** Applied to every address after all variables: returns the address to use, or throws. */
   readonly fence?: (address: Address) => Address;
 }
-
-/** The parts side by side, as the engine's older code reads them. */
-export type FlatOptions = Omit<RunOptions, 'guards'> &
-  RunProject &
-  RunSelection &
-  RunMode &
-  AnsibleConfig &
-  Pick<GuardConfig, 'overrides'> & { readonly guards: GuardConfig['byGroup'] };

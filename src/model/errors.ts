@@ -1,4 +1,4 @@
-import type { Fields } from './module.ts';
+import type { Fields } from './json.ts';
 import type { Source } from './source.ts';
 
 /**

@@ -1,5 +1,8 @@
 import { ExactNumber } from './exact-number.ts';
-import type { Fields, Plain } from './module.ts';
+
+/** A JSON value, as modules return them. `register` converts it to a template value. */
+export type Plain = null | boolean | number | ExactNumber | string | readonly Plain[] | { readonly [key: string]: Plain };
+export type Fields = { readonly [key: string]: Plain };
 
 /** What a text says as JSON; undefined where it is none. */
 export const parseJson = (text: string, parse: (text: string) => unknown = JSON.parse): unknown => {

@@ -1,13 +1,11 @@
 import type { z } from 'zod';
 import type { KplayError } from './errors.ts';
-import type { ExactNumber } from './exact-number.ts';
+import type { Fields, Plain } from './json.ts';
 import type { ApiTunnel } from './api-tunnel.ts';
 import type { PromptOptions } from './prompt.ts';
 import type { Probe, Probes } from './probe.ts';
 
-/** What a module returns is JSON: the engine turns it into template values when it is registered. */
-export type Plain = null | boolean | number | ExactNumber | string | readonly Plain[] | { readonly [key: string]: Plain };
-export type Fields = { readonly [key: string]: Plain };
+export type { Fields, Plain };
 
 /** One field that differs. `before`/`after` of the key `content` are texts and are shown as a unified diff. */
 export interface Change {

@@ -1,4 +1,5 @@
-import { isUnknownValue, type InterceptedOptions } from '../../engine/task/interceptor.ts';
+import { isUnknownValue } from '../../engine/evaluate/unknown-value.ts';
+import type { InterceptedOptions } from '../../engine/task/interceptor.ts';
 import { withReadListener } from '../../model/files/reads.ts';
 import { KplayError } from '../../model/errors.ts';
 import type { Deviation, Plan } from '../../model/plan.ts';

@@ -115,7 +115,7 @@ export const argumentsOf = (
   definition: Definition,
   templar: Templating,
   scope: Scope,
-  checks: ArgumentCache,
+  argumentCache: ArgumentCache,
   without: readonly string[] = [],
 ): Arguments => {
   const omit = scope.lookup('omit');
@@ -133,14 +133,14 @@ export const argumentsOf = (
   };
   const unsafeWrites = definition.args.shape['unsafe_writes'] && fromEnvironment('ANSIBLE_UNSAFE_WRITES', task, templar, scope);
   if (unsafeWrites !== undefined) put('unsafe_writes', unsafeWrites, task.at);
-  for (const [name, value] of defaultsFor(task, definition, templar, scope, checks)) put(name, value, task.at);
+  for (const [name, value] of defaultsFor(task, definition, templar, scope, argumentCache)) put(name, value, task.at);
   const raw = definition.kind === 'action' ? (definition.raw ?? []) : [];
   const resolved = (name: string, { value, at }: Located): Value => {
     if (without.includes(name)) return '';
     return raw.includes(name) ? value : located(() => templar.resolve(value, scope, at), at);
   };
   for (const [name, argument] of expanded(task, templar, scope)) put(name, resolved(nameOf(name), argument), argument.at);
-  return checks.of(task, definition, given);
+  return argumentCache.of(task, definition, given);
 };
 
 /** What the task's `environment` says of a variable that Ansible's modules read an argument from. */
@@ -153,7 +153,7 @@ const fromEnvironment = (name: string, { environment }: Task, templar: Templatin
     .at(-1);
 
 /** The same, with E_ARGS returned and not thrown: then the module has failed, while the task itself could be evaluated. */
-export const givenArguments = (...of: Parameters<typeof argumentsOf>): Arguments | KplayError => {
+export const argumentsOrError = (...of: Parameters<typeof argumentsOf>): Arguments | KplayError => {
   try {
     return argumentsOf(...of);
   } catch (error) {

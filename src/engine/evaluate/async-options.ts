@@ -21,7 +21,7 @@ export const jobFolder = (scope: Scope): string => String(scope.lookup('ansible_
 
 /** Modules of kplay's own whose work Ansible does on the controller, where nothing can go on by itself. */
 const ON_CONTROLLER: ReadonlySet<string> = new Set(['assemble', 'copy', 'raw', 'reboot', 'script', 'template', 'unarchive']);
-export const mayBeAsync = ({ kind, name }: ModuleDefinition): boolean =>
+export const supportsAsync = ({ kind, name }: ModuleDefinition): boolean =>
   kind === 'third-party' || kind === 'action-plugin' || (kind === 'module' && !ON_CONTROLLER.has(name));
 
 /** Tells at each poll that `work` still goes on. Nobody asks the host: it answers when it is done. */

@@ -1,12 +1,11 @@
-import { extendError, KplayError } from '../../model/errors.ts';
-import { isFields } from '../../model/json.ts';
-import type { Fields, Plain } from '../../model/module.ts';
 import type { Located, Task } from '../../ansible/playbook/types.ts';
-import type { Templating } from './templating.ts';
 import type { Scope } from '../../ansible/value/scope.ts';
-import type { LayeredScope } from '../../ansible/vars/layered.ts';
 import { fromPlain, type Value } from '../../ansible/value/value.ts';
-import { failure, isSkipped, isUnreachable, type Result } from '../result/result.ts';
+import type { LayeredScope } from '../../ansible/vars/layered.ts';
+import { extendError, KplayError } from '../../model/errors.ts';
+import type { Fields, Plain } from '../../model/module.ts';
+import { factsIn, failure, isSkipped, isUnreachable, type Result } from '../result/result.ts';
+import type { Templating } from './templating.ts';
 
 /** A condition as written. */
 export type Condition = string | boolean;
@@ -26,11 +25,6 @@ export const firstFalseCondition = (conditions: readonly Located[], scope: Scope
   return undefined;
 };
 const asWritten = (value: Value): string => (value === true ? 'True' : value === false ? 'False' : String(value));
-
-export const factsIn = (fields: Fields): Fields | undefined => {
-  const facts = fields['ansible_facts'];
-  return isFields(facts) ? facts : undefined;
-};
 
 /**
  * The variables that a task's results have set so far: the registered name, and facts. One layer for all, so a loop's lookups do not slow

@@ -1,15 +1,15 @@
+import { invalidKeywordMessage } from '../../ansible/playbook/check/keywords.ts';
+import type { InheritedKeywords, Located, Task } from '../../ansible/playbook/types.ts';
+import { isTemplate } from '../../ansible/template/language/syntax.ts';
+import { toPlain } from '../../ansible/value/plain.ts';
+import { str } from '../../ansible/value/repr.ts';
+import type { Scope } from '../../ansible/value/scope.ts';
+import type { Value } from '../../ansible/value/value.ts';
 import { KplayError } from '../../model/errors.ts';
 import type { Source } from '../../model/source.ts';
-import type { Located, InheritedKeywords, Task } from '../../ansible/playbook/types.ts';
-import { invalidKeywordMessage } from '../../ansible/playbook/check/keywords.ts';
-import { toPlain } from '../../ansible/value/plain.ts';
-import { isTemplate } from '../../ansible/template/language/syntax.ts';
-import type { Scope } from '../../ansible/value/scope.ts';
-import { str } from '../../ansible/value/repr.ts';
-import type { Value } from '../../ansible/value/value.ts';
-import { isUnknownValue } from '../task/interceptor.ts';
-import type { Templating } from './templating.ts';
 import { type Keyword, truthy } from '../remote/address.ts';
+import type { Templating } from './templating.ts';
+import { isUnknownValue } from './unknown-value.ts';
 
 /** Reads a task's keywords, whose values may be templates. The scope is made only when one is. */
 export class Keywords {
@@ -69,6 +69,15 @@ export class Keywords {
   /** The scope of a name without a template is not made. */
   text({ value }: Located<string>): string {
     return isTemplate(value) ? str(this.#templar.resolve(value, this.#scope()) ?? '') : value;
+  }
+
+  /** The names in `notify`, templated. */
+  notifications(): readonly string[] {
+    const scope = this.#scope();
+    return this.#task.notify.flatMap(({ value }) => {
+      const names = this.#templar.resolve(value, scope);
+      return (Array.isArray(names) ? names : [names]).map(String);
+    });
   }
 
   readonly value: Keyword = name => {

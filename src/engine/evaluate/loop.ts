@@ -1,10 +1,11 @@
-import { KplayError } from '../../model/errors.ts';
-import type { Loop } from '../../ansible/playbook/types.ts';
-import { markTainted, type Scope } from '../../ansible/value/scope.ts';
+import type { Loop, Task } from '../../ansible/playbook/types.ts';
 import { withoutTuples } from '../../ansible/value/kinds.ts';
 import { str } from '../../ansible/value/repr.ts';
+import { markTainted, type Scope } from '../../ansible/value/scope.ts';
 import { Undefined, type Value } from '../../ansible/value/value.ts';
 import { resolveWhereDefined } from '../../ansible/vars/layered.ts';
+import { KplayError } from '../../model/errors.ts';
+import { type Condition, firstFalseCondition } from './conditions.ts';
 import type { Templating } from './templating.ts';
 
 const LISTS_ONLY: ReadonlySet<string> = new Set(['list', 'indexed_items']);
@@ -37,6 +38,17 @@ export const itemsOf = (loop: Loop, action: string, scope: Scope, templar: Templ
 };
 /** Where first_found looks beside the task: as Ansible, it goes by the module's name. */
 const folderFor = (action: string): string => (action.includes('template') ? 'templates' : action.includes('var') ? 'vars' : 'files');
+
+/** A loop's items. If they cannot be evaluated but `when` is false without them, the condition that is false. */
+export const itemsOrFalseCondition = (task: Task, scope: Scope, templar: Templating): readonly Value[] | Condition => {
+  try {
+    return itemsOf(task.loop!, task.action, scope, templar);
+  } catch (error) {
+    const condition = firstFalseCondition(task.when, scope, templar);
+    if (condition !== undefined) return condition;
+    throw error;
+  }
+};
 
 /** The loop with its variables' names templated. */
 export const withNames = (loop: Loop, scope: Scope, templar: Templating): Loop => ({

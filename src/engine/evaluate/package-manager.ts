@@ -1,9 +1,9 @@
-import { KplayError } from '../../model/errors.ts';
-import type { Catalog } from '../../model/catalog.ts';
 import type { Task } from '../../ansible/playbook/types.ts';
-import type { Scope } from '../../ansible/value/scope.ts';
 import { toPlain } from '../../ansible/value/plain.ts';
-import type { Value } from '../../ansible/value/value.ts';
+import type { Scope } from '../../ansible/value/scope.ts';
+import type { Catalog } from '../../model/catalog.ts';
+import { KplayError } from '../../model/errors.ts';
+import type { Templating } from './templating.ts';
 
 const NAMES: readonly string[] = ['package', 'ansible.builtin.package', 'ansible.legacy.package'];
 
@@ -11,9 +11,9 @@ const NAMES: readonly string[] = ['package', 'ansible.builtin.package', 'ansible
  * `package` stands for the module of a package manager: the one that the task or the variable `ansible_package_use` names, else that of the host's facts.
  * Where no facts are known the module itself looks.
  */
-export const withPackageManager = (task: Task, scope: Scope, resolve: (value: Value) => Value, catalog: Catalog): Task => {
+export const withPackageManager = (task: Task, scope: Scope, templar: Templating, catalog: Catalog): Task => {
   if (!NAMES.includes(task.action)) return task;
-  const use = resolve(task.args.get('use')?.value ?? 'auto');
+  const use = templar.resolve(task.args.get('use')?.value ?? 'auto', scope, task.at);
   const chosen = use === 'auto' || use === scope.lookup('omit') ? scope.lookup('ansible_package_use') : use;
   const facts = task.delegateTo === undefined ? toPlain(scope.lookup('ansible_facts') ?? new Map()) : {};
   const manager = String(chosen ?? (facts as { pkg_mgr?: string }).pkg_mgr ?? 'auto');

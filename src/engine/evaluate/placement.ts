@@ -17,7 +17,7 @@ export interface Placement {
 }
 
 /** From the task's own scope, or for a delegated task from the delegate's variables. */
-export const plannedContext = (
+export const resolvePlacement = (
   host: string,
   scope: Scope,
   keywords: Keywords,

@@ -1,12 +1,12 @@
-import type { Fields, Plain } from '../../model/module.ts';
-import type { Secrets } from '../../model/secrets.ts';
-import { namedValuesIn } from '../../model/secrets/patterns.ts';
 import type { Task } from '../../ansible/playbook/types.ts';
 import { Bytes, VerbatimText } from '../../ansible/value/kinds.ts';
 import type { Value } from '../../ansible/value/value.ts';
 import { VaultedText } from '../../ansible/value/vaulted.ts';
 import type { Vars } from '../../ansible/vars/layered.ts';
-import { factsIn } from './conditions.ts';
+import type { Fields, Plain } from '../../model/module.ts';
+import type { Secrets } from '../../model/secrets.ts';
+import { namedValuesIn } from '../../model/secrets/patterns.ts';
+import { factsIn } from '../result/result.ts';
 
 /** Fields that say what was done and where, not what came of it. */
 const DESCRIPTIVE = /^(?:cmd|invocation|msg|path|dest|src|source|state|owner|group|mode|encoding|start|end|delta|stat|\w+_lines)$/;

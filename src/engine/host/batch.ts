@@ -1,14 +1,16 @@
-import pLimit, { type LimitFunction } from 'p-limit';
-import type { TaskInfo } from '../../model/event.ts';
-import type { Permits } from '../../cluster/guard/permits.ts';
 import { taskName } from '../../ansible/playbook/select.ts';
 import type { Located, Node, Play, Task } from '../../ansible/playbook/types.ts';
-import type { HostState } from '../state/host-state.ts';
-import { Lockstep, type Position, Round } from './lockstep.ts';
-import type { RunContext } from '../state/run-context.ts';
+import type { Pacing } from '../../cluster/guard/pacing.ts';
+import type { Permits } from '../../cluster/guard/permits.ts';
+import type { TaskInfo } from '../../model/event.ts';
 import type { Result } from '../result/result.ts';
-import type { TaskRunner } from '../task/run-task.ts';
+import type { HostState } from '../state/host-state.ts';
+import type { RunContext } from '../state/run-context.ts';
+import type { Variables } from '../state/variables.ts';
+import type { TaskInterceptor } from '../task/interceptor.ts';
 import { PlayEnded } from './control-flow.ts';
+import { Lockstep, type Position, Round } from './lockstep.ts';
+import pLimit, { type LimitFunction } from 'p-limit';
 
 export interface BatchParts {
   readonly context: RunContext;
@@ -17,7 +19,9 @@ export interface BatchParts {
   readonly hosts: readonly HostState[];
   readonly gather: Task | undefined;
   readonly handlers: readonly (readonly Task[])[];
-  readonly runner: TaskRunner;
+  readonly variables: Variables;
+  readonly interceptor: TaskInterceptor | undefined;
+  readonly pacing: Pacing;
   readonly permits: Permits;
   readonly forceHandlers: boolean;
   readonly maxFailPercentage: number | undefined;
@@ -47,7 +51,9 @@ export class Batch {
   readonly gather: Task | undefined;
   /** In the order they run; includes may add to the end. */
   readonly handlers: (readonly Task[])[];
-  readonly runner: TaskRunner;
+  readonly variables: Variables;
+  readonly interceptor: TaskInterceptor | undefined;
+  readonly pacing: Pacing;
   readonly permits: Permits;
   readonly forceHandlers: boolean;
   readonly isSelectedByTags: boolean;
@@ -79,19 +85,21 @@ export class Batch {
     this.hosts = parts.hosts;
     this.gather = parts.gather;
     this.handlers = [...parts.handlers];
-    this.runner = parts.runner;
+    this.variables = parts.variables;
+    this.interceptor = parts.interceptor;
+    this.pacing = parts.pacing;
     this.permits = parts.permits;
     this.forceHandlers = parts.forceHandlers;
     this.isSelectedByTags = parts.isSelectedByTags;
     this.label = parts.label;
     this.failureStopsOthers = parts.together || parts.maxFailPercentage !== undefined;
-    this.ownHosts = parts.hosts.filter(({ name }) => parts.context.options.shard?.owns(name) !== false);
+    this.ownHosts = parts.hosts.filter(({ name }) => parts.context.shard?.owns(name) !== false);
     this.lockstep = new Lockstep(this.ownHosts.map(({ name }) => name));
   }
 
   /** Waits for the others, unless the strategy lets every host run on. Where too many have failed by then, the play ends. */
   async arrive(host: string, position: Position): Promise<Round> {
-    this.context.options.signal.throwIfAborted();
+    this.context.io.signal.throwIfAborted();
     const round = this.play.strategy === 'linear' ? await this.lockstep.arrive(host, position) : new Round([host]);
     if (!round.shared('lost', () => this.isLost())) return round;
     const reason = new PlayEnded('max_fail_percentage');
@@ -103,15 +111,15 @@ export class Batch {
   /** With --step, whether the user wants the task to run: asked once for hosts in step with each other. */
   async confirms(task: Task, { name }: HostState, handler: boolean): Promise<boolean> {
     const one = this.play.strategy === 'linear' ? '' : ` on ${name}`;
-    return (await this.context.options.confirm?.(`${handler ? 'HANDLER' : 'TASK'}: ${taskName(task)}${one}`)) ?? true;
+    return (await this.context.io.confirm?.(`${handler ? 'HANDLER' : 'TASK'}: ${taskName(task)}${one}`)) ?? true;
   }
 
   /** Names the task with the first host's variables, as Ansible does, and announces it. */
   start(task: Task, round: Round, host: HostState, handler: boolean): TaskInfo {
-    const keywords = this.runner.keywords(host, task);
-    const check = keywords.flag('checkMode', this.context.options.check);
+    const keywords = this.variables.keywords(host, task);
+    const check = keywords.flag('checkMode', this.context.mode.check);
     const info = { ...this.context.taskInfo(task, this.number, this.#parts.label + keywords.name(), handler), ...(check && { check }) };
-    this.context.options.emit({ type: 'task-start', task: info, hosts: round.hosts });
+    this.context.io.emit({ type: 'task-start', task: info, hosts: round.hosts });
     return info;
   }
 
@@ -123,8 +131,8 @@ export class Batch {
 
   /** Respects --forks and the task's `throttle`. A host that holds a permit does not wait: hosts that wait for its permit may take up all places. */
   limited<T>(host: HostState, task: Task, work: () => Promise<T>): Promise<T> {
-    if (this.permits.isAlone(host.name) || this.context.options.journal?.owed(host.name).length) return work();
-    const most = this.runner.keywords(host, task).number(task.throttle) ?? 0;
+    if (this.permits.isAlone(host.name) || this.context.journal?.owed(host.name).length) return work();
+    const most = this.variables.keywords(host, task).number(task.throttle) ?? 0;
     if (most <= 0) return this.#parts.limit(work);
     const throttle = this.#throttles.get(task) ?? pLimit(most);
     this.#throttles.set(task, throttle);

@@ -1,8 +1,9 @@
 import { isSet } from '../../ansible/playbook/fields.ts';
 import type { Node, Task } from '../../ansible/playbook/types.ts';
 import type { Machine } from '../remote/targets.ts';
-import type { ChainCandidates } from '../task/execution.ts';
 import type { HostState } from '../state/host-state.ts';
+import { placementOf } from '../state/task-on-host.ts';
+import type { ChainCandidates } from '../task/execution.ts';
 import type { Batch } from './batch.ts';
 import type { Cursor } from './cursor.ts';
 import type { Round } from './lockstep.ts';
@@ -17,12 +18,11 @@ const MOST_LINKS = 200;
 const MOST_WAITING = 40_000;
 
 /** How many links may follow an act in this batch; 0: none. */
-export const linksAllowed = ({ context: { options }, hosts, failureStopsOthers }: Batch): number => {
-  const isWatched =
-    options.confirm !== undefined || options.strict === true || (options.interceptor ?? options.journal?.resumed) !== undefined;
-  if (failureStopsOthers || isWatched || options.shard || options.anyErrorsFatal === true || (options.taskTimeoutSeconds ?? 0) > 0)
-    return 0;
-  return Math.min(options.window - 1, MOST_LINKS, Math.ceil(MOST_WAITING / hosts.length));
+export const linksAllowed = ({ context, interceptor, hosts, failureStopsOthers }: Batch): number => {
+  const { io, mode, config, journal, shard } = context;
+  const needsEachTurn = io.confirm !== undefined || mode.strict === true || (interceptor ?? journal?.resumed) !== undefined;
+  if (failureStopsOthers || needsEachTurn || shard || config.anyErrorsFatal === true || (config.taskTimeoutSeconds ?? 0) > 0) return 0;
+  return Math.min(mode.window - 1, MOST_LINKS, Math.ceil(MOST_WAITING / hosts.length));
 };
 
 /** The tasks that may travel with this one's act; none if not even the rest of its own loop may. */
@@ -75,9 +75,9 @@ class DistinctMachines {
   readonly #machineOf: (host: HostState) => Machine | undefined;
   #isShared = false;
 
-  constructor({ context, runner }: Batch, task: Task, round: Round) {
-    this.#unknown = round.hosts.map(name => context.hosts(name));
-    this.#machineOf = host => runner.knownMachine(host, task);
+  constructor(batch: Batch, task: Task, round: Round) {
+    this.#unknown = round.hosts.map(name => batch.context.hosts(name));
+    this.#machineOf = host => connectedMachine(batch, host, task);
   }
 
   verdict(): 'apart' | 'none' | 'not yet' {
@@ -91,3 +91,13 @@ class DistinctMachines {
     return this.#isShared ? 'none' : 'apart';
   }
 }
+
+/** The machine that a task would run on, if it is already connected. An error here recurs when the task runs, and is reported there. */
+const connectedMachine = ({ context, variables }: Batch, host: HostState, task: Task): Machine | undefined => {
+  try {
+    const scope = variables.scope(host, task, context.pureTemplating);
+    return context.targets.known(placementOf({ context, variables, host, task, scope }, context.pureTemplating).address)?.machine;
+  } catch {
+    return undefined;
+  }
+};

@@ -1,9 +1,10 @@
 import type { Located, Node, Task } from '../../ansible/playbook/types.ts';
-import type { Batch } from './batch.ts';
+import type { Chain } from '../remote/chain.ts';
+import type { Result } from '../result/result.ts';
 import type { HostState } from '../state/host-state.ts';
+import type { Batch } from './batch.ts';
 import type { Position, Round } from './lockstep.ts';
 import type { PendingHandlers } from './pending-handlers.ts';
-import type { Result } from '../result/result.ts';
 
 /** What follows a node, for prefetching. */
 export interface Remaining {
@@ -59,22 +60,13 @@ export interface HostRun {
   readonly host: HostState;
   /** Unset without a journal. */
   readonly pending: PendingHandlers | undefined;
+  /** Unset if the batch allows no chains. */
+  readonly chain: Chain | undefined;
   nodes(nodes: readonly Node[], cursor: Cursor): Promise<void>;
   flush(path: Position): Promise<void>;
   together<T>(position: Position, step: (round: Round) => Promise<T>): Promise<T>;
   /** Fails the host at a task; the others too, for `run_once` and any_errors_fatal. */
   failAt(failure: Failure): never;
-}
-
-/**
- * How a task ended for a host. A task that runs once is reported and counted for the first host. All hosts get the result of a `run_once` task, but only the
- * first one that of a module which always runs once (add_host, pause).
- */
-export interface TaskEnd {
-  readonly result: Result;
-  readonly once: boolean;
-  readonly own: boolean;
-  readonly absent: readonly HostState[];
-  readonly known: boolean;
-  readonly durationMs: number;
+  /** Makes the other hosts fail after the round if this task's failure is fatal, and returns whether it is. */
+  failOthers(task: Task, round: Round, once: boolean): boolean;
 }

@@ -10,9 +10,9 @@ import type { TaskRun } from '../task/execution.ts';
 import type { Batch } from './batch.ts';
 
 /** What `debugger` may say, and of which results it then asks. Errors that are ignored do not count. */
-const ASKS: Readonly<Record<string, (result: Result) => boolean>> = {
+const BREAKS_ON: Readonly<Record<string, (result: Result) => boolean>> = {
   always: () => true,
-  on_failed: result => isFailed(result) && result.about?.ignoreErrors !== true,
+  on_failed: result => isFailed(result) && result.keywordValues?.ignoreErrors !== true,
   on_unreachable: isUnreachable,
   on_skipped: isSkipped,
 };
@@ -21,20 +21,20 @@ const ASKS: Readonly<Record<string, (result: Result) => boolean>> = {
  * Runs a task, and where its `debugger` keyword wants that, asks on the terminal whether to go on, or to run it once more with other arguments and variables
  * (https://docs.ansible.com/ansible/latest/playbook_guide/playbooks_debugger.html).
  */
-export const runDebugged = async (batch: Batch, given: TaskRun, run: (taskRun: TaskRun) => Promise<Result>): Promise<Result> => {
-  const wants = ASKS[String(given.task.debugger?.value)];
-  const { ask } = batch.context.options;
+export const runWithDebugger = async (batch: Batch, given: TaskRun, run: (taskRun: TaskRun) => Promise<Result>): Promise<Result> => {
+  const breaksOn = BREAKS_ON[String(given.task.debugger?.value)];
+  const { ask } = batch.context.io;
   for (let taskRun = given; ;) {
     const result = await run(taskRun);
-    if (!wants?.(result) || !ask) return result;
-    const changed = await batch.inDebugger(() => converse(batch, taskRun, result, question => ask(question, true, {})));
+    if (!breaksOn?.(result) || !ask) return result;
+    const changed = await batch.inDebugger(() => debugSession(batch, taskRun, result, question => ask(question, true, {})));
     if (changed === undefined) return result;
     taskRun = { ...taskRun, task: changed };
   }
 };
 
 /** The task to run once more; undefined to go on. */
-const converse = async (
+const debugSession = async (
   batch: Batch,
   { task: written, host, info }: TaskRun,
   result: Result,
@@ -43,24 +43,24 @@ const converse = async (
   const { fields, message = '' } = outcomeFields(result, host.name, info);
   const prompt = `[${host.name}] TASK: ${taskName(written)} (debug)> `;
   let task = written;
-  let said = `${host.name}: ${message}\n`;
+  let output = `${host.name}: ${message}\n`;
   for (;;) {
-    const line = (await ask(said + prompt)).trim();
+    const line = (await ask(output + prompt)).trim();
     const [, command = '', rest = ''] = /^(\w+)\s*(.*)$/s.exec(line) ?? [];
     if (['c', 'continue'].includes(line)) return undefined;
     if (['r', 'redo'].includes(line)) return task;
     if (['q', 'quit', CTRL_C].includes(line)) throw new KplayError('E_INTERRUPTED', 'User interrupted execution');
     const evaluate = (text: string): Value =>
-      batch.context.templating.resolve(`{{ ${text} }}`, seenBy(batch.runner.variables.scope(host, task), task, host.name, fields));
+      batch.context.templating.resolve(`{{ ${text} }}`, debuggerScope(batch.variables.scope(host, task), task, host.name, fields));
     try {
-      if (['p', 'pprint'].includes(command) && rest !== '') said = `${repr(evaluate(rest))}\n`;
+      if (['p', 'pprint'].includes(command) && rest !== '') output = `${repr(evaluate(rest))}\n`;
       else {
         task = assigned(task, line, evaluate);
-        said = '';
+        output = '';
       }
     } catch (error) {
       if (!(error instanceof KplayError)) throw error;
-      said = `***${error.message}\n`;
+      output = `***${error.message}\n`;
     }
   }
 };
@@ -70,9 +70,9 @@ const outcomeFields = (result: Result, host: string, info: TaskRun['info']) => {
 };
 
 /** `task`, `task_vars`, `host` and `result`, as in Ansible. */
-const seenBy = (scope: Scope, task: Task, host: string, fields: Result['fields']): Scope => {
+const debuggerScope = (scope: Scope, task: Task, host: string, fields: Result['fields']): Scope => {
   const args = new Map<Value, Value>([...task.args].map(([name, { value }]) => [name, value]));
-  const about = new Map<Value, Value>([
+  const fieldsOfTask = new Map<Value, Value>([
     ['name', task.name?.value ?? null],
     ['action', task.actionAsWritten],
     ['args', args],
@@ -80,7 +80,7 @@ const seenBy = (scope: Scope, task: Task, host: string, fields: Result['fields']
   return withVariables(
     scope,
     new Map<string, Value>([
-      ['task', about],
+      ['task', fieldsOfTask],
       ['task_vars', scope.lookup('vars') ?? null],
       ['host', host],
       ['result', new Map([['_result', fromPlain(fields)]])],

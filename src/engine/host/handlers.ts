@@ -9,14 +9,14 @@ import type { HostState } from '../state/host-state.ts';
  * at once.
  */
 export const notify = (batch: Batch, host: HostState, task: Task, info: TaskInfo): void => {
-  for (const name of task.notify.length > 0 ? batch.runner.notifications(host, task) : []) {
+  for (const name of task.notify.length > 0 ? batch.variables.keywords(host, task).notifications() : []) {
     const handlers = handlersFor(batch, host, name);
     if (handlers.length === 0) missing(batch, task, name);
     const isKnown = (handler: Task): boolean => (info.handler ? host.notified.has(handler) : host.notifications.has(name));
     for (const handler of handlers.filter(each => !isKnown(each))) {
       const parts = [handler.role?.name, nameOf(batch, host, handler) ?? handler.action];
       const title = parts.filter(part => part !== undefined).join(' : ');
-      batch.context.options.emit({ type: 'notified', task: info, host: host.name, handler: title });
+      batch.context.io.emit({ type: 'notified', task: info, host: host.name, handler: title });
     }
     if (info.handler) for (const handler of handlers) host.notified.add(handler);
     else host.notifications.add(name);
@@ -29,10 +29,10 @@ export const resolveNotifications = (batch: Batch, host: HostState): void => {
   host.notifications.clear();
 };
 
-const missing = ({ context: { options } }: Batch, { at }: Task, name: string): void => {
+const missing = ({ context: { config, io } }: Batch, { at }: Task, name: string): void => {
   const message = `The requested handler '${name}' was not found in either the main handlers list nor in the listening handlers list`;
-  if (options.errorOnMissingHandler !== false) throw new KplayError('E_SYNTAX', message, { at });
-  options.emit({ type: 'warning', message, at });
+  if (config.errorOnMissingHandler !== false) throw new KplayError('E_SYNTAX', message, { at });
+  io.emit({ type: 'warning', message, at });
 };
 
 /**
@@ -55,15 +55,15 @@ export const handlersFor = (batch: Batch, host: HostState, name: string): readon
 };
 
 /** A handler's name; undefined where it has none, or one that cannot be templated: then only its `listen` topics count. */
-export const nameOf = ({ runner, context }: Batch, host: HostState, handler: Task): string | undefined => {
+export const nameOf = ({ variables, context }: Batch, host: HostState, handler: Task): string | undefined => {
   const { name, listen } = handler;
   if (!name) return undefined;
   try {
-    return runner.keywords(host, handler).text(name);
+    return variables.keywords(host, handler).text(name);
   } catch (error) {
     if (!(error instanceof KplayError)) throw error;
     const message = `Handler '${name.value}' is unusable because it has no listen topics and the name could not be templated. The error: ${error.message}`;
-    if (listen.length === 0 && !context.unusable.has(name.value)) context.options.emit({ type: 'warning', message, at: name.at });
+    if (listen.length === 0 && !context.unusable.has(name.value)) context.io.emit({ type: 'warning', message, at: name.at });
     context.unusable.add(name.value);
     return undefined;
   }

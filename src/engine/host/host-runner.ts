@@ -1,33 +1,22 @@
-import { runDebugged } from './debugger.ts';
-import type { TaskInfo } from '../../model/event.ts';
 import type { Block, Located, Node, Task } from '../../ansible/playbook/types.ts';
-import type { Batch } from './batch.ts';
-import { HostEnded, HostFailed } from './control-flow.ts';
-import type { HostState } from '../state/host-state.ts';
-import { include, prefetchInclude } from './include.ts';
-import type { Position, Round } from './lockstep.ts';
-import { assertTaskSupportsShards } from './shard-barrier.ts';
-import { runMeta } from './meta.ts';
-import { resolveNotifications, notify } from './handlers.ts';
-import { PendingHandlers } from './pending-handlers.ts';
-import { failure, type Result, isChanged, isFailed, outcomeOf, statusOf } from '../result/result.ts';
-import {
-  followedBy,
-  type Remaining,
-  type Cursor,
-  type Failure,
-  type Next,
-  type TaskEnd,
-  tasksOf,
-  upcoming,
-  type HostRun,
-} from './cursor.ts';
-import type { ChainCandidates, TaskRun } from '../task/execution.ts';
+import type { TaskInfo } from '../../model/event.ts';
 import { Chain } from '../remote/chain.ts';
-import { chainCandidatesOf, linksAllowed } from './chaining.ts';
 import { syncDisks } from '../remote/disk-sync.ts';
-import { GATHERED, gathered, storeResult } from '../state/store-result.ts';
+import { failure, outcomeOf } from '../result/result.ts';
+import type { HostState } from '../state/host-state.ts';
+import { GATHERED } from '../state/store-result.ts';
+import type { Batch } from './batch.ts';
+import { linksAllowed } from './chaining.ts';
+import { HostEnded, HostFailed } from './control-flow.ts';
+import { type Cursor, type Failure, followedBy, type HostRun, type Next, type Remaining } from './cursor.ts';
+import { executeTask } from './execute-task.ts';
+import { resolveNotifications } from './handlers.ts';
+import { include } from './include.ts';
+import type { Position, Round } from './lockstep.ts';
+import { runMeta } from './meta.ts';
+import { PendingHandlers } from './pending-handlers.ts';
 import { type FailurePoint, ResumeTracker } from './resume-tracker.ts';
+import { assertTaskSupportsShards } from './shard-barrier.ts';
 
 /** Takes one host through one batch of a play, in step with the others. */
 export class HostRunner implements HostRun {
@@ -35,22 +24,22 @@ export class HostRunner implements HostRun {
   readonly host: HostState;
   readonly pending: PendingHandlers | undefined;
   readonly #resumeTracker: ResumeTracker;
-  readonly #chain: Chain | undefined;
+  readonly chain: Chain | undefined;
   constructor(batch: Batch, host: HostState) {
     this.batch = batch;
     this.host = host;
-    const { journal } = batch.context.options;
+    const { journal } = batch.context;
     this.pending = journal && new PendingHandlers(batch, host, journal);
     this.#resumeTracker = new ResumeTracker(journal, host);
     const links = linksAllowed(batch);
-    this.#chain = links > 0 ? new Chain(links) : undefined;
+    this.chain = links > 0 ? new Chain(links) : undefined;
   }
 
   async run(): Promise<void> {
     const { batch, host } = this;
     const start = { rescued: false, handler: false, guard: batch.play.keywords.guard };
     try {
-      if (batch.gather && !(batch.context.options.gathering === 'smart' && host.hasFact(GATHERED)))
+      if (batch.gather && !(batch.context.config.gathering === 'smart' && host.hasFact(GATHERED)))
         await this.task(batch.gather, { ...start, path: [-1], remaining: this.#afterGather() });
       for (const [index, section] of batch.play.sections.entries()) {
         await this.#section(index, section.nodes, { ...start, path: [index, 0], remaining: this.#past(index) });
@@ -97,7 +86,7 @@ export class HostRunner implements HostRun {
       const result = failure(error);
       const guard = info();
       host.count('failed', false);
-      batch.context.options.emit({ type: 'outcome', outcome: outcomeOf(guard, host.name, result, 'failed') });
+      batch.context.io.emit({ type: 'outcome', outcome: outcomeOf(guard, host.name, result, 'failed') });
       batch.fail(host, guard, result);
       batch.failOthers(new Set([host.name]));
       throw new HostFailed(result.message, true);
@@ -186,7 +175,7 @@ export class HostRunner implements HostRun {
     if (role && !task.implicit && !cursor.handler && !role.allowDuplicates && host.hasDoneRole(role.key)) return;
     const next = await this.together(cursor.path, round => {
       const take = (): Promise<Next | undefined> => this.#turn(task, round, cursor);
-      return batch.context.options.interceptor?.turn({ batch, host, task, round, cursor }, take) ?? take();
+      return batch.interceptor?.turn({ batch, host, task, round, cursor }, take) ?? take();
     });
     await next?.();
   }
@@ -224,74 +213,18 @@ export class HostRunner implements HostRun {
     if (!(await round.shared('confirmed', () => batch.confirms(task, host, cursor.handler)))) return undefined;
     const info = round.shared('info', () => batch.start(task, round, host, cursor.handler));
     if (task.action === 'include_tasks' || task.action === 'include_role') return include(this, task, info, round, cursor);
-    this.#conclude(task, info, round, cursor, await this.#execute(task, info, round, cursor));
+    await executeTask(this, { task, info, round, cursor });
     if (task.guard && task.guard !== cursor.guard) await this.#leave(task.guard);
     return undefined;
   }
 
-  async #execute(task: Task, info: TaskInfo, round: Round, cursor: Cursor): Promise<TaskEnd> {
-    const { batch, host } = this;
-    const started = batch.context.options.clock.tick();
-    if (task !== batch.gather) batch.begun.add(host.name);
-    const work = async (): Promise<Result> => {
-      batch.context.options.emit({ type: 'host-start', task: info, host: host.name });
-      const includedTasks: TaskRun['includedTasks'] = (...include) => tasksOf(prefetchInclude(batch, ...include));
-      const chainCandidates = (): ChainCandidates => chainCandidatesOf(batch, task, round, cursor);
-      const taskRun = {
-        host,
-        task,
-        info,
-        once,
-        upcoming: () => upcoming(cursor.remaining),
-        includedTasks,
-        chain: this.#chain,
-        chainCandidates,
-      };
-      return runDebugged(batch, taskRun, each => batch.context.options.interceptor?.run(batch.runner, each) ?? batch.runner.run(each));
-    };
-    const forAll = batch.play.strategy === 'linear' && batch.runner.keywords(host, task).flag('runOnce');
-    const once = forAll || (batch.play.strategy === 'linear' && batch.runner.bypassesHostLoop(task));
-    const limited = (): Promise<Result> => batch.limited(host, task, work);
-    const result = await (once ? round.once(limited) : limited());
-    const own = !once || round.hosts[0] === host.name;
-    // Those that are elsewhere, as an include was for one host only, get the result as well.
-    const absent = own && forAll ? batch.hosts.filter(({ name, out }) => !out && !round.hosts.includes(name)) : [];
-    const durationMs = Math.max(0, batch.context.options.clock.tick() - started + (this.#chain?.takeShiftMs() ?? 0));
-    return { result, once, own, absent, known: own || forAll, durationMs };
-  }
-
-  #conclude(task: Task, info: TaskInfo, round: Round, cursor: Cursor, { result, once, own, absent, known, durationMs }: TaskEnd): void {
-    const { batch, host } = this;
-    if (known) storeResult(batch.runner, host, task, task === batch.gather ? gathered(result) : result);
-    for (const other of absent) storeResult(batch.runner, other, task, result);
-    const status = statusOf(result, cursor.rescued);
-    const forgiven = status === 'unreachable' && result.about?.ignoreUnreachable === true;
-    // A role of which nothing ran may be used again.
-    if (own && task.role && status !== 'skipped' && status !== 'unreachable') host.beginRole(task.role.key);
-    if (own) {
-      host.count(forgiven ? 'ignored' : status, isChanged(result));
-      batch.context.options.emit({ type: 'outcome', outcome: outcomeOf(info, host.name, result, status, durationMs) });
-    }
-    const notifies = known && isChanged(result) && !isFailed(result);
-    if (notifies) notify(batch, host, task, info);
-    this.pending?.conclude(task, result, status, notifies);
-    if (status === 'failed' || (status === 'unreachable' && !forgiven)) batch.fail(host, info, result);
-    if (status === 'unreachable' && !forgiven) {
-      host.unreachable = true;
-      this.#failOthers(task, round, once);
-      throw new HostEnded('unreachable');
-    }
-    if (status === 'failed' || status === 'rescued') this.failAt({ task, result, round, once, rescued: cursor.rescued });
-  }
-
   failAt({ task, result, round, once, rescued }: Failure): never {
     if (rescued) this.host.failedAt({ name: task.name?.value ?? '', action: task.action }, result.fields);
-    throw new HostFailed(result.message ?? 'failed', this.#failOthers(task, round, once));
+    throw new HostFailed(result.message ?? 'failed', this.failOthers(task, round, once));
   }
-  /** Where this task's failure is one of all hosts. */
-  #failOthers(task: Task, round: Round, once: boolean): boolean {
+  failOthers(task: Task, round: Round, once: boolean): boolean {
     const { batch, host } = this;
-    const fatal = once || batch.runner.keywords(host, task).flag('anyErrorsFatal', batch.context.options.anyErrorsFatal);
+    const fatal = once || batch.variables.keywords(host, task).flag('anyErrorsFatal', batch.context.config.anyErrorsFatal);
     round.failed.add(host.name);
     if (fatal) round.failAll(() => batch.failOthers(round.failed));
     return fatal;

@@ -1,28 +1,29 @@
-import { LIMITS, limitError } from '../../model/limits/limits.ts';
-import { KplayError } from '../../model/errors.ts';
-import type { Status, TaskInfo } from '../../model/event.ts';
-import type { Fields } from '../../model/module.ts';
 import { compileInclude, type IncludedTasks } from '../../ansible/playbook/include.ts';
 import { findIncludedTasks } from '../../ansible/playbook/paths.ts';
 import { selectNodes } from '../../ansible/playbook/select.ts';
 import type { RawVars, Task } from '../../ansible/playbook/types.ts';
 import { toPlain } from '../../ansible/value/plain.ts';
+import { type Scope, withTaint } from '../../ansible/value/scope.ts';
 import { markUnsafe } from '../../ansible/value/unsafe.ts';
-import { withTaint, type Scope } from '../../ansible/value/scope.ts';
 import type { Value } from '../../ansible/value/value.ts';
 import { TaintedVars } from '../../ansible/vars/precedence.ts';
-import type { Batch } from './batch.ts';
+import { KplayError } from '../../model/errors.ts';
+import type { Status, TaskInfo } from '../../model/event.ts';
+import { limitError, LIMITS } from '../../model/limits/limits.ts';
+import type { Fields } from '../../model/module.ts';
 import { firstFalseCondition } from '../evaluate/conditions.ts';
+import { HIDDEN_INCLUDED_ITEM, HIDDEN_ITEM, itemsOrFalseCondition, itemVars, labelOf, withNames } from '../evaluate/loop.ts';
 import { registerItemSecrets } from '../evaluate/register-secrets.ts';
-import { HIDDEN_INCLUDED_ITEM, HIDDEN_ITEM, itemVars, labelOf, withNames } from '../evaluate/loop.ts';
-import type { Round } from './lockstep.ts';
-import { combine, failure, withItemVars, DEFAULT_KEYWORDS, outcomeOf, type Result, skipped, statusOf } from '../result/result.ts';
-import { followedBy, type Cursor, type HostRun, type Next } from './cursor.ts';
-import { storeResult } from '../state/store-result.ts';
 import type { Templating } from '../evaluate/templating.ts';
+import { combine, DEFAULT_KEYWORDS, failure, outcomeOf, type Result, skipped, statusOf, withItemVars } from '../result/result.ts';
+import { storeResult } from '../state/store-result.ts';
+import { keywordsOf } from '../state/task-on-host.ts';
+import type { Batch } from './batch.ts';
+import { type Cursor, followedBy, type HostRun, type Next } from './cursor.ts';
+import type { Round } from './lockstep.ts';
 
 /** What one host includes, for one item of a loop. */
-interface Asked {
+interface IncludeRequest {
   readonly args: ReadonlyMap<string, Value>;
   readonly vars: RawVars;
   /** include_tasks: the file; include_role: the role's name. */
@@ -38,14 +39,14 @@ interface Asked {
  */
 export const include = (hostRun: HostRun, task: Task, info: TaskInfo, round: Round, cursor: Cursor): Next | undefined => {
   const { batch, host } = hostRun;
-  const once = batch.runner.keywords(host, task).flag('runOnce');
+  const once = batch.variables.keywords(host, task).flag('runOnce');
   if (once && round.hosts[0] !== host.name) return undefined;
-  const { asked, result } = ask(hostRun, task, info);
+  const { asked, result } = evaluateInclude(hostRun, task, info);
   const status = statusOf(result, cursor.rescued);
-  if (task.register !== undefined || status !== 'ok') storeResult(batch.runner, host, task, result);
-  if (status !== 'ok') tell(hostRun, info, result, status);
+  if (task.register !== undefined || status !== 'ok') storeResult(batch, host, task, result);
+  if (status !== 'ok') report(hostRun, info, result, status);
   if (task.role && status !== 'skipped') host.beginRole(task.role.key);
-  const wanted = wantedIn(round);
+  const wanted = requestsIn(round);
   const keys = keysOf(asked);
   for (const [index, one] of asked.entries()) {
     round.included.add(keys[index]!);
@@ -54,11 +55,11 @@ export const include = (hostRun: HostRun, task: Task, info: TaskInfo, round: Rou
     else wanted.set(keys[index]!, { one, hosts: [host.name] });
   }
   if (status === 'failed' || status === 'rescued') hostRun.failAt({ task, result, round, once, rescued: cursor.rescued });
-  return asked.length === 0 ? undefined : () => follow(hostRun, task, info, round, cursor, new Set(keys));
+  return asked.length === 0 ? undefined : () => runIncluded(hostRun, task, info, round, cursor, new Set(keys));
 };
 
 /** Compiles what the hosts have asked for, and takes this one through its part. */
-const follow = async (
+const runIncluded = async (
   hostRun: HostRun,
   task: Task,
   info: TaskInfo,
@@ -67,31 +68,30 @@ const follow = async (
   keys: ReadonlySet<string>,
 ): Promise<void> => {
   const { batch, host } = hostRun;
-  const mine = await hostRun.together([...cursor.path, -1], async round => {
+  const lists = await hostRun.together([...cursor.path, -1], async round => {
     const included = asked.shared('included', () =>
-      [...wantedIn(asked)].map(([key, { one, hosts }]) => {
-        const brought = compile(hostRun, task, one, cursor);
+      [...requestsIn(asked)].map(([key, { one, hosts }]) => {
+        const outcome = compile(hostRun, task, one, cursor);
         const { what, file = what, item } = one;
-        if ('nodes' in brought)
-          batch.context.options.emit({ type: 'included', task: info, file, hosts, ...(item !== undefined && { item }) });
-        return { key, ...brought };
+        if ('nodes' in outcome) batch.context.io.emit({ type: 'included', task: info, file, hosts, ...(item !== undefined && { item }) });
+        return { key, ...outcome };
       }),
     );
     for (const one of included) {
       if (!keys.has(one.key)) continue;
       if ('nodes' in one) host.count('ok', false);
       else {
-        tell(hostRun, info, one.refused, statusOf(one.refused, cursor.rescued));
-        const once = batch.runner.keywords(host, task).flag('runOnce');
+        report(hostRun, info, one.refused, statusOf(one.refused, cursor.rescued));
+        const once = batch.variables.keywords(host, task).flag('runOnce');
         hostRun.failAt({ task, result: one.refused, round, once, rescued: cursor.rescued });
       }
     }
     const own = new Map(included.flatMap(one => (keys.has(one.key) && 'nodes' in one ? [[one.key, one.nodes]] : [])));
     return [...asked.included].map(key => own.get(key) ?? []);
   });
-  const all = mine.flat();
+  const all = lists.flat();
   let from = 0;
-  for (const [index, nodes] of mine.entries()) {
+  for (const [index, nodes] of lists.entries()) {
     from += nodes.length;
     await hostRun.nodes(nodes, {
       ...cursor,
@@ -103,16 +103,17 @@ const follow = async (
 };
 
 /** What hosts include at this task, each with those that do. */
-const wantedIn = (round: Round): Map<string, { readonly one: Asked; readonly hosts: string[] }> => round.shared('wanted', () => new Map());
+const requestsIn = (round: Round): Map<string, { readonly one: IncludeRequest; readonly hosts: string[] }> =>
+  round.shared('wanted', () => new Map());
 
-const tell = ({ batch, host }: HostRun, info: TaskInfo, result: Result, status: Status): void => {
+const report = ({ batch, host }: HostRun, info: TaskInfo, result: Result, status: Status): void => {
   host.count(status, false);
-  batch.context.options.emit({ type: 'outcome', outcome: outcomeOf(info, host.name, result, status) });
+  batch.context.io.emit({ type: 'outcome', outcome: outcomeOf(info, host.name, result, status) });
   if (status === 'failed') batch.fail(host, info, result);
 };
 
 /** A key for each different include; a host that includes the same twice runs it twice. */
-const keysOf = (asked: readonly Asked[]): readonly string[] => {
+const keysOf = (asked: readonly IncludeRequest[]): readonly string[] => {
   const times = new Map<string, number>();
   return asked.map(({ what, args, vars }) => {
     const key = JSON.stringify([what, toPlain(new Map(args)), toPlain(new Map(vars))]);
@@ -122,62 +123,76 @@ const keysOf = (asked: readonly Asked[]): readonly string[] => {
 };
 
 /** Evaluates `when`, loop and arguments; a known error is a failed result. */
-const ask = ({ batch, host }: HostRun, task: Task, info: TaskInfo): { readonly asked: readonly Asked[]; readonly result: Result } => {
-  const { runner, context } = batch;
+const evaluateInclude = (
+  { batch, host }: HostRun,
+  task: Task,
+  info: TaskInfo,
+): { readonly asked: readonly IncludeRequest[]; readonly result: Result } => {
+  const { variables, context } = batch;
   try {
-    const scope = runner.variables.scope(host, task);
-    const { value: items, tainted } = withTaint(scope, () => (task.loop ? runner.items(task, scope) : [undefined]));
+    const scope = variables.scope(host, task);
+    const { value: items, tainted } = withTaint(scope, () =>
+      task.loop ? itemsOrFalseCondition(task, scope, context.templating) : [undefined],
+    );
     if (typeof items !== 'object') return { asked: [], result: skipped(items) };
     const loop = task.loop && withNames(task.loop, scope, context.templating);
-    const asked: Asked[] = [];
+    const asked: IncludeRequest[] = [];
     const results: Result[] = [];
     for (const index of items.keys()) {
       const vars: RawVars = loop ? itemVars(loop, items as readonly Value[], index) : new Map();
       const inner = scope.withTopLayer(vars, () => tainted);
       const condition = firstFalseCondition(task.when, inner, context.templating);
-      const noLog = runner.keywords(host, task, inner).flag('noLog', context.options.noLog);
-      const about = { ...DEFAULT_KEYWORDS, noLog };
-      if (loop) registerItemSecrets(context.options.secrets, host.name, task, items[index]!, noLog);
+      const noLog = keywordsOf({ context, variables, host, task, scope: inner }).flag('noLog', context.config.noLog);
+      const keywordValues = { ...DEFAULT_KEYWORDS, noLog };
+      if (loop) registerItemSecrets(context.secrets, host.name, task, items[index]!, noLog);
       const label = loop && labelOf(loop, items[index]!, inner, context.templating);
       if (condition === undefined) {
         const item = noLog && label !== undefined ? HIDDEN_INCLUDED_ITEM : label;
-        const one = oneOf(task, inner, untouched(vars, tainted), batch);
+        const one = requestOf(task, inner, asIncludeVars(vars, tainted), batch);
         asked.push({ ...one, ...(item !== undefined && { item }) });
-        results.push(withItemVars({ fields: { ...(!loop && { changed: false }), ...returned(task, one) }, changes: [], about }, vars));
+        results.push(
+          withItemVars({ fields: { ...(!loop && { changed: false }), ...returned(task, one) }, changes: [], keywordValues }, vars),
+        );
         continue;
       }
-      const result = withItemVars({ ...skipped(condition), about }, vars);
+      const result = withItemVars({ ...skipped(condition), keywordValues }, vars);
       results.push(result);
       if (label !== undefined)
-        context.options.emit({ type: 'item', outcome: outcomeOf(info, host.name, result, 'skipped'), item: noLog ? HIDDEN_ITEM : label });
+        context.io.emit({ type: 'item', outcome: outcomeOf(info, host.name, result, 'skipped'), item: noLog ? HIDDEN_ITEM : label });
     }
     return { asked, result: loop ? combine(results) : results[0]! };
   } catch (error) {
     const result = failure(error);
     // A file that is not there fails the host in any case.
     if (result.code === 'E_FILE') return { asked: [], result };
-    const keywords = runner.keywords(host, task);
-    const about = {
+    const keywords = variables.keywords(host, task);
+    const keywordValues = {
       ...DEFAULT_KEYWORDS,
       ignoreErrors: keywords.flag('ignoreErrors'),
-      noLog: keywords.flag('noLog', context.options.noLog),
+      noLog: keywords.flag('noLog', context.config.noLog),
     };
-    return { asked: [], result: { ...result, about } };
+    return { asked: [], result: { ...result, keywordValues } };
   }
 };
 
 /** What an include is registered as: its arguments. */
-const returned = ({ action }: Task, { args, what }: Asked): Fields => {
+const returned = ({ action }: Task, { args, what }: IncludeRequest): Fields => {
   const { _raw_params: _, file: __, apply: ___, ...rest } = toPlain(new Map(args)) as Fields;
   return { ...(action === 'include_tasks' && { include: what }), include_args: rest };
 };
 
 /** Loop variables for the included tasks: never templated again, and still tainted. */
-const untouched = (vars: RawVars, tainted: boolean): RawVars =>
+const asIncludeVars = (vars: RawVars, tainted: boolean): RawVars =>
   new (tainted ? TaintedVars : Map)([...vars].map(([name, value]) => [name, markUnsafe(value)] as const));
 
-const oneOf = (task: Task, scope: Scope, vars: RawVars, { context, handlers, play }: Batch, templar = context.templating): Asked => {
-  const { files } = context.options;
+const requestOf = (
+  task: Task,
+  scope: Scope,
+  vars: RawVars,
+  { context, handlers, play }: Batch,
+  templar = context.templating,
+): IncludeRequest => {
+  const { files } = context.project;
   const omit = scope.lookup('omit');
   const args = new Map<string, Value>();
   for (const [name, { value }] of task.args) {
@@ -206,7 +221,7 @@ const oneOf = (task: Task, scope: Scope, vars: RawVars, { context, handlers, pla
 const compile = (
   { batch }: HostRun,
   task: Task,
-  asked: Asked,
+  asked: IncludeRequest,
   cursor: Cursor,
 ): { readonly nodes: IncludedTasks['nodes'] } | { readonly refused: Result } => {
   if (cursor.includes === LIMITS.includeDepth.max)
@@ -219,21 +234,21 @@ const compile = (
     throw error;
   }
   batch.handlers.push(...included.handlers);
-  batch.runner.variables.addRoles(included.roles);
+  batch.variables.addRoles(included.roles);
   try {
     return { nodes: selectedBy(batch, task, included) };
   } catch (error) {
     return { refused: failure(error) };
   }
 };
-const compiled = ({ play, context }: Batch, task: Task, { args, vars, file }: Asked, handler: boolean): IncludedTasks =>
-  compileInclude({ task, play, handler, args, vars, ...(file !== undefined && { file }) }, context.options.compile);
-const selectedBy = ({ isSelectedByTags, runner }: Batch, task: Task, { nodes }: IncludedTasks): IncludedTasks['nodes'] =>
-  isSelectedByTags ? selectNodes(nodes, runner.variables.selection(task)) : nodes;
+const compiled = ({ play, context }: Batch, task: Task, { args, vars, file }: IncludeRequest, handler: boolean): IncludedTasks =>
+  compileInclude({ task, play, handler, args, vars, ...(file !== undefined && { file }) }, context.project.compile);
+const selectedBy = ({ isSelectedByTags, variables }: Batch, task: Task, { nodes }: IncludedTasks): IncludedTasks['nodes'] =>
+  isSelectedByTags ? selectNodes(nodes, variables.selection(task)) : nodes;
 
 /** The tasks that an include would add if it ran now, for prefetching. Nothing is registered. */
 export const prefetchInclude = (batch: Batch, task: Task, vars: RawVars, scope: Scope, templar: Templating): IncludedTasks['nodes'] => {
-  const asked = oneOf(task, scope, untouched(vars, true), batch, templar);
+  const asked = requestOf(task, scope, asIncludeVars(vars, true), batch, templar);
   const known = batch.prefetchedIncludes.get(task) ?? new Map<string, IncludedTasks['nodes']>();
   batch.prefetchedIncludes.set(task, known);
   const [key = ''] = keysOf([asked]);

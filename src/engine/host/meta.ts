@@ -1,21 +1,21 @@
-import { KplayError } from '../../model/errors.ts';
 import type { Task } from '../../ansible/playbook/types.ts';
+import { KplayError } from '../../model/errors.ts';
 import { firstFalseCondition } from '../evaluate/conditions.ts';
-import { HostEnded, PlayEnded } from './control-flow.ts';
-import type { Round } from './lockstep.ts';
-import type { Cursor, HostRun, Next } from './cursor.ts';
 import { syncDisks } from '../remote/disk-sync.ts';
+import { connect, placementOf } from '../state/task-on-host.ts';
+import { HostEnded, PlayEnded } from './control-flow.ts';
+import type { Cursor, HostRun, Next } from './cursor.ts';
+import type { Round } from './lockstep.ts';
 
 /** `meta:` tasks steer the run itself and leave no result (Ansible's docs: ansible.builtin.meta). */
 export const runMeta = async (hostRun: HostRun, task: Task, round: Round, cursor: Cursor): Promise<Next | undefined> => {
   const { batch, host } = hostRun;
-  const { runner } = batch;
   const verb = String(task.args.get('_raw_params')?.value ?? '').trim();
   const isUnmet = (): boolean =>
-    !task.implicit && firstFalseCondition(task.when, runner.variables.scope(host, task), batch.context.templating) !== undefined;
+    !task.implicit && firstFalseCondition(task.when, batch.variables.scope(host, task), batch.context.templating) !== undefined;
   // What concerns all hosts, the first one decides.
-  const skipped = OF_A_HOST.includes(verb) ? isUnmet() : round.shared('skipped', isUnmet);
-  if (!task.implicit) tell(hostRun, task, cursor, round, verb, skipped);
+  const skipped = PER_HOST.includes(verb) ? isUnmet() : round.shared('skipped', isUnmet);
+  if (!task.implicit) report(hostRun, task, cursor, round, verb, skipped);
   if (skipped) return undefined;
   const act = verbs[verb];
   if (!act) throw new KplayError('E_SYNTAX', `invalid meta action requested: ${verb}`, { at: task.at });
@@ -24,10 +24,10 @@ export const runMeta = async (hostRun: HostRun, task: Task, round: Round, cursor
 };
 
 /** These are done and reported for each host, the others once. */
-const OF_A_HOST: readonly string[] = ['noop', 'flush_handlers', 'end_host', 'end_role', 'reset_connection', 'role_complete'];
+const PER_HOST: readonly string[] = ['noop', 'flush_handlers', 'end_host', 'end_role', 'reset_connection', 'role_complete'];
 
 /** Ansible's words for what is done, and for what goes on where a condition is not met. */
-const WORDS: Readonly<Record<string, readonly [string, string?]>> = {
+const MESSAGES: Readonly<Record<string, readonly [string, string?]>> = {
   flush_handlers: ['triggered running handlers for HOST', ', not running handlers for HOST'],
   refresh_inventory: ['inventory successfully refreshed'],
   clear_facts: ['facts cleared', ', not clearing facts and fact cache for HOST'],
@@ -38,15 +38,15 @@ const WORDS: Readonly<Record<string, readonly [string, string?]>> = {
   end_role: ['ending role ROLE for HOST', 'continuing role ROLE for HOST'],
   reset_connection: ['reset connection'],
 };
-const tell = ({ batch, host }: HostRun, task: Task, { handler }: Cursor, round: Round, verb: string, skipped: boolean): void => {
-  if (round.hosts[0] !== host.name && !OF_A_HOST.includes(verb)) return;
-  const info = round.shared('info', () => batch.context.taskInfo(task, batch.number, batch.runner.keywords(host, task).name(), handler));
+const report = ({ batch, host }: HostRun, task: Task, { handler }: Cursor, round: Round, verb: string, skipped: boolean): void => {
+  if (round.hosts[0] !== host.name && !PER_HOST.includes(verb)) return;
+  const info = round.shared('info', () => batch.context.taskInfo(task, batch.number, batch.variables.keywords(host, task).name(), handler));
   const named = (text: string): string => text.replace('ROLE', () => task.role?.name ?? '').replace('HOST', () => host.name);
-  const [done = verb, otherwise = ''] = WORDS[verb] ?? [];
+  const [done = verb, otherwise = ''] = MESSAGES[verb] ?? [];
   const reason = `${verb} conditional evaluated to False${named(otherwise)}`;
   // Only of this one does Ansible say so in its message, too.
   const ended = verb === 'end_host' ? reason.replace('False', 'false') : verb;
-  batch.context.options.emit({
+  batch.context.io.emit({
     type: 'meta',
     task: info,
     host: host.name,
@@ -76,15 +76,15 @@ const verbs: Readonly<Record<string, (hostRun: HostRun, task: Task, cursor: Curs
     throw new HostEnded('end_batch');
   },
   reset_connection: async ({ batch, host }, task) => {
-    const { runner, context } = batch;
-    const scope = runner.variables.scope(host, task);
+    const { context, variables } = batch;
+    const subject = { context, variables, host, task, scope: variables.scope(host, task) };
     // Ansible's connection plugins connect for each task.
-    if (runner.plannedContext(host, task, scope).address.connection === 'plugin') return;
-    const { target } = await runner.where(host, task, scope);
+    if (placementOf(subject).address.connection === 'plugin') return;
+    const { target } = await connect(subject);
     await syncDisks(context, host.name);
     await context.targets.reset(target);
   },
-  refresh_inventory: ({ batch }, _task, _cursor, round) => void round.shared('refreshed', () => batch.context.options.refreshInventory?.()),
+  refresh_inventory: ({ batch }, _task, _cursor, round) => void round.shared('refreshed', () => batch.context.project.refreshInventory?.()),
 };
 /** What a playbook may write after `meta:`. */
 export const metaVerbs = (): readonly string[] => Object.keys(verbs).filter(verb => verb !== 'role_complete');

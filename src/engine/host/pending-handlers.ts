@@ -122,9 +122,9 @@ export class PendingHandlers implements ActWatcher {
   }
   /** None where they need the task's own result, or a lookup that must run only once. */
   #namesOf(task: Task): readonly string[] {
-    const { runner, context } = this.#batch;
+    const { variables, context } = this.#batch;
     try {
-      const scope = runner.variables.scope(this.#host, task, context.pureTemplating);
+      const scope = variables.scope(this.#host, task, context.pureTemplating);
       return task.notify.flatMap(({ value }) => [context.pureTemplating.resolve(value, scope)].flat().map(String));
     } catch (error) {
       if (error instanceof KplayError || error instanceof SpeculationRejected) return [];
@@ -147,7 +147,7 @@ export class PendingHandlers implements ActWatcher {
   }
 
   #plays(): readonly Play[] {
-    return this.#batch.context.options.playbooks.flatMap(({ plays }) => plays);
+    return this.#batch.context.project.playbooks.flatMap(({ plays }) => plays);
   }
   /** It stays the same when other plays are added or removed. */
   #playDigest(index = this.#batch.number - 1): string {

@@ -32,7 +32,7 @@ export class ShardBarrier {
 
   /** Throws E_USAGE for a localhost that no inventory names, and so no shard has. */
   constructor(batch: Batch, shard: Shard) {
-    if (batch.hosts.some(({ name }) => batch.context.options.inventory.host(name)?.implicit)) throw controllerTaskInShards(batch.play.at);
+    if (batch.hosts.some(({ name }) => batch.context.project.inventory.host(name)?.implicit)) throw controllerTaskInShards(batch.play.at);
     this.#batch = batch;
     this.#shard = shard;
     this.#state = new ShardStateSync(batch, shard);
@@ -141,7 +141,8 @@ class SharedRound extends Round {
 
 /** Throws E_USAGE for a task that an include has brought, or that only some hosts take, and that shards cannot do. */
 export const assertTaskSupportsShards = (batch: Batch, task: Task, round: Round, isHandler: boolean): void => {
-  const { shard, catalog } = batch.context.options;
+  const { shard, project } = batch.context;
+  const { catalog } = project;
   if (shard === undefined || task.implicit) return;
   const refusal = round.shared('unfit', () => {
     if (!isSet(task.runOnce)) return shardErrorOfTask(task, catalog);

@@ -1,9 +1,9 @@
 import { posix } from 'node:path';
-import type { Arguments } from '../evaluate/arguments.ts';
-import type { ModuleDefinition } from '../../model/catalog.ts';
 import type { Located, Task } from '../../ansible/playbook/types.ts';
 import { type Stat, stat } from '../../hosts/probes/stat.ts';
-import type { DryRun, ProbeResult } from './dry-run.ts';
+import type { ModuleDefinition } from '../../model/catalog.ts';
+import type { Arguments } from '../evaluate/arguments.ts';
+import type { DryRun, ProbeResult } from './dry-run-result.ts';
 
 /** What tasks read and write, as paths. What is not known here reads and writes `/`: all of its machine. */
 

@@ -1,19 +1,21 @@
-import { execute } from '../task/modules/execute.ts';
-import type { HostState } from '../state/host-state.ts';
-import type { TaskInterceptor, Turn } from '../task/interceptor.ts';
-import { failure, isFailed, isUnreachable, type Result } from '../result/result.ts';
-import type { TaskRun } from '../task/execution.ts';
-import type { TaskRunner } from '../task/run-task.ts';
 import type { AnyModule } from '../../model/catalog.ts';
 import { KplayError } from '../../model/errors.ts';
 import type { Emit } from '../../model/event.ts';
 import { changesOf } from '../../model/module.ts';
 import type { Deviation, Plan, Prediction } from '../../model/plan.ts';
 import type { ProbeTree } from '../../model/probe.ts';
+import { failure, isFailed, isUnreachable, type Result } from '../result/result.ts';
+import type { HostState } from '../state/host-state.ts';
+import { modeOf } from '../state/task-on-host.ts';
+import type { ModuleExecution, TaskRun } from '../task/execution.ts';
+import type { TaskInterceptor, Turn } from '../task/interceptor.ts';
+import { executeModule } from '../task/modules/execute.ts';
+import { runTask } from '../task/run-task.ts';
 import { byHost, differenceOf, proofsOf } from './deviations.ts';
-import type { Inputs } from './inputs.ts';
-import { type Execution, failStrictly, type DryRun, dryRun, probeResultsIn } from './dry-run.ts';
+import type { DryRun } from './dry-run-result.ts';
+import { dryRun, failStrictly, probeResultsIn } from './dry-run.ts';
 import { filesIn, Fingerprints } from './fingerprints.ts';
+import type { Inputs } from './inputs.ts';
 import { shownChanges } from './shown-changes.ts';
 import { TaskIds } from './task-ids.ts';
 
@@ -38,7 +40,6 @@ const NOTHING: Prediction = { state: 'nothing', changes: [], hosts: [] };
 
 /** Holds a run to a plan: a task that the plan knows is looked at first, and runs only if it would do just what is planned. */
 export class PlanEnforcer implements TaskInterceptor {
-  readonly foresees = false;
   readonly #ids = new TaskIds();
   readonly #prospects: ReadonlyMap<string, ReadonlyMap<string, Prediction>>;
   readonly #fingerprints: Fingerprints;
@@ -68,15 +69,15 @@ export class PlanEnforcer implements TaskInterceptor {
     return take();
   }
 
-  async run(runner: TaskRunner, taskRun: TaskRun): Promise<Result> {
-    const { host, info } = taskRun;
+  async run(taskRun: TaskRun): Promise<Result> {
+    const { variables, host, info } = taskRun;
     const current = this.#current.get(host)!;
     const { planned } = current;
     try {
       // A check has no gates.
-      const isFree = this.#open.has(host) || this.#open.has('all') || runner.variables.play.rolling !== undefined;
+      const isFree = this.#open.has(host) || this.#open.has('all') || variables.play.rolling !== undefined;
       if (!planned && (!isFree || this.#stopped.has(host))) throw new DeviationError({ of: 'hosts' });
-      const result = await runner.run(taskRun);
+      const result = await runTask(taskRun);
       const isMissed = planned?.state === 'changes' && current.acts === 0 && !isFailed(result) && !isUnreachable(result);
       if (isMissed) throw new DeviationError({ of: 'state', found: NOTHING });
       return result;
@@ -87,23 +88,22 @@ export class PlanEnforcer implements TaskInterceptor {
     }
   }
 
-  readonly execute: TaskInterceptor['execute'] = async (runner, taskRun, scope, module, args, isTainted) => {
-    const current = this.#current.get(taskRun.host)!;
+  async execute(execution: ModuleExecution): Promise<Result> {
+    const { host, module } = execution;
+    const current = this.#current.get(host)!;
     const { planned } = current;
-    if (!planned || planned.state === 'unknown' || module.kind === 'action' || args instanceof KplayError)
-      return execute(runner, taskRun, scope, module, args, isTainted);
-    const execution = { runner, taskRun, scope, module, args, isTainted };
+    if (!planned || planned.state === 'unknown' || module.kind === 'action') return executeModule(execution);
     const trial = await dryRun(execution, this.#options.diff);
     if (isUnreachable(trial.result)) return trial.result;
     if (trial.changes.length > 0) current.acts += 1;
     this.#compare(execution, trial, planned);
-    return execute(runner, taskRun, scope, module.kind === 'module' ? enforcing(trial, module, execution) : module, args, isTainted);
-  };
+    return executeModule(module.kind === 'module' ? { ...execution, module: enforcing(trial, module, execution) } : execution);
+  }
 
-  #compare(execution: Execution, trial: DryRun, planned: Prediction): void {
-    const { host, task, begun = 0 } = execution.taskRun;
-    const expected = proofsOf(planned, host.name).filter(([item]) => item === begun);
-    if (!execution.runner.mode(host, task, execution.scope).check) failStrictly(execution, trial);
+  #compare(execution: ModuleExecution, trial: DryRun, planned: Prediction): void {
+    const { host, item } = execution;
+    const expected = proofsOf(planned, host.name).filter(([number]) => number === (item?.number ?? 0));
+    if (!modeOf(execution).check) failStrictly(execution, trial);
     const acts = trial.changes.length > 0;
     const isEdited = acts && trial.sources.some(path => this.#options.inputs.hasChanged(path));
     const of = isEdited ? 'wanted' : differenceOf(expected, acts ? [this.#fingerprints.ofDryRun(execution, trial)] : []);
@@ -114,7 +114,7 @@ export class PlanEnforcer implements TaskInterceptor {
 }
 
 /** The module looks again before it acts, after a guard perhaps much later: it must find what was found before. */
-const enforcing = (trial: DryRun, module: AnyModule, execution: Execution): AnyModule => {
+const enforcing = (trial: DryRun, module: AnyModule, execution: ModuleExecution): AnyModule => {
   const files = filesIn(execution, trial.probeResults);
   let probes: ProbeTree;
   let first: string | undefined;

@@ -1,20 +1,20 @@
 import { createHmac } from 'node:crypto';
 import { readFileSync } from 'node:fs';
-import { isUnknownValue } from '../task/interceptor.ts';
-import type { TaskRun } from '../task/execution.ts';
-import type { TaskRunner } from '../task/run-task.ts';
-import { fileAt } from '../../model/files/file-at.ts';
-import type { Fingerprint } from '../../model/plan.ts';
 import { findFile } from '../../ansible/playbook/paths.ts';
 import type { Task } from '../../ansible/playbook/types.ts';
-import { content } from '../../hosts/probes/content.ts';
-import { sha256 } from '../../hosts/probes/digest.ts';
-import type { Stat } from '../../hosts/probes/stat.ts';
 import { repr } from '../../ansible/value/repr.ts';
 import { PyObject } from '../../ansible/value/value.ts';
 import { VaultedText } from '../../ansible/value/vaulted.ts';
+import { content } from '../../hosts/probes/content.ts';
+import { sha256 } from '../../hosts/probes/digest.ts';
+import type { Stat } from '../../hosts/probes/stat.ts';
+import { fileAt } from '../../model/files/file-at.ts';
+import type { Fingerprint } from '../../model/plan.ts';
+import { isUnknownValue } from '../evaluate/unknown-value.ts';
+import { placementOf, type TaskOnHost } from '../state/task-on-host.ts';
+import type { ModuleExecution } from '../task/execution.ts';
+import type { DryRun, ProbeResult } from './dry-run-result.ts';
 import { destinationOf, destinationsIn, writesFiles } from './effects.ts';
-import type { Execution, DryRun, ProbeResult } from './dry-run.ts';
 
 /** Changes whose values are the time. */
 const TIMESTAMPS: ReadonlySet<string> = new Set(['update_cache', 'atime']);
@@ -35,13 +35,13 @@ export class Fingerprints {
     return this.#digest(writtenText(task));
   }
 
-  ofDryRun(execution: Execution, trial: DryRun): Fingerprint {
+  ofDryRun(execution: ModuleExecution, trial: DryRun): Fingerprint {
     const { changes, probeResults } = trial;
-    const { module, args, taskRun } = execution;
+    const { module, args, item } = execution;
     // Others' modules tell their changes in words that may differ each time.
     const stable = module.kind === 'module' || module.kind === 'api' ? changes.filter(({ key }) => !TIMESTAMPS.has(key)) : [];
     return [
-      taskRun.begun ?? 0,
+      item?.number ?? 0,
       this.#digest(
         textOf([
           module.name,
@@ -56,9 +56,10 @@ export class Fingerprints {
   }
 
   /** Of a task that cannot be evaluated yet: the files and variables that it names, and what is at its destination. */
-  ofUnknown(runner: TaskRunner, { host, task }: Pick<TaskRun, 'host' | 'task'>, there?: Stat): Fingerprint {
-    const scope = runner.variables.scope(host, task).asWritten();
-    const texts = [writtenText(task), ...filesNamedBy(runner, task)];
+  ofUnknown(subject: Omit<TaskOnHost, 'scope'>, there?: Stat): Fingerprint {
+    const { variables, host, task } = subject;
+    const scope = variables.scope(host, task).asWritten();
+    const texts = [writtenText(task), ...filesNamedBy(subject)];
     const named = new Set(NOT_PINNED);
     // The list grows by the definitions of the names in it.
     for (const text of texts)
@@ -81,7 +82,7 @@ export class Fingerprints {
 }
 
 /** All that tells the files which an execution writes from others, also what it does not change. */
-export const filesIn = ({ module, args }: Execution, probeResults: readonly ProbeResult[]): string => {
+export const filesIn = ({ module, args }: ModuleExecution, probeResults: readonly ProbeResult[]): string => {
   if (!writesFiles(module)) return '';
   const contents = probeResults.filter(({ kind }) => kind === content || kind === sha256).map(({ seen }) => seen);
   const isDated = (one: Stat): boolean => contents.length === 0 && (one.target?.type === 'file' || args['state'] === 'absent');
@@ -90,19 +91,19 @@ export const filesIn = ({ module, args }: Execution, probeResults: readonly Prob
 const stampOf = ({ node, target, linkTo }: Stat, isDated: boolean): unknown =>
   [node, target].map(one => one && [one.type, one.bits, one.uid, one.gid, linkTo, isDated && [one.sizeBytes, one.mtime]]);
 
-const placeOf = ({ runner, taskRun: { host, task }, scope, module }: Execution, { where }: DryRun): unknown => {
-  if (!where || module.kind === 'action') return null;
+const placeOf = (execution: ModuleExecution, { where }: DryRun): unknown => {
+  if (!where || execution.module.kind === 'action') return null;
   // The connection may be one that another name of the machine has opened.
-  const { host: address, port, user } = runner.plannedContext(host, task, scope).address;
+  const { host: address, port, user } = placementOf(execution).address;
   return [address, port, user, where.become?.user, where.prelude];
 };
 
-const filesNamedBy = ({ variables, context }: TaskRunner, task: Task): readonly string[] =>
+const filesNamedBy = ({ context, variables, task }: Omit<TaskOnHost, 'scope'>): readonly string[] =>
   ['src', 'file', '_raw_params'].flatMap(argument => {
     const name = task.args.get(argument)?.value;
     if (typeof name !== 'string' || name.startsWith('/') || task.args.has('remote_src') || /[\s\0]/.test(name)) return [];
     const kind = FOLDERS[task.action] ?? 'files';
-    const { path } = findFile(name, kind, task.folders, variables.play.folder, context.options.files);
+    const { path } = findFile(name, kind, task.folders, variables.play.folder, context.project.files);
     const found = path === undefined ? undefined : fileAt(path);
     if (!found?.isFile()) return [];
     return found.size > MOST_READ_BYTES ? `${found.size} ${found.mtimeMs}` : readFileSync(path!, 'latin1');

@@ -1,13 +1,16 @@
-import { execute } from '../task/modules/execute.ts';
-import { isFailed, isSkipped, isUnreachable, type Result } from '../result/result.ts';
-import { isThirdParty, type ModuleDefinition } from '../../model/catalog.ts';
 import type { Task } from '../../ansible/playbook/types.ts';
-import { isCommand, literal, isReadOnly, writesOf } from './effects.ts';
-import type { Forecast } from './forecast.ts';
-import { type Execution, failStrictly, type DryRun, dryRun } from './dry-run.ts';
-import type { WriteTracker } from './write-tracker.ts';
+import { isThirdParty, type ModuleDefinition } from '../../model/catalog.ts';
+import { isFailed, isSkipped, isUnreachable, type Result } from '../result/result.ts';
+import { keywordsOf } from '../state/task-on-host.ts';
+import type { ModuleExecution } from '../task/execution.ts';
+import { executeModule } from '../task/modules/execute.ts';
+import type { DryRun } from './dry-run-result.ts';
+import { dryRun, failStrictly } from './dry-run.ts';
+import { isCommand, isReadOnly, literal, writesOf } from './effects.ts';
 import type { Fingerprints } from './fingerprints.ts';
+import type { Forecast } from './forecast.ts';
 import { shownChanges } from './shown-changes.ts';
+import type { WriteTracker } from './write-tracker.ts';
 
 export interface ForecastContext {
   readonly tracker: WriteTracker;
@@ -25,12 +28,11 @@ const DECIDED_ON_HOST: ReadonlySet<string> = new Set(['unarchive', 'assemble']);
 const MAY_FIND_NOTHING: ReadonlySet<string> = new Set(['uri', 'get_url', 'git', 'docker_image', 'archive']);
 
 /** Adds one execution to its task's forecast, and gives the result with which the plan goes on. */
-export const forecastExecution = async (forecast: Forecast, execution: Execution, forecasting: ForecastContext): Promise<Result> => {
-  const { runner, taskRun, scope, module, args, isTainted } = execution;
+export const forecastExecution = async (forecast: Forecast, execution: ModuleExecution, forecasting: ForecastContext): Promise<Result> => {
+  const { task, module, args } = execution;
   const { tracker, proofs, diff } = forecasting;
-  const { task, host } = taskRun;
   if (module.kind === 'action' && NOT_SIMULATED.has(module.name)) return notSimulated(forecast, execution, tracker);
-  const checks = task.checkMode && runner.keywords(host, task, scope).flag('checkMode');
+  const checks = task.checkMode && keywordsOf(execution).flag('checkMode');
   const trial = await dryRun(execution, diff, tracker.amend(forecast, execution));
   if (isUnreachable(trial.result)) return trial.result;
   tracker.judge(forecast, execution, trial);
@@ -41,7 +43,7 @@ export const forecastExecution = async (forecast: Forecast, execution: Execution
   if (acts || forecast.until) forecast.proofs = [...forecast.proofs, proofs.ofDryRun(execution, trial)];
   forecast.changes = acts ? [...forecast.changes, ...shownChanges(execution, trial, diff)] : forecast.changes;
   if (forecasting.runsReadOnly && acts && checks === false && !mayWrite && !task.async && forecast.until === undefined)
-    return execute(runner, taskRun, scope, module, args, isTainted);
+    return executeModule(execution);
   if (mayWrite && (acts || forecast.until)) tracker.write(forecast, module.kind, trial.where, writesOf(module, args, trial));
   forecast.acts ||= acts && mayWrite;
   if (forecast.until) return assumed(trial.result, literal(task.changedWhen) ?? mayWrite);
@@ -50,7 +52,7 @@ export const forecastExecution = async (forecast: Forecast, execution: Execution
 };
 
 /** Whether only running it shows what it does. */
-const isOpenEnded = ({ module, args, taskRun: { task } }: Execution, { changes, result }: DryRun): boolean =>
+const isOpenEnded = ({ module, args, task }: ModuleExecution, { changes, result }: DryRun): boolean =>
   task.until !== undefined ||
   task.retries !== undefined ||
   (DECIDED_ON_HOST.has(module.name) && changes.length > 0) ||
@@ -62,9 +64,9 @@ const isOpenEnded = ({ module, args, taskRun: { task } }: Execution, { changes, 
 const isIdle = (module: ModuleDefinition, { changes }: DryRun): boolean =>
   module.kind === 'module' && changes.length > 0 && changes.every(({ key }) => module.nonDisruptive?.includes(key));
 
-const notSimulated = (forecast: Forecast, execution: Execution, tracker: WriteTracker): Result => {
-  const { module, args, taskRun } = execution;
-  const writes = !isReadOnly(module, taskRun.task);
+const notSimulated = (forecast: Forecast, execution: ModuleExecution, tracker: WriteTracker): Result => {
+  const { module, args, task } = execution;
+  const writes = !isReadOnly(module, task);
   forecast.hides = 'all';
   if (writes || module.name === 'async_status') forecast.until ??= forecast.hasRun;
   if (writes) tracker.write(forecast, module.kind, undefined, writesOf(module, args));
@@ -72,7 +74,7 @@ const notSimulated = (forecast: Forecast, execution: Execution, tracker: WriteTr
 };
 
 /** Of a task that is known to act, the result is known no further than whether it counts as changed; often not even that. */
-const acted = (forecast: Forecast, { module, taskRun: { task } }: Execution, { result }: DryRun, mayWrite: boolean): Result => {
+const acted = (forecast: Forecast, { module, task }: ModuleExecution, { result }: DryRun, mayWrite: boolean): Result => {
   if (isFailed(result)) return result;
   const said = literal(task.changedWhen);
   const isJudged = said === undefined && (task.changedWhen !== undefined || (mayWrite && MAY_FIND_NOTHING.has(module.name)));

@@ -1,29 +1,24 @@
-import { isUnknownValue } from '../task/interceptor.ts';
-import type { TaskRun } from '../task/execution.ts';
-import type { TaskRunner } from '../task/run-task.ts';
-import { KplayError } from '../../model/errors.ts';
 import { moduleOf } from '../../ansible/playbook/module-choice.ts';
-import { type Stat, stat } from '../../hosts/probes/stat.ts';
 import { str } from '../../ansible/value/repr.ts';
-import { destinationOf, EVERYTHING, literal, isReadOnly, writesFiles, writesOf } from './effects.ts';
-import type { Forecast } from './forecast.ts';
+import { type Stat, stat } from '../../hosts/probes/stat.ts';
+import { KplayError } from '../../model/errors.ts';
+import { isUnknownValue } from '../evaluate/unknown-value.ts';
+import { connect } from '../state/task-on-host.ts';
+import type { TaskRun } from '../task/execution.ts';
+import { destinationOf, EVERYTHING, isReadOnly, literal, writesFiles, writesOf } from './effects.ts';
 import type { ForecastContext } from './forecast-execution.ts';
+import type { Forecast } from './forecast.ts';
 
 /** Notes what a task may write whose condition, loop or arguments are not known yet. Says whether it may count as changed. */
-export const forecastUnevaluated = async (
-  forecast: Forecast,
-  runner: TaskRunner,
-  taskRun: TaskRun,
-  { tracker, proofs }: ForecastContext,
-): Promise<boolean> => {
-  const { host, task } = taskRun;
-  const { options, templating, observer } = runner.context;
-  const module = moduleOf(task, options.catalog);
+export const forecastUnevaluated = async (forecast: Forecast, taskRun: TaskRun, { tracker, proofs }: ForecastContext): Promise<boolean> => {
+  const { context, variables, host, task } = taskRun;
+  const { project, templating, observer } = context;
+  const module = moduleOf(task, project.catalog);
   const writes = !module || !isReadOnly(module, task);
   let there: Stat | undefined;
   if (writes) {
-    const scope = runner.variables.scope(host, task);
-    const where = module?.kind === 'action' ? undefined : await ifKnown(() => runner.where(host, task, scope));
+    const scope = variables.scope(host, task);
+    const where = module?.kind === 'action' ? undefined : await ifKnown(() => connect({ ...taskRun, scope }));
     const named = await ifKnown(() => {
       const paths = [...task.args]
         .map(([name, given]) => [module?.aliases?.[name] ?? name, given] as const)
@@ -34,7 +29,7 @@ export const forecastUnevaluated = async (
     if (where && subject !== undefined) there = await ifKnown(() => observer.observe<Stat>(where, { kind: stat, subject }));
     tracker.write(forecast, module?.kind, where, module ? writesOf(module, named ?? {}) : [{ path: EVERYTHING }]);
   }
-  forecast.proofs = [...forecast.proofs, proofs.ofUnknown(runner, taskRun, there?.target?.type === 'directory' ? undefined : there)];
+  forecast.proofs = [...forecast.proofs, proofs.ofUnknown(taskRun, there?.target?.type === 'directory' ? undefined : there)];
   return literal(task.changedWhen) ?? (writes || task.changedWhen !== undefined);
 };
 

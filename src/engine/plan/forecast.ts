@@ -32,7 +32,7 @@ export class Forecast {
   constructor(heading: TaskHeading, { batch, host, round }: Turn) {
     this.heading = heading;
     this.host = host.name;
-    this.moment = batch.runner.variables.play.strategy === 'linear' ? round : batch;
+    this.moment = batch.variables.play.strategy === 'linear' ? round : batch;
   }
 
   /** For what waits for this task. */

@@ -24,7 +24,7 @@ export class Notifications {
       return undefined;
     }
     this.#flushing.add(host);
-    const name = batch.runner.keywords(host, task).name();
+    const name = batch.variables.keywords(host, task).name();
     const own = [name, `${task.role?.name} : ${name}`, ...task.listen];
     const all = this.#notifications.get(host) ?? [];
     const notifications = all.filter(({ names }) => names.some(one => own.includes(one)));

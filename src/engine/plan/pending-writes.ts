@@ -1,8 +1,8 @@
 import { posix } from 'node:path';
 import { content } from '../../hosts/probes/content.ts';
+import type { ProbeResult } from './dry-run-result.ts';
 import { EVERYTHING, pathsOf, type Read, statOf, type Write } from './effects.ts';
 import type { Forecast } from './forecast.ts';
-import type { ProbeResult } from './dry-run.ts';
 
 interface Written extends Write {
   readonly by: Forecast;

@@ -23,7 +23,7 @@ export class PlanBuilder {
     const { batch, task, cursor } = turn;
     let entry = this.#entries.get(id);
     if (!entry) {
-      const { name: play } = batch.runner.variables.play;
+      const { name: play } = batch.variables.play;
       entry = { play, name: taskName(task), at: task.at, handler: cursor.handler, written: this.#fingerprints.ofTask(task), forecasts: [] };
       this.#entries.set(id, entry);
     }

@@ -1,26 +1,28 @@
-import { HostFailed } from '../host/control-flow.ts';
-import type { HostState } from '../state/host-state.ts';
-import { isUnknownValue, type TaskInterceptor, type Turn } from '../task/interceptor.ts';
-import { isChanged, isFailed, outcomeOf, type Result, statusOf } from '../result/result.ts';
-import type { TaskRun } from '../task/execution.ts';
-import type { TaskRunner } from '../task/run-task.ts';
+import { moduleOf } from '../../ansible/playbook/module-choice.ts';
+import type { Node, Task } from '../../ansible/playbook/types.ts';
+import type { VariableSources } from '../../ansible/vars/precedence.ts';
 import { KplayError } from '../../model/errors.ts';
 import type { Plan, Until } from '../../model/plan.ts';
-import type { Node, Task } from '../../ansible/playbook/types.ts';
-import { moduleOf } from '../../ansible/playbook/module-choice.ts';
-import type { VariableSources } from '../../ansible/vars/precedence.ts';
-import { Forecast } from './forecast.ts';
-import { PlanBuilder } from './plan-builder.ts';
-import { assumed, forecastExecution, type ForecastContext } from './forecast-execution.ts';
-import type { Inputs } from './inputs.ts';
-import { WriteTracker } from './write-tracker.ts';
-import { Notifications } from './notifications.ts';
-import { PossibleReads } from './possible-reads.ts';
+import { isUnknownValue } from '../evaluate/unknown-value.ts';
+import { HostFailed } from '../host/control-flow.ts';
+import { isChanged, isFailed, outcomeOf, type Result, statusOf } from '../result/result.ts';
+import type { HostState } from '../state/host-state.ts';
+import type { PlanningHooks } from '../state/run-context.ts';
+import type { ModuleExecution, TaskRun } from '../task/execution.ts';
+import type { TaskInterceptor, Turn } from '../task/interceptor.ts';
+import { runTask } from '../task/run-task.ts';
 import { Fingerprints } from './fingerprints.ts';
-import { metaVerb, TaskIds } from './task-ids.ts';
+import { assumed, type ForecastContext, forecastExecution } from './forecast-execution.ts';
 import { forecastUnevaluated } from './forecast-unevaluated.ts';
+import { Forecast } from './forecast.ts';
+import type { Inputs } from './inputs.ts';
+import { Notifications } from './notifications.ts';
+import { PlanBuilder } from './plan-builder.ts';
+import { PossibleReads } from './possible-reads.ts';
+import { metaVerb, TaskIds } from './task-ids.ts';
+import { PendingValueError, UnknownVariables, untilOf } from './unknown-variables.ts';
 import { readsOwnResult, variablesSetBy } from './variables-set.ts';
-import { PendingValueError, untilOf, UnknownVariables } from './unknown-variables.ts';
+import { WriteTracker } from './write-tracker.ts';
 
 export interface PlannerOptions extends Pick<ForecastContext, 'diff' | 'runsReadOnly'> {
   readonly salt: string;
@@ -46,8 +48,8 @@ const CONCERNS_ALL: ReadonlySet<string | undefined> = new Set([
 const NO_RESULT: Result = { fields: {}, changes: [] };
 
 /** Makes a plan of a run in check mode. Nothing is changed on any host; docs/guides/plans.md has the rules. */
-export class Planner implements TaskInterceptor {
-  readonly foresees = true;
+export class Planner implements TaskInterceptor, PlanningHooks {
+  readonly planning: PlanningHooks = this;
   readonly #ids = new TaskIds();
   readonly #unknownVariables = new UnknownVariables();
   readonly #notifications = new Notifications();
@@ -92,13 +94,13 @@ export class Planner implements TaskInterceptor {
       if (error instanceof HostFailed && steers && !current.hasRun && !turn.cursor.rescued)
         forecast.ends = { state: 'fails', message: error.message };
       if (!isUnknownValue(error)) throw error;
-      forecast.proofs = [this.#forecasting.proofs.ofUnknown(batch.runner, turn)];
+      forecast.proofs = [this.#forecasting.proofs.ofUnknown({ context: batch.context, variables: batch.variables, host, task })];
       return this.#opens(current, (forecast.until = untilOf(error)));
     } finally {
       // The tasks of an include that is followed have turns of their own.
       const isUnknown = forecast.until !== undefined && next === undefined;
-      const isOpaque = moduleOf(task, batch.runner.context.options.catalog)?.kind === 'action-plugin';
-      this.#possibleReads.of(batch.runner, host, [...(isUnknown || isOpaque ? [task] : []), ...this.#withoutTurn(turn)]);
+      const isOpaque = moduleOf(task, batch.context.project.catalog)?.kind === 'action-plugin';
+      this.#possibleReads.of(batch, host, [...(isUnknown || isOpaque ? [task] : []), ...this.#withoutTurn(turn)]);
     }
   }
 
@@ -107,7 +109,7 @@ export class Planner implements TaskInterceptor {
     const searched = this.#searched.get(host) ?? new WeakSet();
     this.#searched.set(host, searched);
     const once = (list: readonly Node[] = []): readonly Node[] => (searched.has(list) ? [] : (searched.add(list), list));
-    const { rolling } = batch.runner.variables.play;
+    const { rolling } = batch.variables.play;
     const nodes = [...once(rolling?.gate), ...once(rolling?.rollback)];
     for (let around = cursor.remaining; around; around = around.next)
       nodes.push(...once(around.nodes).flatMap(node => (node.kind === 'block' ? node.rescue : [])));
@@ -115,7 +117,7 @@ export class Planner implements TaskInterceptor {
     return isOpen ? [...nodes, ...batch.handlers.flatMap(once)] : nodes;
   }
 
-  async run(runner: TaskRunner, taskRun: TaskRun): Promise<Result> {
+  async run(taskRun: TaskRun): Promise<Result> {
     const { host, task, info } = taskRun;
     const current = this.#current.get(host)!;
     const { forecast } = current;
@@ -124,7 +126,7 @@ export class Planner implements TaskInterceptor {
     let result: Result | undefined;
     let until: Until | undefined;
     try {
-      result = await runner.run(taskRun);
+      result = await runTask(taskRun);
       until = isFailed(result) ? this.#pendingCause(forecast, result) : undefined;
     } catch (error) {
       if (!isUnknownValue(error)) throw error;
@@ -132,23 +134,21 @@ export class Planner implements TaskInterceptor {
     }
     if (until || !result) {
       forecast.until = until;
-      result = assumed(NO_RESULT, await forecastUnevaluated(forecast, runner, taskRun, this.#forecasting));
+      result = assumed(NO_RESULT, await forecastUnevaluated(forecast, taskRun, this.#forecasting));
     }
     const status = statusOf(result, current.turn.cursor.rescued);
-    if (status === 'failed' || (status === 'unreachable' && result.about?.ignoreUnreachable !== true))
+    if (status === 'failed' || (status === 'unreachable' && result.keywordValues?.ignoreUnreachable !== true))
       forecast.ends = { state: status === 'failed' ? 'fails' : status, message: outcomeOf(info, host.name, result, status).message ?? '' };
     this.#store(current, task, result, until === undefined);
     return result;
   }
 
-  readonly execute: TaskInterceptor['execute'] = async (runner, taskRun, scope, module, args, isTainted) => {
-    if (args instanceof KplayError) throw args;
-    const { forecast } = this.#current.get(taskRun.host)!;
-    const execution = { runner, taskRun, scope, module, args, isTainted };
+  async execute(execution: ModuleExecution): Promise<Result> {
+    const { forecast } = this.#current.get(execution.host)!;
     const result = await forecastExecution(forecast, execution, this.#forecasting);
-    if ((forecast.hides ?? forecast.until) && readsOwnResult(taskRun.task)) throw new PendingValueError(forecast.hasRun);
+    if ((forecast.hides ?? forecast.until) && readsOwnResult(execution.task)) throw new PendingValueError(forecast.hasRun);
     return result;
-  };
+  }
 
   variables(host: HostState, sources: VariableSources): VariableSources {
     return this.#unknownVariables.over(host, sources);
@@ -175,11 +175,11 @@ export class Planner implements TaskInterceptor {
   /** What the task leaves to later ones: variables, notices, doubts. */
   #store(current: Current, task: Task, result: Result, isEvaluated: boolean): void {
     const { turn, forecast, isInherited } = current;
-    const { runner, hosts } = turn.batch;
-    const module = moduleOf(task, runner.context.options.catalog);
+    const { context, variables, hosts } = turn.batch;
+    const module = moduleOf(task, context.project.catalog);
     const { names, setsOthers } = variablesSetBy(task, module, isEvaluated ? result : undefined);
-    const notifications = isChanged(result) && task.notify.length > 0 ? runner.notifications(turn.host, task) : [];
-    const isForAll = task.runOnce && forecast.moment === turn.round && runner.keywords(turn.host, task).flag('runOnce');
+    const notifications = isChanged(result) && task.notify.length > 0 ? variables.keywords(turn.host, task).notifications() : [];
+    const isForAll = task.runOnce && forecast.moment === turn.round && variables.keywords(turn.host, task).flag('runOnce');
     // Where all of a host is unknown anyway, what can be evaluated stays a good guess.
     const isGuess = isInherited && isEvaluated && module?.kind === 'action' && module.facts !== undefined;
     const by = isGuess ? new Forecast(forecast.heading, turn) : forecast;

@@ -1,20 +1,20 @@
 import { dirname, join } from 'node:path';
-import type { HostState } from '../state/host-state.ts';
-import { itemsOf, itemVars, withNames } from '../evaluate/loop.ts';
-import { isUnknownValue } from '../task/interceptor.ts';
-import type { TaskRunner } from '../task/run-task.ts';
-import { globSync, reportRead } from '../../model/files/reads.ts';
-import { KplayError } from '../../model/errors.ts';
-import { fileAt } from '../../model/files/file-at.ts';
 import { compileInclude } from '../../ansible/playbook/include.ts';
+import { moduleOf } from '../../ansible/playbook/module-choice.ts';
 import { findFile, findIncludedTasks } from '../../ansible/playbook/paths.ts';
 import type { Node, RawVars, Task } from '../../ansible/playbook/types.ts';
-import { moduleOf } from '../../ansible/playbook/module-choice.ts';
 import type { Value } from '../../ansible/value/value.ts';
 import type { LayeredScope } from '../../ansible/vars/layered.ts';
+import { KplayError } from '../../model/errors.ts';
+import { fileAt } from '../../model/files/file-at.ts';
+import { globSync, reportRead } from '../../model/files/reads.ts';
+import { itemsOf, itemVars, withNames } from '../evaluate/loop.ts';
+import { isUnknownValue } from '../evaluate/unknown-value.ts';
+import type { HostState } from '../state/host-state.ts';
+import type { Turn } from '../task/interceptor.ts';
 import { type Evaluate, filesMatching, namesOfExpression, namesOfTemplate, referencesIn, stringsIn } from './file-names.ts';
-import type { Inputs } from './inputs.ts';
 import { textOf } from './fingerprints.ts';
+import type { Inputs } from './inputs.ts';
 
 /** Arguments that name a file of the controller, unless the module reads it on the host. */
 const SOURCE_ARGUMENTS = ['src', 'template', 'ca_cert', 'ca_key'];
@@ -24,7 +24,7 @@ const MOST_SCANNED_BYTES = 1 << 20;
 
 /** One task, or one item of its loop, as far as it can be evaluated. */
 interface Subject {
-  readonly runner: TaskRunner;
+  readonly batch: Turn['batch'];
   readonly host: HostState;
   readonly task: Task;
   readonly vars: RawVars;
@@ -48,15 +48,15 @@ export class PossibleReads {
     this.#inputs = inputs;
   }
 
-  of(runner: TaskRunner, host: HostState, nodes: readonly Node[]): void {
+  of(batch: Turn['batch'], host: HostState, nodes: readonly Node[]): void {
     for (const node of nodes)
-      if (node.kind === 'block') this.of(runner, host, [...node.block, ...node.rescue, ...node.always]);
-      else if (!node.implicit) ifPossible(() => this.#task(runner, host, node));
+      if (node.kind === 'block') this.of(batch, host, [...node.block, ...node.rescue, ...node.always]);
+      else if (!node.implicit) ifPossible(() => this.#task(batch, host, node));
   }
 
-  #task(runner: TaskRunner, host: HostState, task: Task): void {
-    const { pureTemplating: templar } = runner.context;
-    const outer = runner.variables.scope(host, task, templar);
+  #task(batch: Turn['batch'], host: HostState, task: Task): void {
+    const { pureTemplating: templar } = batch.context;
+    const outer = batch.variables.scope(host, task, templar);
     const items = ifPossible(() => {
       const all = task.loop ? itemsOf(task.loop, task.action, outer, templar) : [];
       return all.map((_item, index) => itemVars(withNames(task.loop!, outer, templar), all, index));
@@ -69,7 +69,7 @@ export class PossibleReads {
     for (const vars of items?.length ? items : [new Map()]) {
       const scope = outer.withTopLayer(vars, () => false);
       const evaluate: Evaluate = template => ifPossible(() => templar.resolve(template, scope));
-      const subject = { runner, host, task, vars, scope, evaluate, scanned: new Set<string>() };
+      const subject = { batch, host, task, vars, scope, evaluate, scanned: new Set<string>() };
       for (const text of texts) this.#scan(subject, text);
       if (!items && loop && FILE_LOOKUPS.test(loop.style)) this.#files(subject, namesIn(subject, loop.items.value), 'files');
       this.#sources(subject);
@@ -77,7 +77,7 @@ export class PossibleReads {
   }
 
   #sources(subject: Subject): void {
-    const { runner, task, evaluate } = subject;
+    const { batch, task, evaluate } = subject;
     const named = (...names: readonly string[]): readonly string[] => names.flatMap(name => namesIn(subject, task.args.get(name)?.value));
     if (task.action === 'include_tasks') return this.#includeTasks(subject, named('_raw_params', 'file'));
     if (task.action === 'include_role') return this.#includeRole(subject, named('name', 'role'));
@@ -86,14 +86,14 @@ export class PossibleReads {
     if (task.action === 'script') return this.#files(subject, named('_raw_params', 'cmd').map(program), 'files');
     const isRemote = /^(?:true|yes)$/i.test(String(evaluate(String(task.args.get('remote_src')?.value ?? task.action === 'assemble'))));
     // Finding a third-party module reads it. Of those, only action plugins see the controller's files.
-    if (moduleOf(task, runner.context.options.catalog)?.kind === 'third-party' || READS_ON_HOST.has(task.action) || isRemote) return;
+    if (moduleOf(task, batch.context.project.catalog)?.kind === 'third-party' || READS_ON_HOST.has(task.action) || isRemote) return;
     for (const name of SOURCE_ARGUMENTS)
       this.#files(subject, named(name), [task.action, name].includes('template') ? 'templates' : 'files');
   }
 
   /** Follows a template's lookups, includes and variables. `beside`: the directory of a template file. */
   #scan(subject: Subject, text: string, templateDirectory?: string): void {
-    const { runner, host, scope, evaluate, scanned } = subject;
+    const { batch, host, scope, evaluate, scanned } = subject;
     const code = text.match(/\{\{.*?\}\}|\{%.*?%\}/gs)?.join('\n') ?? '';
     for (const { lookup, call, terms } of referencesIn(code)) {
       if (lookup !== 'env' && !FILE_LOOKUPS.test(lookup)) continue;
@@ -106,7 +106,7 @@ export class PossibleReads {
     for (const [name] of code.matchAll(/[A-Za-z_]\w*/g)) {
       if (scanned.has(name) || name === 'hostvars' || name === 'vars') continue;
       scanned.add(name);
-      const given = runner.context.options.extraVars.get(name);
+      const given = batch.context.project.extraVars.get(name);
       if (given !== undefined) this.#inputs.addValue(`-e ${name}`, textOf(given));
       for (const inner of ifPossible(() => stringsIn(scope.asWritten().lookup(name) ?? null)) ?? [])
         this.#scan(subject, inner, templateDirectory);
@@ -114,13 +114,13 @@ export class PossibleReads {
   }
 
   #files(subject: Subject, names: readonly string[], kind: string, templateDirectory?: string): void {
-    const { runner, task, scanned } = subject;
-    const { files } = runner.context.options;
+    const { batch, task, scanned } = subject;
+    const { files } = batch.context.project;
     const directories = templateDirectory === undefined ? task.folders : [templateDirectory, ...task.folders];
     const find = (name: string): readonly string[] | string =>
       name.includes('*')
-        ? this.#matching(name, kind, [...directories, runner.variables.play.folder])
-        : (findFile(name, kind, directories, runner.variables.play.folder, files).path ?? []);
+        ? this.#matching(name, kind, [...directories, batch.variables.play.folder])
+        : (findFile(name, kind, directories, batch.variables.play.folder, files).path ?? []);
     for (const path of names.filter(name => name !== '').flatMap(find)) {
       if (scanned.has(path)) continue;
       scanned.add(path);
@@ -140,19 +140,19 @@ export class PossibleReads {
   }
 
   #includeTasks(subject: Subject, names: readonly string[]): void {
-    const { runner, task } = subject;
-    const { folder, handlers } = runner.variables.play;
+    const { batch, task } = subject;
+    const { folder, handlers } = batch.variables.play;
     const isHandler = handlers.some(list => list.includes(task));
     const find = (name: string): readonly string[] | string =>
       name.includes('*')
         ? this.#matching(name, 'tasks', [...task.folders, folder]).filter(path => /\.(?:ya?ml|json)$/.test(path))
-        : (findIncludedTasks(task, name, isHandler, folder, runner.context.options.files).path ?? []);
+        : (findIncludedTasks(task, name, isHandler, folder, batch.context.project.files).path ?? []);
     for (const file of names.flatMap(find)) this.#follow(subject, new Map([['_raw_params', file]]), file);
   }
 
   #includeRole(subject: Subject, names: readonly string[]): void {
-    const { runner, task, evaluate } = subject;
-    const roots = [join(runner.variables.play.folder, 'roles'), ...runner.context.options.compile.rolesPath];
+    const { batch, task, evaluate } = subject;
+    const roots = [join(batch.variables.play.folder, 'roles'), ...batch.context.project.compile.rolesPath];
     const parts = [...task.args].filter(([name]) => name.endsWith('_from')).map(([name, { value }]) => [name, evaluate(String(value))]);
     const known = parts.filter((part): part is [string, string] => typeof part[1] === 'string');
     for (const role of names.flatMap(name => (name.includes('*') ? globSync(roots.map(root => join(root, name))) : name))) {
@@ -161,19 +161,19 @@ export class PossibleReads {
     }
   }
 
-  #follow({ runner, host, task, vars }: Subject, args: ReadonlyMap<string, Value>, file?: string): void {
+  #follow({ batch, host, task, vars }: Subject, args: ReadonlyMap<string, Value>, file?: string): void {
     const target = textOf(args);
     if (this.#following.has(target)) return;
     const compiled = this.#included.get(task) ?? new Map<string, readonly Node[]>();
     this.#included.set(task, compiled);
     const key = target + textOf(vars);
     if (!compiled.has(key)) {
-      const include = { task, play: runner.variables.play, handler: false, args, vars, ...(file !== undefined && { file }) };
-      const { nodes = [], handlers = [] } = ifPossible(() => compileInclude(include, runner.context.options.compile)) ?? {};
+      const include = { task, play: batch.variables.play, handler: false, args, vars, ...(file !== undefined && { file }) };
+      const { nodes = [], handlers = [] } = ifPossible(() => compileInclude(include, batch.context.project.compile)) ?? {};
       compiled.set(key, [...nodes, ...handlers.flat()]);
     }
     this.#following.add(target);
-    this.of(runner, host, compiled.get(key)!);
+    this.of(batch, host, compiled.get(key)!);
     this.#following.delete(target);
   }
 }

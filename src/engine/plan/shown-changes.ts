@@ -1,10 +1,12 @@
-import { isHidden } from '../result/result.ts';
+import { str } from '../../ansible/value/repr.ts';
 import { isThirdParty } from '../../model/catalog.ts';
 import type { Change, Plain } from '../../model/module.ts';
 import type { PlannedChange } from '../../model/plan.ts';
-import { str } from '../../ansible/value/repr.ts';
+import { isHidden } from '../result/result.ts';
+import { keywordsOf } from '../state/task-on-host.ts';
+import type { ModuleExecution } from '../task/execution.ts';
+import type { DryRun } from './dry-run-result.ts';
 import { destinationOf, writesFiles } from './effects.ts';
-import type { Execution, DryRun } from './dry-run.ts';
 
 /** Keys, and modules, whose values are names and versions. Other text may be made of a secret. */
 const PLAIN_KEYS: ReadonlySet<string> = new Set([
@@ -16,11 +18,11 @@ const RUNS: ReadonlySet<string> = new Set(['command', 'script', 'request', 'wait
 const WRITTEN = ['_raw_params', 'cmd', 'argv', 'url', 'path', 'port'];
 
 /** What a plan tells of a look's changes. */
-export const shownChanges = (execution: Execution, { changes, result }: DryRun, diff: boolean): readonly PlannedChange[] => {
-  const { runner, taskRun, scope, module, args } = execution;
+export const shownChanges = (execution: ModuleExecution, { changes, result }: DryRun, diff: boolean): readonly PlannedChange[] => {
+  const { context, module, args } = execution;
   if (changes.length === 0) return [];
-  const keywords = runner.keywords(taskRun.host, taskRun.task, scope);
-  if (isHidden(result) || keywords.flag('noLog', runner.context.options.noLog)) return [{ key: 'no_log' }];
+  const keywords = keywordsOf(execution);
+  if (isHidden(result) || keywords.flag('noLog', context.config.noLog)) return [{ key: 'no_log' }];
   const showsAll = diff && keywords.flag('diff', true);
   const { dest } = result.fields;
   const own = writesFiles(module) ? (typeof dest === 'string' ? dest : destinationOf(args, module)) : nameIn(args['name'], changes);
@@ -39,7 +41,7 @@ const nameIn = (name: unknown, changes: readonly Change[]): string | undefined =
   typeof name === 'string' && !changes.some(({ key }) => key === name) ? name : undefined;
 const isNoText = (value: Plain): boolean => value === null || typeof value === 'boolean';
 
-const asWritten = ({ taskRun: { task } }: Execution): string => {
+const asWritten = ({ task }: ModuleExecution): string => {
   const value = WRITTEN.map(name => task.args.get(name)?.value).find(one => one !== undefined) ?? task.action;
   return (Array.isArray(value) ? value.map(str).join(' ') : str(value)).trim();
 };

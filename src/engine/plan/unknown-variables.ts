@@ -1,9 +1,9 @@
-import type { HostState } from '../state/host-state.ts';
-import { UnknownValueError } from '../task/interceptor.ts';
-import type { Until } from '../../model/plan.ts';
 import type { Value } from '../../ansible/value/value.ts';
 import type { Vars } from '../../ansible/vars/layered.ts';
 import type { VariableSources } from '../../ansible/vars/precedence.ts';
+import type { Until } from '../../model/plan.ts';
+import { UnknownValueError } from '../evaluate/unknown-value.ts';
+import type { HostState } from '../state/host-state.ts';
 import type { Forecast } from './forecast.ts';
 
 export class PendingValueError extends UnknownValueError {

@@ -1,7 +1,6 @@
-import { factsIn } from '../evaluate/conditions.ts';
-import type { Result } from '../result/result.ts';
-import type { ModuleDefinition } from '../../model/catalog.ts';
 import type { Task } from '../../ansible/playbook/types.ts';
+import type { ModuleDefinition } from '../../model/catalog.ts';
+import { factsIn, type Result } from '../result/result.ts';
 
 export interface VariablesSet {
   /** Those of `set_fact`. */

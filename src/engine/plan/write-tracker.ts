@@ -1,16 +1,18 @@
-import type { ExecutionContext } from '../remote/targets.ts';
 import type { ModuleDefinition } from '../../model/catalog.ts';
+import type { ExecutionContext } from '../remote/targets.ts';
+import type { ModuleExecution } from '../task/execution.ts';
+import type { DryRun } from './dry-run-result.ts';
+import type { Amend } from './dry-run.ts';
 import { EVERYTHING, isReadOnly, type Read, readsOf, type Write, writesOf } from './effects.ts';
-import type { Forecast } from './forecast.ts';
-import type { Amend, Execution, DryRun } from './dry-run.ts';
-import { PendingWrites } from './pending-writes.ts';
 import type { Fingerprints } from './fingerprints.ts';
+import type { Forecast } from './forecast.ts';
+import { PendingWrites } from './pending-writes.ts';
 
 const ALL: readonly Read[] = [{ path: EVERYTHING, deep: true }];
 
 interface Checked {
   readonly forecast: Forecast;
-  readonly execution: Execution;
+  readonly execution: ModuleExecution;
   readonly trial: DryRun;
 }
 
@@ -32,7 +34,7 @@ export class WriteTracker {
     this.#fingerprints = proofs;
   }
 
-  amend(forecast: Forecast, execution: Execution): Amend {
+  amend(forecast: Forecast, execution: ModuleExecution): Amend {
     return (probeResults, where) => {
       const pending = this.#of(where);
       return pending.isEmpty ? probeResults : pending.amend(probeResults, editorOf(forecast, execution));
@@ -40,7 +42,7 @@ export class WriteTracker {
   }
 
   /** Puts the forecast in doubt if what was looked at may be otherwise by then. */
-  judge(forecast: Forecast, execution: Execution, trial: DryRun): void {
+  judge(forecast: Forecast, execution: ModuleExecution, trial: DryRun): void {
     const checked = { forecast, execution, trial };
     this.#checked.push(checked);
     const writers = this.#writers(checked);
@@ -76,9 +78,9 @@ export class WriteTracker {
     for (const { forecast, execution, trial, writer } of overtaken) {
       forecast.until ??= writer.hasRun;
       forecast.isRaced = true;
-      const { module, args, taskRun } = execution;
-      taskRun.host.version += 1;
-      if (!isReadOnly(module, taskRun.task, args)) this.write(forecast, module.kind, trial.where, writesOf(module, args, trial));
+      const { module, args, host, task } = execution;
+      host.version += 1;
+      if (!isReadOnly(module, task, args)) this.write(forecast, module.kind, trial.where, writesOf(module, args, trial));
     }
     this.#proveRaced();
     [this.#moment, this.#checked, this.#wasWritten] = [moment, [], false];
@@ -117,5 +119,5 @@ export class WriteTracker {
   }
 }
 
-const editorOf = (forecast: Forecast, { module }: Execution): Forecast | undefined =>
+const editorOf = (forecast: Forecast, { module }: ModuleExecution): Forecast | undefined =>
   module.kind === 'module' && module.predict ? forecast : undefined;

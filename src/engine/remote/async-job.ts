@@ -153,7 +153,7 @@ export const stateOf = async (
 ): Promise<JobState> => {
   if (job?.folder !== folder) return { is: 'unknown' };
   if ('done' in job) {
-    job.done.note?.();
+    job.done.onChanged?.();
     return { is: 'done', ...job.done };
   }
   const { stdout } = await tell(collecting({ jid, folder }), where, runtime);

@@ -10,14 +10,14 @@ import { requireSuccess, send } from './send.ts';
 import type { ExecutionContext } from './targets.ts';
 
 /** What was done before its turn. It holds no content of a file: thousands of hosts wait with theirs. */
-interface Answer extends Pick<ChainedTask, 'task' | 'item' | 'acting'> {
+interface ChainedResult extends Pick<ChainedTask, 'task' | 'item' | 'acting'> {
   readonly durationMs: number;
   readonly done: Converged | KplayError;
 }
 
 /** One host's acts that travel in the request of an earlier one, and what came of them, until their turns come (docs/concepts/look-ahead.md). */
 export class Chain {
-  readonly #answers: Answer[] = [];
+  readonly #results: ChainedResult[] = [];
   readonly #limit: number;
   /** Both shrink where chains do not come about, so that what is worked out and looked at in vain stays in proportion to what is done. */
   #maxLinks: number;
@@ -32,10 +32,10 @@ export class Chain {
   }
 
   /** What came of this execution, if it was done ahead. Throws what its act failed with. */
-  answer(task: Task, item: ChainedTask['item']): Converged | undefined {
-    const at = this.#answers.findIndex(one => one.task === task && one.item === item);
+  takeResult(task: Task, item: ChainedTask['item']): Converged | undefined {
+    const at = this.#results.findIndex(one => one.task === task && one.item === item);
     if (at < 0) return undefined;
-    const [next] = this.#answers.splice(at, 1) as [Answer];
+    const [next] = this.#results.splice(at, 1) as [ChainedResult];
     this.#shiftMs += next.durationMs;
     next.acting.end();
     if (next.done instanceof KplayError) throw next.done;
@@ -78,15 +78,15 @@ export class Chain {
     for (const [at, link] of links.entries()) {
       const one = answered[at];
       if (one === undefined) link.chained.acting.end();
-      else this.#keep(answerOf(link, one, where));
+      else this.#keep(resultOfLink(link, one, where));
     }
     this.#maxLinks = Math.min(this.#limit, answered.length === links.length ? this.#maxLinks * 4 : answered.length * 2 + 1);
     return [requireSuccess(step, own.output)];
   }
 
-  #keep(answer: Answer): void {
-    this.#answers.push(answer);
-    this.#shiftMs -= answer.durationMs;
+  #keep(result: ChainedResult): void {
+    this.#results.push(result);
+    this.#shiftMs -= result.durationMs;
   }
 }
 
@@ -107,7 +107,7 @@ const sendChain = (
     return [own, ...rest.filter(({ output }) => conflictIn(output) === undefined)];
   });
 
-const answerOf = (link: Link, { said, output }: AnsweredLink, where: ExecutionContext): Answer => {
+const resultOfLink = (link: Link, { said, output }: AnsweredLink, where: ExecutionContext): ChainedResult => {
   const { task, item, acting: inFlight, module, ready, diff } = link.chained;
   const about = { task, item, acting: inFlight, durationMs: output.endedAt.getTime() - output.startedAt.getTime() };
   try {
@@ -115,7 +115,7 @@ const answerOf = (link: Link, { said, output }: AnsweredLink, where: ExecutionCo
     const seen = link.seen(said);
     const plan = module.analyze(ready, seen, { check: false, diff });
     const done = { changes: changesOf(plan), result: module.result(ready, seen, plan, outputs) };
-    return { ...about, done: link.step ? { ...done, note: noting(where, link.step.writes) } : done };
+    return { ...about, done: link.step ? { ...done, onChanged: noting(where, link.step.writes) } : done };
   } catch (error) {
     if (error instanceof KplayError) return { ...about, done: error };
     throw error;

@@ -17,7 +17,7 @@ export interface Converged extends Pick<ThirdPartyResult, 'how'> {
   readonly changes: Changes;
   readonly result: Fields;
   /** To be called where the result counts as changed: what was written is then synced to disk. Absent where nothing was done. */
-  readonly note?: () => void;
+  readonly onChanged?: () => void;
 }
 export interface ModuleRuntime {
   readonly observations: ObservationCache;
@@ -68,10 +68,10 @@ export const converge = async (given: Invocation, runtime: ModuleRuntime): Promi
   const progress = new Progress();
   const conclude = (changes: Changes, result: Fields): Converged => {
     const earlier = progress.before(changes);
-    const note = progress.steps.length > 0 && { note: () => recordWrites(where, progress.steps) };
+    const onChanged = progress.steps.length > 0 && { onChanged: () => recordWrites(where, progress.steps) };
     return earlier.length === 0
-      ? { changes, result, ...note }
-      : { changes: [...earlier, ...changes], result: { ...result, changed: true }, ...note };
+      ? { changes, result, ...onChanged }
+      : { changes: [...earlier, ...changes], result: { ...result, changed: true }, ...onChanged };
   };
 
   const attempt = async ({ permitted, paced }: Clearance, before?: Found): Promise<Converged | Blocked> => {

@@ -1,16 +1,10 @@
 import { posix } from 'node:path';
+import { raw, sh } from '../../hosts/shell/sh.ts';
 import { KplayError } from '../../model/errors.ts';
 import type { Step } from '../../model/module.ts';
-import type { Become, Response } from '../../model/session.ts';
-import { raw, sh } from '../../hosts/shell/sh.ts';
-import type { FlatOptions } from '../options.ts';
-import { becomeKey, type ExecutionContext, type Targets } from './targets.ts';
-
-/** What an act has written, and the user who did, as others may not be allowed to read it. No paths: anywhere on the machine's disks. */
-export interface UnsyncedWrite {
-  readonly become: Become | undefined;
-  readonly paths: readonly string[] | undefined;
-}
+import type { Response } from '../../model/session.ts';
+import type { RunIo } from '../options.ts';
+import { becomeKey, type ExecutionContext, type Targets, type UnsyncedWrite } from './targets.ts';
 
 export const recordWrites = ({ become, target }: ExecutionContext, steps: readonly Step[]): void => {
   const { unsynced } = target.machine;
@@ -59,14 +53,14 @@ const scriptFor = (all: readonly UnsyncedWrite[]): string => {
 
 interface Syncing {
   readonly targets: Targets;
-  readonly options: Pick<FlatOptions, 'signal' | 'emit'>;
+  readonly io: Pick<RunIo, 'signal' | 'emit'>;
 }
 
 /**
  * Returns when everything written on a host, or on all machines of the run, is on their disks. Takes one request a machine, and none where nothing was written.
  * An error is a warning and fails no task.
  */
-export const syncDisks = async ({ targets, options: { signal, emit } }: Syncing, host?: string): Promise<void> => {
+export const syncDisks = async ({ targets, io: { signal, emit } }: Syncing, host?: string): Promise<void> => {
   if (signal.aborted) return;
   const sync = async (name: string, work: Promise<Response>): Promise<void> => {
     const why = await work.then(

@@ -1,8 +1,14 @@
-import type { Address, Become, Connection, Connector } from '../../model/session.ts';
 import { localTargetId } from '../../hosts/shell/remote-shell.ts';
-import { PrefetchWindow } from './prefetch-window.ts';
+import type { Address, Become, Connection, Connector } from '../../model/session.ts';
 import type { Measure } from '../profiling.ts';
-import type { UnsyncedWrite } from './disk-sync.ts';
+import { PrefetchWindow } from './prefetch-window.ts';
+
+/** A write that may not be on disk yet, with the user who made it: other users may not be allowed to read the paths. */
+export interface UnsyncedWrite {
+  readonly become: Become | undefined;
+  /** Undefined: anywhere on the machine. */
+  readonly paths: readonly string[] | undefined;
+}
 
 /** A machine, whatever names and users lead to it: what all connections to it share. */
 export class Machine {

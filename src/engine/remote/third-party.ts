@@ -20,7 +20,7 @@ export const runThirdParty = async (invocation: ThirdPartyInvocation, runtime: M
   return permitted(module, mode, runtime, as =>
     withMachineLock(where, async () => {
       if (as.check) return run(as);
-      return { ...(await acting(where, 'world', runtime, () => run(as))), note: () => recordWrites(where, ANYWHERE) };
+      return { ...(await acting(where, 'world', runtime, () => run(as))), onChanged: () => recordWrites(where, ANYWHERE) };
     }),
   );
 };

@@ -20,7 +20,7 @@ export interface Result {
   readonly code?: ErrorCode;
   /** Short text of a failure. */
   readonly message?: string;
-  readonly about?: ResultKeywords;
+  readonly keywordValues?: ResultKeywords;
   /** A template of the task itself could not be evaluated: the loop around it, if there is one, ends with this. */
   readonly unevaluated?: true;
   /** `failed_when` and its like do not count. */
@@ -32,7 +32,7 @@ export interface Result {
   /** Facts as the template values they are, where JSON would lose what they are (set_fact). */
   readonly facts?: ReadonlyMap<string, WithTaint<Value>>;
   /** To be called where the result counts as changed: what was written is then synced to the host's disk. */
-  readonly note?: () => void;
+  readonly onChanged?: () => void;
 }
 /** What the task's keywords say for this execution. */
 export interface ResultKeywords {
@@ -55,6 +55,11 @@ export const isFailed = ({ fields, items = [] }: Result): boolean => {
 export const isChanged = ({ fields }: Result): boolean => truthy(fields['changed']);
 export const isSkipped = ({ fields }: Result): boolean => truthy(fields['skipped']);
 export const isUnreachable = ({ fields }: Result): boolean => truthy(fields['unreachable']);
+
+export const factsIn = (fields: Fields): Fields | undefined => {
+  const facts = fields['ansible_facts'];
+  return isFields(facts) ? facts : undefined;
+};
 
 const UNREACHABLE: ReadonlySet<string> = new Set(['E_CONNECT', 'E_AUTH', 'E_HOST_KEY', 'E_LINK_LOST', 'E_ROUTE']);
 
@@ -131,10 +136,10 @@ export const combine = (items: readonly Result[]): Result => {
     changes: items.flatMap(({ changes }) => changes),
     items,
     ...(!skippedAll && items.every(item => item.isReplayed ?? isSkipped(item)) && { isReplayed: true }),
-    about: {
-      ignoreErrors: failed.every(item => item.about?.ignoreErrors ?? false),
-      ignoreUnreachable: items.filter(isUnreachable).every(item => item.about?.ignoreUnreachable ?? false),
-      noLog: items.some(item => item.about?.noLog ?? false),
+    keywordValues: {
+      ignoreErrors: failed.every(item => item.keywordValues?.ignoreErrors ?? false),
+      ignoreUnreachable: items.filter(isUnreachable).every(item => item.keywordValues?.ignoreUnreachable ?? false),
+      noLog: items.some(item => item.keywordValues?.noLog ?? false),
       // Each item has its own.
       delegate: undefined,
     },
@@ -146,7 +151,7 @@ export const combine = (items: readonly Result[]): Result => {
 
 export const statusOf = (result: Result, rescued: boolean): Status => {
   if (isUnreachable(result)) return 'unreachable';
-  if (isFailed(result)) return result.about?.ignoreErrors ? 'ignored' : rescued ? 'rescued' : 'failed';
+  if (isFailed(result)) return result.keywordValues?.ignoreErrors ? 'ignored' : rescued ? 'rescued' : 'failed';
   if (isSkipped(result)) return 'skipped';
   return isChanged(result) ? 'changed' : 'ok';
 };
@@ -165,8 +170,8 @@ export const censored = (result: Result): Result => ({
 });
 
 /** By the task's keyword, or by the result itself: include_vars of a file that Ansible Vault encrypted, an action plugin with whatever is true in Python. */
-export const isHidden = ({ fields, about }: Pick<Result, 'fields' | 'about'>): boolean =>
-  (about?.noLog ?? false) || truthy(fields['_ansible_no_log']);
+export const isHidden = ({ fields, keywordValues }: Pick<Result, 'fields' | 'keywordValues'>): boolean =>
+  (keywordValues?.noLog ?? false) || truthy(fields['_ansible_no_log']);
 
 const hidesAny = ({ _ansible_no_log: hidden, results }: Fields): boolean =>
   truthy(hidden) || (Array.isArray(results) && (results as readonly Plain[]).some(item => isFields(item) && hidesAny(item)));
@@ -182,7 +187,7 @@ const visible = (result: Result): Result => {
 
 /** One task's end on one host, as reports see it: censored under no_log. */
 export const outcomeOf = (task: TaskInfo, host: string, result: Result, status: Status, durationMs = 0): Outcome => {
-  const { delegate, diff } = result.about ?? DEFAULT_KEYWORDS;
+  const { delegate, diff } = result.keywordValues ?? DEFAULT_KEYWORDS;
   const { fields, changes, message, hint } = visible(result);
   const { code } = result;
   const bad = ['failed', 'unreachable', 'ignored', 'rescued'].includes(status);

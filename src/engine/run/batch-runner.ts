@@ -1,22 +1,22 @@
-import pLimit from 'p-limit';
-import { Pacing } from '../../cluster/guard/pacing.ts';
-import { Permits } from '../../cluster/guard/permits.ts';
-import { type Selection, isSelected } from '../../ansible/playbook/select.ts';
+import { isSelected, type Selection } from '../../ansible/playbook/select.ts';
 import type { Located, Play, Task } from '../../ansible/playbook/types.ts';
 import type { Scope } from '../../ansible/value/scope.ts';
 import type { Value } from '../../ansible/value/value.ts';
-import { truthy } from '../remote/address.ts';
-import { Batch, type HostFailure } from '../host/batch.ts';
-import type { RunContext } from '../state/run-context.ts';
-import { HostEnded, PlayEnded } from '../host/control-flow.ts';
-import type { HostState } from '../state/host-state.ts';
-import { failure } from '../result/result.ts';
+import { Pacing } from '../../cluster/guard/pacing.ts';
+import { Permits } from '../../cluster/guard/permits.ts';
 import type { Inventory } from '../../inventory/inventory.ts';
-import type { FlatOptions } from '../options.ts';
-import { TaskRunner } from '../task/run-task.ts';
-import type { Variables } from '../state/variables.ts';
-import { ShardBarrier } from '../host/shard-barrier.ts';
+import { Batch, type HostFailure } from '../host/batch.ts';
+import { HostEnded, PlayEnded } from '../host/control-flow.ts';
 import { HostRunner } from '../host/host-runner.ts';
+import { ShardBarrier } from '../host/shard-barrier.ts';
+import type { AnsibleConfig } from '../options.ts';
+import { truthy } from '../remote/address.ts';
+import { failure } from '../result/result.ts';
+import type { HostState } from '../state/host-state.ts';
+import type { RunContext } from '../state/run-context.ts';
+import type { Variables } from '../state/variables.ts';
+import type { TaskInterceptor } from '../task/interceptor.ts';
+import pLimit from 'p-limit';
 
 /** What all batches of a play have in common. The play has only the tasks that tags select. */
 export interface PlayRun {
@@ -24,6 +24,7 @@ export interface PlayRun {
   readonly play: Play;
   readonly number: number;
   readonly variables: Variables;
+  readonly interceptor: TaskInterceptor | undefined;
   /** What the play's own keywords see. */
   readonly scope: Scope;
 }
@@ -51,26 +52,25 @@ export const runBatch = async (playRun: PlayRun, hosts: readonly HostState[], ph
   variables.enter(hosts);
   context.observations.enter(hosts.length);
   const batch = batchFor(playRun, hosts, phase);
-  const end = await runHosts(batch).finally(() => batch.runner.pacing.close());
+  const end = await runHosts(batch).finally(() => batch.pacing.close());
   context.observations.clear();
   return { end, begun: batch.begun, failures: batch.failures };
 };
 
 const batchFor = (
-  { context, play: whole, number, variables, scope }: PlayRun,
+  { context, play: whole, number, variables, interceptor, scope }: PlayRun,
   hosts: readonly HostState[],
   { of, together }: Phase,
 ): Batch => {
-  const { options } = context;
+  const { project, config, mode, guards, io } = context;
   const play: Play = of === 'play' ? whole : { ...whole, sections: [{ name: 'tasks', nodes: whole.rolling?.[of] ?? [] }] };
   const resolved = (keyword: Located | undefined): Value | undefined => keyword && context.templating.resolve(keyword.value, scope);
-  const { overrides, clock, signal } = options;
-  const guarding = { byGroup: options.guards, nameIn: nameIn(options.inventory, variables), overrides, clock, signal };
+  const guarding = { ...guards, nameIn: nameIn(project.inventory, variables), clock: io.clock, signal: io.signal };
   const permits = new Permits({
     ...guarding,
     guardsUsed: context.guardsUsed,
     onOverride: message => context.warnOnce(message),
-    ledger: options.journal,
+    ledger: context.journal,
     alone: { detach: host => batch.lockstep.detach(host), attach: host => batch.lockstep.attach(host) },
   });
   const pacing = new Pacing({ ...guarding, outages: context.outages, warn: (message, at) => context.warnOnce(message, at) }, permits);
@@ -81,22 +81,24 @@ const batchFor = (
     number,
     hosts,
     permits,
-    gather: of === 'play' && gathers(play, resolved, options) ? gatherTask(play, variables.selection()) : undefined,
+    gather: of === 'play' && gathers(play, resolved, config) ? gatherTask(play, variables.selection()) : undefined,
     handlers: play.handlers,
     label: of === 'play' ? '' : `${of}: `,
     together,
     isSelectedByTags: of === 'play',
-    runner: new TaskRunner(context, variables, permits, pacing),
-    forceHandlers: play.forceHandlers ? truthy(resolved(play.forceHandlers)) : options.forceHandlers,
+    variables,
+    interceptor,
+    pacing,
+    forceHandlers: play.forceHandlers ? truthy(resolved(play.forceHandlers)) : config.forceHandlers,
     maxFailPercentage: maxFail === undefined || maxFail === null ? undefined : Number(maxFail),
-    limit: pLimit(options.forks),
+    limit: pLimit(mode.forks),
   });
   return batch;
 };
 
 /** Every host runs independently; the end of the play, or an unexpected error, ends all. */
 const runHosts = async (batch: Batch): Promise<End> => {
-  const { shard } = batch.context.options;
+  const { shard } = batch.context;
   const barrier = Promise.allSettled([shard && new ShardBarrier(batch, shard).run()]);
   const walks = batch.ownHosts.map(async host => {
     try {
@@ -150,7 +152,7 @@ const bareTask = (play: Play): Task => ({
 const gathers = (
   { gatherFacts }: Play,
   resolved: (keyword: Located | undefined) => Value | undefined,
-  { gathering }: FlatOptions,
+  { gathering }: AnsibleConfig,
 ): boolean => (gatherFacts ? truthy(resolved(gatherFacts)) : gathering !== 'explicit');
 
 /** The play's own first task. */

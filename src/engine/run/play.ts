@@ -1,19 +1,25 @@
-import { KplayError } from '../../model/errors.ts';
 import { selectNodes } from '../../ansible/playbook/select.ts';
 import type { Play } from '../../ansible/playbook/types.ts';
 import { isTruthy } from '../../ansible/value/kinds.ts';
 import { str } from '../../ansible/value/repr.ts';
 import type { Scope } from '../../ansible/value/scope.ts';
-import { batchesOf } from './batch-sizes.ts';
-import type { RunContext } from '../state/run-context.ts';
+import { KplayError } from '../../model/errors.ts';
 import type { HostState } from '../state/host-state.ts';
-import { runRolling } from './rolling.ts';
-import { runBatch, type PlayRun } from './batch-runner.ts';
+import type { RunContext } from '../state/run-context.ts';
 import { Variables } from '../state/variables.ts';
+import type { TaskInterceptor } from '../task/interceptor.ts';
+import { type PlayRun, runBatch } from './batch-runner.ts';
+import { batchesOf } from './batch-sizes.ts';
+import { runRolling } from './rolling.ts';
 
 /** One play over its hosts, batch by batch. `ended`: every host of a batch is lost, and no later play may start. */
-export const runPlay = async (context: RunContext, written: Play, number: number): Promise<'done' | 'ended'> => {
-  const { options } = context;
+export const runPlay = async (
+  context: RunContext,
+  written: Play,
+  number: number,
+  interceptor: TaskInterceptor | undefined,
+): Promise<'done' | 'ended'> => {
+  const { project, mode, io } = context;
   const variables = new Variables(context, written);
   const selection = variables.selection();
   const play = {
@@ -21,14 +27,14 @@ export const runPlay = async (context: RunContext, written: Play, number: number
     sections: written.sections.map(section => ({ ...section, nodes: selectNodes(section.nodes, selection) })),
   };
   const scope = variables.playScope();
-  context.warnOfReserved([...play.keywordVars.keys(), ...options.extraVars.keys()]);
+  context.warnOfReserved([...play.keywordVars.keys(), ...project.extraVars.keys()]);
   const name = str(context.templating.resolve(play.name, scope) ?? '');
   const present = hostsOf(context, play, scope, name, number);
   if (present.length === 0) return 'done';
   const hosts = play.order ? ordered(present, str(context.templating.resolve(play.order.value, scope)), play.order.at) : present;
   const { checkMode } = play.keywords;
-  const check = checkMode === undefined ? options.check : isTruthy(context.templating.resolve(checkMode.value, scope));
-  options.emit({
+  const check = checkMode === undefined ? mode.check : isTruthy(context.templating.resolve(checkMode.value, scope));
+  io.emit({
     type: 'play-start',
     play: number,
     name,
@@ -39,7 +45,7 @@ export const runPlay = async (context: RunContext, written: Play, number: number
   });
   variables.begin(name, present);
   for (const host of hosts) host.beginPlay();
-  const playRun: PlayRun = { context, play, number, variables, scope };
+  const playRun: PlayRun = { context, play, number, variables, interceptor, scope };
   if (play.rolling) {
     await runRolling(playRun, play.rolling, hosts);
     return 'done';
@@ -51,7 +57,7 @@ export const runPlay = async (context: RunContext, written: Play, number: number
   )) {
     const { end } = await runBatch(playRun, batch, { of: 'play', together: false });
     if (batch.every(host => host.out)) {
-      options.emit({ type: 'no-hosts', play: number, name, why: 'none left' });
+      io.emit({ type: 'no-hosts', play: number, name, why: 'none left' });
       return 'ended';
     }
     if (end === 'run') return 'ended';
@@ -61,14 +67,14 @@ export const runPlay = async (context: RunContext, written: Play, number: number
 };
 
 const hostsOf = (context: RunContext, play: Play, scope: Scope, name: string, number: number): readonly HostState[] => {
-  const { options, hosts } = context;
+  const { project, selection, io } = context;
   const pattern = context.templating.resolve(play.hosts.value, scope);
   const parts = (Array.isArray(pattern) ? pattern : [pattern]).map(String);
-  const matched = options.inventory.match(parts, options.limit);
-  for (const warning of matched.warnings) options.emit({ type: 'warning', message: warning });
-  if (matched.hosts.length === 0) options.emit({ type: 'no-hosts', play: number, name, why: 'no match' });
-  const states = matched.hosts.map(host => hosts(host.name)).filter(host => !host.out);
-  if (matched.hosts.length > 0 && states.length === 0) options.emit({ type: 'no-hosts', play: number, name, why: 'none left' });
+  const matched = project.inventory.match(parts, selection.limit);
+  for (const warning of matched.warnings) io.emit({ type: 'warning', message: warning });
+  if (matched.hosts.length === 0) io.emit({ type: 'no-hosts', play: number, name, why: 'no match' });
+  const states = matched.hosts.map(host => context.hosts(host.name)).filter(host => !host.out);
+  if (matched.hosts.length > 0 && states.length === 0) io.emit({ type: 'no-hosts', play: number, name, why: 'none left' });
   return states;
 };
 const ordered = (hosts: readonly HostState[], order: string, at: Play['at']): readonly HostState[] => {

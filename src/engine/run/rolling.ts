@@ -45,29 +45,29 @@ const sizesOf = ({ context, scope }: PlayRun, rolling: Rolling, total: number): 
   return { canary, batch, mayBeDown: size('max_unavailable', rolling.maxUnavailable) ?? Math.max(canary, batch), soakMs };
 };
 
-interface Coming {
+interface Remaining {
   readonly before: readonly HostState[];
   readonly left: readonly HostState[];
   readonly size: number;
   readonly mayBeDown: number;
 }
 /** Throws E_ROLLING when too many hosts are down already, or when that cannot be found out. */
-const nextBatch = (playRun: PlayRun, rolling: Rolling, { before, left, size, mayBeDown }: Coming): readonly HostState[] => {
-  const whole = { done: namesOf(before), untouched: namesOf(left) };
-  const down = unavailable(playRun, rolling.unavailable, whole);
-  const batch = nextOf(whole.untouched, size, mayBeDown, down);
-  if (batch.length === 0) throw budgetSpent(rolling.at, { ...whole, mayBeDown, down });
+const nextBatch = (playRun: PlayRun, rolling: Rolling, { before, left, size, mayBeDown }: Remaining): readonly HostState[] => {
+  const others = { done: namesOf(before), untouched: namesOf(left) };
+  const down = unavailable(playRun, rolling.unavailable, others);
+  const batch = nextOf(others.untouched, size, mayBeDown, down);
+  if (batch.length === 0) throw budgetSpent(rolling.at, { ...others, mayBeDown, down });
   return left.slice(0, batch.length);
 };
 
-const unavailable = ({ context, variables }: PlayRun, given: Located | undefined, whole: OtherHosts): readonly string[] => {
+const unavailable = ({ context, variables }: PlayRun, given: Located | undefined, others: OtherHosts): readonly string[] => {
   if (!given) return [];
   try {
     const names = toPlain(context.templating.resolve(given.value, variables.playScope()));
     if (Array.isArray(names) && names.every(name => typeof name === 'string')) return [...new Set(names)];
     throw new KplayError('E_ARGS', `a list of host names is wanted, and this gives ${JSON.stringify(names)}`);
   } catch (error) {
-    throw error instanceof KplayError ? budgetUnknown(given.at, whole, error) : error;
+    throw error instanceof KplayError ? budgetUnknown(given.at, others, error) : error;
   }
 };
 
@@ -80,33 +80,34 @@ interface Place {
 
 const rollBatch = async (playRun: PlayRun, rolling: Rolling, place: Place): Promise<BatchResult['end']> => {
   const { batch } = place;
-  const { check, journal } = playRun.context.options;
+  const { mode, journal } = playRun.context;
+  const { check } = mode;
   const began = batch.map(({ name }) => journal?.steps(name) ?? 0);
-  const { end, begun, failures: atWork } = await runBatch(playRun, batch, { of: 'play', together: true });
-  const isGated = !check && begun.size > 0 && atWork.size === 0;
-  const failures = isGated ? await passGate(playRun, rolling, place) : atWork;
+  const { end, begun, failures: playFailures } = await runBatch(playRun, batch, { of: 'play', together: true });
+  const isGated = !check && begun.size > 0 && playFailures.size === 0;
+  const failures = isGated ? await passGate(playRun, rolling, place) : playFailures;
   if (failures.size === 0) return end;
   const started = batch.filter(({ name }) => begun.has(name));
   const rollback = check ? undefined : await rollBack(playRun, rolling, started, failures);
   if (rolling.rollback.length > 0)
     for (const [index, { name }] of batch.entries()) journal?.recordFailure(name, { from: 0, to: 0, undone: began[index]! });
-  const whole = { done: namesOf(place.before), untouched: namesOf(place.after) };
-  throw afterRollback(rolling, { ...whole, failures, rollback, batch: namesOf(batch) });
+  const others = { done: namesOf(place.before), untouched: namesOf(place.after) };
+  throw afterRollback(rolling, { ...others, failures, rollback, batch: namesOf(batch) });
 };
 
 /** Hosts that failed in the gate, or in the gate after the soak. */
 const passGate = async (playRun: PlayRun, rolling: Rolling, { batch, soakMs }: Place): Promise<HostFailures> => {
   if (rolling.gate.length === 0) return new Map();
   const gate: Phase = { of: 'gate', together: true };
-  const { failures } = await again(playRun, batch, gate);
+  const { failures } = await runPhase(playRun, batch, gate);
   if (failures.size > 0 || soakMs === 0) return failures;
   // A resumed run does not wait again where it has waited.
-  if (!batch.every(({ name }) => playRun.context.options.journal?.isReplaying(name))) await soak(playRun, rolling, batch, soakMs);
-  return (await again(playRun, batch, gate)).failures;
+  if (!batch.every(({ name }) => playRun.context.journal?.isReplaying(name))) await soak(playRun, rolling, batch, soakMs);
+  return (await runPhase(playRun, batch, gate)).failures;
 };
 
 /** Takes hosts through another phase of the same play, failed ones included. */
-const again = (playRun: PlayRun, hosts: readonly HostState[], phase: Phase): Promise<BatchResult> => {
+const runPhase = (playRun: PlayRun, hosts: readonly HostState[], phase: Phase): Promise<BatchResult> => {
   for (const host of hosts) {
     host.failed = false;
     host.beginPlay();
@@ -115,7 +116,7 @@ const again = (playRun: PlayRun, hosts: readonly HostState[], phase: Phase): Pro
 };
 
 const soak = async ({ context, number }: PlayRun, { at }: Rolling, batch: readonly HostState[], soakMs: number): Promise<void> => {
-  const { emit, clock, signal } = context.options;
+  const { emit, clock, signal } = context.io;
   const task = { id: context.nextTaskId(), play: number, name: 'soak', action: 'soak', handler: false, at };
   emit({ type: 'task-start', task, hosts: namesOf(batch) });
   for (const host of batch) emit({ type: 'host-wait', task, host: host.name, reason: `${soakMs / 1000} s of soaking` });
@@ -131,10 +132,10 @@ const rollBack = async (playRun: PlayRun, rolling: Rolling, begun: readonly Host
     const { task, result } = failures.get(host.name) ?? first!;
     host.failedAt(task ?? { name: '', action: '' }, result.fields);
   }
-  const { failures: failed } = await again(playRun, hosts, { of: 'rollback', together: false });
+  const { failures: failed } = await runPhase(playRun, hosts, { of: 'rollback', together: false });
   const back = hosts.filter(({ name }) => !failed.has(name));
   const isGated = rolling.gate.length > 0;
-  const { failures: unhealthy } = isGated ? await again(playRun, back, { of: 'gate', together: false }) : { failures: new Map() };
+  const { failures: unhealthy } = isGated ? await runPhase(playRun, back, { of: 'gate', together: false }) : { failures: new Map() };
   return { isGated, back: namesOf(back.filter(({ name }) => !unhealthy.has(name))), unhealthy, failed, lost: namesOf(lost) };
 };
 

@@ -1,90 +1,139 @@
-import { reservedNames } from '../../ansible/vars/reserved.ts';
 import { randomBytes } from 'node:crypto';
 import { setImmediate } from 'node:timers/promises';
-import type { Outage } from '../../cluster/guard/pacer.ts';
-import type { GuardUse } from '../../cluster/guard/stale-locks.ts';
-import type { Diagnostic } from '../../model/errors.ts';
-import { place, type Source } from '../../model/source.ts';
-import type { TaskInfo } from '../../model/event.ts';
-import { isThirdParty } from '../../model/catalog.ts';
-import type { Task } from '../../ansible/playbook/types.ts';
 import { moduleOf } from '../../ansible/playbook/module-choice.ts';
-import { Addresses } from '../remote/address.ts';
-import { ArgumentCache } from '../evaluate/arguments.ts';
-import type { AsyncJob } from '../remote/async-job.ts';
-import { ContentCache } from '../remote/content-cache.ts';
-import { OtherShardVariables } from '../shard.ts';
-import type { HostState } from './host-state.ts';
-import type { Observer } from '../remote/observer.ts';
-import type { ObservationCache } from '../remote/observation-cache.ts';
-import type { LookAheadPolicy } from '../look-ahead-policy.ts';
-import type { FlatInterceptedOptions } from '../task/interceptor.ts';
-import type { Targets } from '../remote/targets.ts';
+import type { Task } from '../../ansible/playbook/types.ts';
+import type { Difference } from '../../ansible/template/difference.ts';
 import { OMIT } from '../../ansible/value/omit.ts';
 import type { Value } from '../../ansible/value/value.ts';
-import { Vault } from '../../ansible/vault/vault.ts';
-import type { Difference } from '../../ansible/template/difference.ts';
 import { HostVariables } from '../../ansible/vars/host.ts';
+import type { VariableSources } from '../../ansible/vars/precedence.ts';
+import { reservedNames } from '../../ansible/vars/reserved.ts';
+import { Vault } from '../../ansible/vault/vault.ts';
+import type { Outage } from '../../cluster/guard/pacer.ts';
+import type { GuardUse } from '../../cluster/guard/stale-locks.ts';
+import { isThirdParty } from '../../model/catalog.ts';
+import type { Clock } from '../../model/clock.ts';
+import type { Diagnostic } from '../../model/errors.ts';
+import type { TaskInfo } from '../../model/event.ts';
+import type { Secrets } from '../../model/secrets.ts';
+import { place, type Source } from '../../model/source.ts';
+import { ArgumentCache } from '../evaluate/arguments.ts';
 import { templating, type Templating } from '../evaluate/templating.ts';
+import type { Journal } from '../journal/journal.ts';
+import { LOOK_AHEAD_POLICY, type LookAheadPolicy } from '../look-ahead-policy.ts';
+import type { AnsibleConfig, GuardConfig, RunIo, RunMode, RunOptions, RunProject, RunSelection } from '../options.ts';
 import { type Measure, measureFor, unmeasured } from '../profiling.ts';
+import { Addresses } from '../remote/address.ts';
+import type { AsyncJob } from '../remote/async-job.ts';
+import { ContentCache } from '../remote/content-cache.ts';
+import { ObservationCache } from '../remote/observation-cache.ts';
+import { Observer } from '../remote/observer.ts';
+import { Targets } from '../remote/targets.ts';
+import { OtherShardVariables, type Shard } from '../shard.ts';
+import { HostState, Membership } from './host-state.ts';
 
 const YIELD_INTERVAL_MS = 50;
 
-/** What all plays of one run share. */
+/** How the planner changes a run in check mode. */
+export interface PlanningHooks {
+  /** Hides from templates the variables that only the real run will know. */
+  variables(host: HostState, sources: VariableSources): VariableSources;
+  /** Receives the guards' answer: their names, or E_GUARD. */
+  guards(host: HostState, answer: Promise<readonly string[]>): Promise<void>;
+}
+
+/** What all plays of one run share: the parts of its options, its connections, and its caches. */
 export class RunContext {
-  readonly options: FlatInterceptedOptions;
-  readonly lookAhead: LookAheadPolicy;
-  readonly targets: Targets;
+  readonly runId: string;
+  readonly project: RunProject;
+  readonly selection: RunSelection;
+  readonly mode: RunMode;
+  readonly config: AnsibleConfig;
+  readonly guards: GuardConfig;
+  readonly io: RunIo;
+  readonly secrets: Secrets;
+  readonly journal: Journal | undefined;
+  readonly shard: Shard | undefined;
+  /** Set while a plan is made: `ansible_check_mode` is false, and values that differ each time are not evaluated. */
+  readonly planning: PlanningHooks | undefined;
+
   readonly templating: Templating;
-  /** For prefetching: refuses to evaluate what differs each time, as random numbers do. */
+  /** For look-ahead: refuses to evaluate what differs each time, such as random numbers. */
   readonly pureTemplating: Templating;
-  readonly observations: ObservationCache;
-  readonly observer: Observer;
-  /** A host's state, made when first asked for. */
-  readonly hosts: (name: string) => HostState;
-  /** What `async` has started, by job id. */
-  readonly jobs = new Map<string, AsyncJob>();
-  /** What modules make once for all hosts. */
-  readonly madeOnce = new Map<string, Promise<unknown>>();
-  readonly contents = new ContentCache();
-  readonly otherShards = new OtherShardVariables();
-  /** Guards that acts of this run needed, or might have. */
-  readonly guardsUsed = new Map<string, GuardUse>();
-  /** Members that a paced action took down, and that are not back. */
-  readonly outages = new Map<string, Outage>();
-  readonly checks: ArgumentCache;
-  readonly addresses: Addresses;
-  /** Acts whose outcome is not known yet. */
-  readonly inFlight = new Set<{ readonly task: () => TaskInfo; readonly host: string }>();
+  readonly argumentCache: ArgumentCache;
+  readonly vault: Vault;
   /** The value of the magic variable `omit`. */
   readonly omit: Value;
-  readonly #hostVariables = new Map<string, HostVariables>();
-  /** Handlers that a warning has named as unusable. */
+
+  readonly addresses: Addresses;
+  readonly targets: Targets;
+  readonly lookAhead: LookAheadPolicy;
+  readonly observations: ObservationCache;
+  readonly observer: Observer;
+  readonly contents = new ContentCache();
+
+  /** The hosts that the run has used so far. */
+  readonly hostStates = new Map<string, HostState>();
+  /** Background jobs (`async`), by id. */
+  readonly jobs = new Map<string, AsyncJob>();
+  /** The cache behind `Controller.once`. */
+  readonly madeOnce = new Map<string, Promise<unknown>>();
+  readonly otherShards = new OtherShardVariables();
+  /** Guards that this run consulted, or might have. */
+  readonly guardsUsed = new Map<string, GuardUse>();
+  /** Members that a paced action took down and that have not recovered. */
+  readonly outages = new Map<string, Outage>();
+  /** Changes that were sent and whose outcome is not known yet. */
+  readonly inFlight = new Set<{ readonly task: () => TaskInfo; readonly host: string }>();
+  /** Handlers that have been reported as unusable. */
   readonly unusable = new Set<string>();
-  readonly vault: Vault;
+
+  readonly #membership = new Membership();
+  readonly #hostVariables = new Map<string, HostVariables>();
   readonly #warned = new Set<string>();
   #tasks = 0;
   #yieldedAtMs = 0;
 
-  constructor(options: FlatInterceptedOptions, parts: Pick<RunContext, 'lookAhead' | 'targets' | 'observations' | 'observer' | 'hosts'>) {
-    this.options = options;
-    this.checks = new ArgumentCache(options.catalog.thirdParty);
-    this.addresses = new Addresses(options.connection);
-    this.omit = options.templar.version === '2.18' ? `__omit_place_holder__${randomBytes(20).toString('hex')}` : OMIT;
-    this.vault = options.compile.vault ?? new Vault();
-    this.lookAhead = parts.lookAhead;
-    this.targets = parts.targets;
-    const keepsUndefined = options.errorOnUndefinedVars === false;
-    this.templating = templating(options.templar, {
-      speculative: options.interceptor?.foresees === true,
+  constructor(options: RunOptions, planning: PlanningHooks | undefined) {
+    const { project, mode, config, emit, ask, confirm, clock, signal } = options;
+    this.runId = options.run;
+    this.project = project;
+    this.selection = options.selection;
+    this.mode = mode;
+    this.config = config;
+    this.guards = options.guards;
+    this.secrets = options.secrets;
+    this.journal = options.journal;
+    this.shard = options.shard;
+    this.planning = planning;
+
+    const keepsUndefined = config.errorOnUndefinedVars === false;
+    this.templating = templating(project.templar, {
+      speculative: planning !== undefined,
       keepsUndefined,
       warn: message => this.warnOnce(message),
-      ...(options.strict && { differ: difference => this.#warn(difference) }),
+      ...(mode.strict && { differ: difference => this.#warn(difference) }),
     });
-    this.pureTemplating = templating(options.templar, { speculative: true, keepsUndefined });
-    this.observations = parts.observations;
-    this.observer = parts.observer;
-    this.hosts = parts.hosts;
+    this.pureTemplating = templating(project.templar, { speculative: true, keepsUndefined });
+    this.argumentCache = new ArgumentCache(project.catalog.thirdParty);
+    this.vault = project.compile.vault ?? new Vault();
+    this.omit = project.templar.version === '2.18' ? `__omit_place_holder__${randomBytes(20).toString('hex')}` : OMIT;
+
+    this.addresses = new Addresses(options.connection);
+    this.targets = new Targets(options.connector, signal);
+    this.lookAhead = mode.lookAhead ?? LOOK_AHEAD_POLICY;
+    this.observations = new ObservationCache(clock, this.lookAhead);
+    this.observer = new Observer(this.observations, this.lookAhead, signal);
+    this.io = { emit, ask, confirm, clock: invalidatingClock(clock, this.observations), signal };
+    // A lookup's program or request may change a host, or wait until it has changed.
+    project.templar.onExternalCall = () => this.observations.passed();
+  }
+
+  /** A host's state, created on first use. */
+  hosts(name: string): HostState {
+    let state = this.hostStates.get(name);
+    if (!state) this.hostStates.set(name, (state = new HostState(name, this.#membership, this.config)));
+    return state;
   }
 
   /** Inventory, group_vars and host_vars of the inventory and of these folders. */
@@ -92,13 +141,13 @@ export class RunContext {
     const key = folders.join('\0');
     let known = this.#hostVariables.get(key);
     if (!known) {
-      const warn = ({ message, at }: Diagnostic): void => this.options.emit({ type: 'warning', message, at });
+      const warn = ({ message, at }: Diagnostic): void => this.io.emit({ type: 'warning', message, at });
       this.#hostVariables.set(
         key,
-        (known = new HostVariables(this.options.inventory, folders, {
+        (known = new HostVariables(this.project.inventory, folders, {
           warn,
           vault: this.vault,
-          plugins: this.options.varsPlugins?.(folders.at(-1)!),
+          plugins: this.project.varsPlugins?.(folders.at(-1)!),
         })),
       );
     }
@@ -106,14 +155,14 @@ export class RunContext {
   }
   /** Measures one host's work, with --profile. */
   measure(host: string): Measure {
-    return this.options.profile === true ? measureFor(host, this.options) : unmeasured;
+    return this.mode.profile === true ? measureFor(host, this.io) : unmeasured;
   }
   /** For one act, in its task's turn or ahead of it: `begin` before it is sent, and until `end` its outcome is not known. */
   acting(host: string, task: Task, info: () => TaskInfo): { begin(): void; end(): void } {
     const act = { task: info, host };
     return {
       begin: () => {
-        this.options.journal?.acting(host, task);
+        this.journal?.acting(host, task);
         this.inFlight.add(act);
       },
       end: () => void this.inFlight.delete(act),
@@ -121,19 +170,19 @@ export class RunContext {
   }
   /** Reports why a host waits, each reason once in a row. */
   waiting(task: () => TaskInfo, host: string): (reason: string) => void {
-    let told: string | undefined;
+    let reported: string | undefined;
     return reason => {
-      if (reason !== told) this.options.emit({ type: 'host-wait', task: task(), host, reason });
-      told = reason;
+      if (reason !== reported) this.io.emit({ type: 'host-wait', task: task(), host, reason });
+      reported = reason;
     };
   }
   /** Waits, for one host. */
   wait(host: string, durationMs: number): Promise<void> {
-    return this.measure(host)({ on: 'wait' }, () => this.options.clock.wait(durationMs, this.options.signal));
+    return this.measure(host)({ on: 'wait' }, () => this.io.clock.wait(durationMs, this.io.signal));
   }
   /** Lets signals, network and output have their turn after a long stretch of evaluating. */
   async yieldToEvents(): Promise<void> {
-    const { clock, signal } = this.options;
+    const { clock, signal } = this.io;
     if (clock.tick() - this.#yieldedAtMs < YIELD_INTERVAL_MS) return;
     await setImmediate();
     this.#yieldedAtMs = clock.tick();
@@ -151,7 +200,7 @@ export class RunContext {
     const key = `${message} ${at ? place(at) : ''}`;
     if (this.#warned.has(key)) return;
     this.#warned.add(key);
-    this.options.emit({ type: 'warning', message, ...(at && { at }) });
+    this.io.emit({ type: 'warning', message, ...(at && { at }) });
   }
   nextTaskId(): number {
     this.#tasks += 1;
@@ -170,7 +219,17 @@ export class RunContext {
       ...(tags.length > 0 && { tags }),
       ...(role && { role: role.name }),
       ...(includes && { includes: String(includes.value) }),
-      ...(isThirdParty(moduleOf(task, this.options.catalog)) && { foreign: true }),
+      ...(isThirdParty(moduleOf(task, this.project.catalog)) && { foreign: true }),
     };
   }
 }
+
+/** A task waits for something to change, so every wait invalidates the cached observations. */
+const invalidatingClock = (clock: Clock, observations: ObservationCache): Clock => ({
+  now: () => clock.now(),
+  tick: () => clock.tick(),
+  async wait(durationMs, signal) {
+    await clock.wait(durationMs, signal);
+    observations.passed();
+  },
+});

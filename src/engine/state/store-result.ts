@@ -1,38 +1,41 @@
-import type { Action, Fields, Plain } from '../../model/module.ts';
+import { moduleOf } from '../../ansible/playbook/module-choice.ts';
 import type { Task } from '../../ansible/playbook/types.ts';
+import { merged } from '../../ansible/value/merge.ts';
 import { toPlain } from '../../ansible/value/plain.ts';
 import { fromPlain, type Value } from '../../ansible/value/value.ts';
 import { withVaulted } from '../../ansible/value/vaulted.ts';
-import { merged } from '../../ansible/value/merge.ts';
-import { factsIn } from '../evaluate/conditions.ts';
+import type { Action, Fields, Plain } from '../../model/module.ts';
+import { factsIn, registered, type Result } from '../result/result.ts';
 import type { HostState } from './host-state.ts';
-import { registered, type Result } from '../result/result.ts';
 import type { RunContext } from './run-context.ts';
-import type { TaskRunner } from '../task/run-task.ts';
-import { moduleOf } from '../../ansible/playbook/module-choice.ts';
+import type { TaskOnHost } from './task-on-host.ts';
 
 /** The fact by which Ansible's `gathering: smart` knows a host whose facts were gathered. */
 export const GATHERED = '_ansible_facts_gathered';
-export const gathered = (result: Result): Result => {
+export const withGatheredFact = (result: Result): Result => {
   const facts = factsIn(result.fields);
   return facts ? { ...result, fields: { ...result.fields, ansible_facts: { ...facts, [GATHERED]: true } } } : result;
 };
 
 /** Stores what a task has returned among its host's variables: the registered result, and facts. */
-export const storeResult = (runner: TaskRunner, host: HostState, task: Task, result: Result): void => {
-  const { context } = runner;
-  const areDelegated = runner.keywords(host, task).flag('delegateFacts');
-  const definition = moduleOf(task, context.options.catalog);
+export const storeResult = (
+  { context, variables }: Pick<TaskOnHost, 'context' | 'variables'>,
+  host: HostState,
+  task: Task,
+  result: Result,
+): void => {
+  const areDelegated = variables.keywords(host, task).flag('delegateFacts');
+  const definition = moduleOf(task, context.project.catalog);
   const level = definition?.kind === 'action' ? definition.facts : undefined;
   const store = level === 'set_fact' ? 'known' : level === 'include_vars' ? 'included' : 'facts';
-  for (const { fields, facts, about } of [result, ...(result.items ?? [])]) {
-    const owner = areDelegated && about?.delegate !== undefined ? context.hosts(about.delegate) : host;
+  for (const { fields, facts, keywordValues } of [result, ...(result.items ?? [])]) {
+    const owner = areDelegated && keywordValues?.delegate !== undefined ? context.hosts(keywordValues.delegate) : host;
     const named = level === 'none' ? [] : Object.entries(factsIn(fields) ?? {});
     const isCached = fields['_ansible_facts_cacheable'] === true;
     for (const [name, value] of named) {
       const made = facts?.get(name);
       const read = store === 'included' ? includedValue(context, value, fields) : factValue(made?.value, value);
-      const fact = store === 'included' && context.options.hashBehaviour === 'merge' ? merged(owner.included.get(name), read) : read;
+      const fact = store === 'included' && context.config.hashBehaviour === 'merge' ? merged(owner.included.get(name), read) : read;
       owner.set(store, name, fact, made?.tainted);
       if (isCached) owner.set('facts', name, fact);
     }

@@ -1,22 +1,19 @@
-import type { AnyModule, Catalog, ModuleDefinition } from '../../../model/catalog.ts';
-import { type Probe, probesIn } from '../../../model/probe.ts';
+import { moduleOf } from '../../../ansible/playbook/module-choice.ts';
 import type { RawVars, Task } from '../../../ansible/playbook/types.ts';
 import { type Scope, wrapScope } from '../../../ansible/value/scope.ts';
+import type { AnyModule, Catalog, ModuleDefinition } from '../../../model/catalog.ts';
+import { type Probe, probesIn } from '../../../model/probe.ts';
 import { argumentsOf } from '../../evaluate/arguments.ts';
 import { firstFalseCondition } from '../../evaluate/conditions.ts';
-import { controllerFor } from '../../evaluate/controller.ts';
-import { chainableModule } from './chained-tasks.ts';
-import { Keywords } from '../../evaluate/keywords.ts';
-import type { PrefetchRequest } from '../../remote/observer.ts';
 import { itemsOf, itemVars, withNames } from '../../evaluate/loop.ts';
-import type { LookAheadPolicy } from '../../look-ahead-policy.ts';
-import type { PrefetchedProbes } from '../../state/host-state.ts';
-import { plannedContext } from '../../evaluate/placement.ts';
-import type { ExecutionContext } from '../../remote/targets.ts';
-import type { TaskRunner } from '../run-task.ts';
 import type { Templating } from '../../evaluate/templating.ts';
-import type { TaskRun } from '../execution.ts';
-import { moduleOf } from '../../../ansible/playbook/module-choice.ts';
+import type { LookAheadPolicy } from '../../look-ahead-policy.ts';
+import type { PrefetchRequest } from '../../remote/observer.ts';
+import type { ExecutionContext } from '../../remote/targets.ts';
+import type { PrefetchedProbes } from '../../state/host-state.ts';
+import { controllerOf, placementOf } from '../../state/task-on-host.ts';
+import type { TaskExecution } from '../execution.ts';
+import { chainableModule } from './chained-tasks.ts';
 
 const MOST_PROBES = 1_000;
 const MOST_ITEMS = 200;
@@ -30,7 +27,7 @@ const WINDOW_END = new Error('the window ends here');
 class PrefetchBudget {
   /** Names that tasks of the window will set. */
   readonly unknown = new Set<string>();
-  readonly #guesses = new Map<string, { where: ExecutionContext; probes: Probe[] }>();
+  readonly #requests = new Map<string, { where: ExecutionContext; probes: Probe[] }>();
   #executions: number;
   #tasks: number;
   #probes = MOST_PROBES;
@@ -47,15 +44,15 @@ class PrefetchBudget {
     this.#tasks -= 1;
     return this.#tasks > 0 && !this.full;
   }
-  get guesses(): readonly PrefetchRequest[] {
-    return [...this.#guesses.values()];
+  get requests(): readonly PrefetchRequest[] {
+    return [...this.#requests.values()];
   }
   /** The probes of one execution. */
   add(where: ExecutionContext, probes: readonly Probe[]): void {
     if (probes.length === 0) return;
-    const known = this.#guesses.get(where.identity);
+    const known = this.#requests.get(where.identity);
     if (known) known.probes.push(...probes);
-    else this.#guesses.set(where.identity, { where, probes: [...probes] });
+    else this.#requests.set(where.identity, { where, probes: [...probes] });
     this.#executions -= 1;
     this.#probes -= probes.length;
   }
@@ -65,74 +62,69 @@ class PrefetchBudget {
  * Finds the probes that the following tasks will need, on the machine that is being asked now. An error only means that nothing is prefetched:
  * a real one occurs again when the task's turn comes, and is reported there.
  */
-export const prefetchRequests = async (
-  runner: TaskRunner,
-  taskRun: TaskRun,
-  from: ExecutionContext,
-): Promise<readonly PrefetchRequest[]> => {
+export const prefetchRequests = async (current: TaskExecution, from: ExecutionContext): Promise<readonly PrefetchRequest[]> => {
   const { prefetchWindow } = from.target.machine;
-  const { catalog, window: mostTasks } = runner.context.options;
-  const tasks = prefetchWindow.isForChain && chainableModule(taskRun.task, catalog) ? asFarAsAChain(taskRun, catalog) : withRest(taskRun);
-  const window = new PrefetchBudget(prefetchWindow.next(), mostTasks);
+  const { catalog } = current.context.project;
+  const tasks =
+    prefetchWindow.isForChain && chainableModule(current.task, catalog) ? whileChainable(current, catalog) : remainingTasks(current);
+  const budget = new PrefetchBudget(prefetchWindow.next(), current.context.mode.window);
   try {
-    await guessAll(runner, taskRun, tasks, from, window, 0);
+    await collectProbes(current, tasks, from, budget, 0);
   } catch (error) {
     if (error !== WINDOW_END) throw error;
   }
-  return window.guesses;
+  return budget.requests;
 };
 
 const INCLUDES: ReadonlySet<string> = new Set(['include_tasks', 'include_role']);
 const MOST_DEPTH = 5;
 
-const guessAll = async (
-  runner: TaskRunner,
-  taskRun: TaskRun,
+const collectProbes = async (
+  current: TaskExecution,
   tasks: Iterable<Task>,
   from: ExecutionContext,
-  window: PrefetchBudget,
+  budget: PrefetchBudget,
   depth: number,
 ): Promise<void> => {
   for (const task of tasks) {
-    if (!window.takes()) throw WINDOW_END;
+    if (!budget.takes()) throw WINDOW_END;
     try {
-      if (!INCLUDES.has(task.action)) await guess(runner, taskRun, task, from, window);
-      else if (depth < MOST_DEPTH) await guessAll(runner, taskRun, broughtBy(runner, taskRun, task, window), from, window, depth + 1);
+      if (!INCLUDES.has(task.action)) await collectProbesOf(current, task, from, budget);
+      else if (depth < MOST_DEPTH) await collectProbes(current, includedBy(current, task, budget), from, budget, depth + 1);
     } catch (error) {
       if (error === WINDOW_END) throw error;
     }
-    for (const name of namesSetBy(task, moduleOf(task, runner.context.options.catalog))) window.unknown.add(name);
+    for (const name of namesSetBy(task, moduleOf(task, current.context.project.catalog))) budget.unknown.add(name);
   }
 };
 
-function* broughtBy(runner: TaskRunner, taskRun: TaskRun, task: Task, window: PrefetchBudget): Iterable<Task> {
-  const { pureTemplating } = runner.context;
-  for (const { vars, scope } of executionsOf(runner, taskRun, task, window, pureTemplating))
-    if (holds(task, scope, pureTemplating)) yield* taskRun.includedTasks(task, vars, scope, pureTemplating);
+function* includedBy(current: TaskExecution, task: Task, budget: PrefetchBudget): Iterable<Task> {
+  const { pureTemplating } = current.context;
+  for (const { vars, scope } of executionsOf(current, task, budget, pureTemplating))
+    if (holds(task, scope, pureTemplating)) yield* current.lookAhead.includedTasks(task, vars, scope, pureTemplating);
 }
 
 /** The executions of a task that are still to come: one, or one for each item of its loop, with the loop's variables. */
 function* executionsOf(
-  { variables }: TaskRunner,
-  { host, task: current, begun = 0 }: TaskRun,
+  { variables, host, task: currentTask, item }: TaskExecution,
   task: Task,
   { unknown }: PrefetchBudget,
   templar: Templating,
 ): Iterable<{ readonly vars: RawVars; readonly scope: Scope }> {
   const visible = variables.scope(host, task, templar);
-  const scope = hiding(visible, unknown);
+  const scope = withUnknowns(visible, unknown);
   if (!task.loop) {
     yield { vars: new Map(), scope };
     return;
   }
   const items = itemsOf(task.loop, task.action, scope, templar);
   const loop = withNames(task.loop, scope, templar);
-  const first = task === current ? begun : 0;
+  const first = task === currentTask ? (item?.number ?? 0) : 0;
   for (let index = first; index < Math.min(items.length, first + MOST_ITEMS); index += 1) {
     const vars = itemVars(loop, items, index);
     yield {
       vars,
-      scope: hiding(
+      scope: withUnknowns(
         visible.withTopLayer(vars, () => true),
         unknown,
       ),
@@ -141,14 +133,14 @@ function* executionsOf(
 }
 
 /** The remaining items of the current loop come first. */
-function* withRest({ task, upcoming }: TaskRun): Iterable<Task> {
+function* remainingTasks({ task, lookAhead }: TaskExecution): Iterable<Task> {
   if (task.loop) yield task;
-  yield* upcoming();
+  yield* lookAhead.upcoming();
 }
 
 /** A chain's acts would void what was seen for the tasks after it. */
-function* asFarAsAChain(taskRun: TaskRun, catalog: Catalog): Iterable<Task> {
-  for (const task of withRest(taskRun)) {
+function* whileChainable(current: TaskExecution, catalog: Catalog): Iterable<Task> {
+  for (const task of remainingTasks(current)) {
     if (!chainableModule(task, catalog)) return;
     yield task;
   }
@@ -162,58 +154,52 @@ const isBoundary = ({ action, implicit }: Task, definition: ModuleDefinition | u
  * A task's probes are found once. Variables may have changed since, which costs no more than a needless probe: when the task's turn comes, everything is
  * evaluated again.
  */
-const guess = async (runner: TaskRunner, taskRun: TaskRun, task: Task, from: ExecutionContext, window: PrefetchBudget): Promise<void> => {
-  const { prefetched } = taskRun.host;
-  const known = task === taskRun.task ? undefined : prefetched.get(task);
+const collectProbesOf = async (current: TaskExecution, task: Task, from: ExecutionContext, budget: PrefetchBudget): Promise<void> => {
+  const { prefetched } = current.host;
+  const known = task === current.task ? undefined : prefetched.get(task);
   const found: (PrefetchedProbes | undefined)[] = [];
-  for await (const one of known ?? probesOf(runner, taskRun, task, from, window)) {
-    const target = one && runner.context.targets.known(one.place.address);
-    if (one && target?.machine === from.target.machine) window.add(one.place.on(target, from.measure), one.probes);
+  for await (const one of known ?? probesOf(current, task, from, budget)) {
+    const target = one && current.context.targets.known(one.place.address);
+    if (one && target?.machine === from.target.machine) budget.add(one.place.on(target, from.measure), one.probes);
     found.push(one);
-    if (window.full) return;
+    if (budget.full) return;
   }
   const sure = found.filter((one): one is PrefetchedProbes => one?.perhaps === false);
-  if (sure.length > 0 && sure.length === found.length && !known && task !== taskRun.task) prefetched.set(task, sure);
+  if (sure.length > 0 && sure.length === found.length && !known && task !== current.task) prefetched.set(task, sure);
 };
 
 /** The probes of each execution of a task, and where they run; undefined for another machine. */
 async function* probesOf(
-  runner: TaskRunner,
-  taskRun: TaskRun,
+  current: TaskExecution,
   task: Task,
   from: ExecutionContext,
-  window: PrefetchBudget,
+  budget: PrefetchBudget,
 ): AsyncGenerator<PrefetchedProbes | undefined> {
-  const { host } = taskRun;
-  const { options, lookAhead, pureTemplating: speculative, targets, checks, addresses } = runner.context;
-  const module = moduleOf(task, options.catalog);
+  const { context, variables, host } = current;
+  const { project, lookAhead, pureTemplating: speculative, targets, argumentCache } = context;
+  const module = moduleOf(task, project.catalog);
   if (
     isBoundary(task, module, lookAhead) &&
-    holds(task, hiding(runner.variables.scope(host, task, speculative), window.unknown), speculative)
+    holds(task, withUnknowns(variables.scope(host, task, speculative), budget.unknown), speculative)
   )
     throw WINDOW_END;
   if (module?.kind !== 'module') return;
-  const mode = { check: options.check, diff: options.diff };
-  for (const { scope: inner } of executionsOf(runner, taskRun, task, window, speculative)) {
+  const mode = { check: context.mode.check, diff: context.mode.diff };
+  for (const { scope: inner } of executionsOf(current, task, budget, speculative)) {
     const runs = holds(task, inner, speculative);
     if (runs === false) continue;
-    const place = plannedContext(
-      host.name,
-      inner,
-      new Keywords(speculative, task, () => inner),
-      name => runner.variables.hostScope(name),
-      addresses,
-    );
+    const subject = { context, variables, host, task, scope: inner };
+    const place = placementOf(subject, speculative);
     if (targets.known(place.address)?.machine !== from.target.machine) {
       yield undefined;
       continue;
     }
-    const ready = await module.prepare(argumentsOf(task, module, speculative, inner, checks, mode.diff ? [] : module.contents), {
-      ...controllerFor(task, inner, runner.variables.controllerServices(speculative), mode),
-      ...(!mode.diff && { render: unrendered }),
+    const ready = await module.prepare(argumentsOf(task, module, speculative, inner, argumentCache, mode.diff ? [] : module.contents), {
+      ...controllerOf(subject, mode, speculative),
+      ...(!mode.diff && { render: skipRendering }),
     });
     const probes = probesIn(module.observe(ready, mode));
-    if (surelyActs(module, probes) && runs) throw WINDOW_END;
+    if (alwaysActs(module, probes) && runs) throw WINDOW_END;
     yield { place, probes, perhaps: runs === undefined };
   }
 }
@@ -229,12 +215,12 @@ const holds = (task: Task, scope: Scope, templar: Templating): boolean | undefin
 };
 
 /** Probes do not depend on a file's new content, which may need variables that are not set yet. */
-const unrendered = (): Promise<string> => Promise.resolve('');
+const skipRendering = (): Promise<string> => Promise.resolve('');
 
 /** A command without `creates` always runs, and then nothing that was prefetched counts any more. */
-const surelyActs = (module: AnyModule, probes: readonly Probe[]): boolean => module.checkMode === 'skip' && probes.length === 0;
+const alwaysActs = (module: AnyModule, probes: readonly Probe[]): boolean => module.checkMode === 'skip' && probes.length === 0;
 
-const hiding = (scope: Scope, unknown: ReadonlySet<string>): Scope =>
+const withUnknowns = (scope: Scope, unknown: ReadonlySet<string>): Scope =>
   wrapScope(scope, {
     lookup: name => {
       if (unknown.has(name)) throw NOT_YET_KNOWN;

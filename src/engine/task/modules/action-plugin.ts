@@ -1,62 +1,46 @@
+import type { Value } from '../../../ansible/value/value.ts';
 import { KplayError } from '../../../model/errors.ts';
 import type { Fields, Mode, Output, Step } from '../../../model/module.ts';
-import type { ActionPlugin, ThirdPartyJob, ActionPluginTask, SendOptions } from '../../../model/third-party.ts';
 import type { Address } from '../../../model/session.ts';
-import type { Value } from '../../../ansible/value/value.ts';
-import type { LayeredScope } from '../../../ansible/vars/layered.ts';
-import { type AsyncJob, type AsyncOptions, registerJob, startSteps, timeoutError } from '../../remote/async-job.ts';
+import type { ActionPlugin, ActionPluginTask, SendOptions, ThirdPartyJob } from '../../../model/third-party.ts';
+import type { ConnectionDefaults } from '../../options.ts';
 import { becomes, exportsOf } from '../../remote/address.ts';
+import { type AsyncJob, type AsyncOptions, registerJob, startSteps, timeoutError } from '../../remote/async-job.ts';
 import { acting, type Converged, type ModuleRuntime } from '../../remote/converge.ts';
 import { recordWrites } from '../../remote/disk-sync.ts';
-import { permitted, stepsOf } from '../../remote/third-party.ts';
 import { send } from '../../remote/send.ts';
-import { withoutMachineLock, type ExecutionContext, withMachineLock } from '../../remote/targets.ts';
-import type { Arguments } from '../../evaluate/arguments.ts';
-import { moduleRuntime } from './runtime.ts';
+import { type ExecutionContext, withMachineLock, withoutMachineLock } from '../../remote/targets.ts';
+import { permitted, stepsOf } from '../../remote/third-party.ts';
 import { failureText, type Result } from '../../result/result.ts';
-import type { ConnectionDefaults } from '../../options.ts';
-import type { TaskRun } from '../execution.ts';
-import type { TaskRunner } from '../run-task.ts';
+import { connect, keywordsOf, modeOf, placementOf, type TaskOnHost } from '../../state/task-on-host.ts';
+import type { ModuleExecution } from '../execution.ts';
+import { isBackground, targetVariables, timeoutSecondsOf } from './host-call.ts';
+import { moduleRuntime } from './runtime.ts';
 
-interface ThirdPartyInvocation {
-  readonly action: ActionPlugin;
-  readonly args: Arguments;
-  /** A host had a part in them. */
-  readonly isTainted: boolean;
-  /** 0: none. */
-  readonly timeoutSeconds: number;
-  readonly asyncOptions: AsyncOptions | undefined;
-  /** A variable of the host it runs on. */
-  readonly variable: (name: string) => Value | undefined;
-}
-
-/** Runs an action plugin that others wrote. The host is reached when the plugin first needs it. */
-export const runActionPlugin = async (
-  runner: TaskRunner,
-  taskRun: TaskRun,
-  scope: LayeredScope,
-  invocation: ThirdPartyInvocation,
-): Promise<Result> => {
-  const { action, args, timeoutSeconds, asyncOptions } = invocation;
-  const { clock, signal } = runner.context.options;
-  const runtime = moduleRuntime(runner, taskRun, scope, args);
-  const host = new LazyHost(runner, taskRun, scope, runtime);
-  const told = describe(runner, taskRun, scope, invocation);
+/** Runs an action plugin that was written for Ansible. The connection to the host is opened when the plugin first needs it. */
+export const runActionPlugin = async (execution: ModuleExecution, action: ActionPlugin, asyncOptions?: AsyncOptions): Promise<Result> => {
+  const { context, task, item } = execution;
+  const { clock, signal } = context.io;
+  const variable = targetVariables(execution);
+  const timeoutSeconds = timeoutSecondsOf(execution, asyncOptions);
+  const runtime = moduleRuntime(execution);
+  const host = new LazyHost(execution, runtime);
+  const description = describe(execution);
   const limit = new AbortController();
   const run = async (mode: Mode): Promise<Converged> => {
     const done = await action.run({
-      ...told(mode),
+      ...description(mode),
       ...mode,
       signal: limit.signal,
-      variable: invocation.variable,
-      ...(taskRun.loopEnds && { loopEnds: taskRun.loopEnds }),
+      variable,
+      ...(item && { loopEnds: item.loopEnds }),
       send: (step, as) => host.send(step, as, mode.check),
       ...(asyncOptions &&
-        asyncOptions.pollSeconds <= 0 &&
+        isBackground(asyncOptions) &&
         !runtime.guarded(action) && { leave: (job, as) => host.leave(job, as, asyncOptions) }),
       reset: () => host.reset(),
     });
-    return { ...done, ...(!mode.check && { note: () => host.recordWrites() }) };
+    return { ...done, ...(!mode.check && { onChanged: () => host.recordWrites() }) };
   };
   signal.throwIfAborted();
   // AbortSignal.any would do, but its signals can be lost to garbage collection.
@@ -66,10 +50,10 @@ export const runActionPlugin = async (
   const expire = (): void => limit.abort(new KplayError('E_TIMEOUT', `${action.name} took too long`));
   if (timeoutSeconds > 0) clock.wait(timeoutSeconds * 1000, timer.signal).then(expire, () => undefined);
   try {
-    const done = await permitted(action, runner.mode(taskRun.host, taskRun.task, scope), runtime, run);
-    return resultOf(done, asyncOptions, runner.context.jobs, taskRun.begun !== undefined);
+    const done = await permitted(action, modeOf(execution), runtime, run);
+    return resultOf(done, asyncOptions, context.jobs, item !== undefined);
   } catch (error) {
-    throw timeoutError(error, taskRun.task, timeoutSeconds, asyncOptions);
+    throw timeoutError(error, task, timeoutSeconds, asyncOptions);
   } finally {
     signal.removeEventListener('abort', interrupt);
     timer.abort();
@@ -78,36 +62,34 @@ export const runActionPlugin = async (
 
 /** A job that nobody waits for has ended already, unless the plugin has started one itself: who asks for it later gets what it returned. */
 const resultOf = (
-  { changes, result, note, how }: Converged,
+  { changes, result, onChanged, how }: Converged,
   asyncOptions: AsyncOptions | undefined,
   jobs: Map<string, AsyncJob>,
   inLoop: boolean,
 ): Result => {
-  const isLeft = asyncOptions !== undefined && asyncOptions.pollSeconds <= 0 && result['ansible_job_id'] === undefined;
-  if (isLeft && result['failed'] !== true)
-    return registerJob(jobs, asyncOptions, { folder: asyncOptions.folder, done: { changes, result, ...(note && { note }) } });
+  const isJob = asyncOptions !== undefined && isBackground(asyncOptions) && result['ansible_job_id'] === undefined;
+  if (isJob && result['failed'] !== true)
+    return registerJob(jobs, asyncOptions, { folder: asyncOptions.folder, done: { changes, result, ...(onChanged && { onChanged }) } });
   // As Ansible has it.
   const isBare = how === 'raised' || (how === 'final' && inLoop);
   const fields = { ...(!isBare && { changed: changes.length > 0 }), ...result };
   const judging = { ...(how === 'final' && { isFinal: true as const }), ...(how === 'raised' && { unevaluated: true as const }) };
-  return { fields, changes, ...failureText(fields), ...(note && { note }), ...judging };
+  return { fields, changes, ...failureText(fields), ...(onChanged && { onChanged }), ...judging };
 };
 
 /** The task's host at the end of kplay's connection, which is opened for the first step. */
 class LazyHost {
-  readonly #connect: () => Promise<ExecutionContext>;
-  readonly #runner: TaskRunner;
+  readonly #subject: TaskOnHost;
   readonly #runtime: ModuleRuntime;
   #where: Promise<ExecutionContext> | undefined;
   #reached: ExecutionContext | undefined;
-  constructor(runner: TaskRunner, { host, task }: TaskRun, scope: LayeredScope, runtime: ModuleRuntime) {
-    this.#connect = () => runner.where(host, task, scope);
-    this.#runner = runner;
+  constructor(subject: TaskOnHost, runtime: ModuleRuntime) {
+    this.#subject = subject;
     this.#runtime = runtime;
   }
 
   async #as({ becomes: isOther, environment = new Map() }: SendOptions): Promise<ExecutionContext> {
-    this.#where ??= this.#connect();
+    this.#where ??= connect(this.#subject);
     const { become, ...login } = (this.#reached = await this.#where);
     return {
       ...withoutMachineLock(login),
@@ -129,10 +111,10 @@ class LazyHost {
   async leave(job: ThirdPartyJob, as: SendOptions, asyncOptions: AsyncOptions): Promise<Fields | undefined> {
     const where = await this.#as(as);
     const started = await withMachineLock(where, () => startSteps(stepsOf(job), where, this.#runtime, asyncOptions));
-    return started && registerJob(this.#runner.context.jobs, asyncOptions, started).fields;
+    return started && registerJob(this.#subject.context.jobs, asyncOptions, started).fields;
   }
   async reset(): Promise<void> {
-    if (this.#reached) await this.#runner.context.targets.reset(this.#reached.target);
+    if (this.#reached) await this.#subject.context.targets.reset(this.#reached.target);
     this.#where = undefined;
   }
   /** It may have written anything. */
@@ -141,21 +123,16 @@ class LazyHost {
   }
 }
 
-type Told = Omit<ActionPluginTask, 'check' | 'diff' | 'signal' | 'loopEnds' | 'variable' | 'send' | 'reset'>;
+type TaskDescription = Omit<ActionPluginTask, 'check' | 'diff' | 'signal' | 'loopEnds' | 'variable' | 'send' | 'reset'>;
 
 /** What the plugin is told of its task. */
-const describe = (
-  runner: TaskRunner,
-  { host, task }: TaskRun,
-  scope: LayeredScope,
-  { args, isTainted }: ThirdPartyInvocation,
-): ((mode: Mode) => Told) => {
-  const { addresses, options } = runner.context;
-  const { defaults } = addresses;
-  const keywords = runner.keywords(host, task, scope);
-  const { address } = runner.plannedContext(host, task, scope);
+const describe = (execution: ModuleExecution): ((mode: Mode) => TaskDescription) => {
+  const { context, variables, host, task, scope, args, isTainted } = execution;
+  const { defaults } = context.addresses;
+  const keywords = keywordsOf(execution);
+  const { address } = placementOf(execution);
   const delegate = keywords.delegate();
-  const asked = (name: Parameters<typeof keywords.value>[0], otherwise: Value = null): Value => keywords.value(name) ?? otherwise;
+  const keyword = (name: Parameters<typeof keywords.value>[0], otherwise: Value = null): Value => keywords.value(name) ?? otherwise;
   const known: readonly (readonly [string, Value])[] = [
     ['name', task.name ? keywords.text(task.name) : ''],
     ['action', task.actionAsWritten.includes('{{') ? task.action : task.actionAsWritten],
@@ -163,30 +140,30 @@ const describe = (
     ['poll', keywords.number(task.poll) ?? 15],
     ['delegate_to', delegate ?? null],
     ['environment', [new Map<Value, Value>(keywords.environment())]],
-    ['no_log', keywords.flag('noLog', options.noLog)],
+    ['no_log', keywords.flag('noLog', context.config.noLog)],
     ['ignore_errors', keywords.flag('ignoreErrors')],
     ['register', task.register ?? null],
-    ['remote_user', asked('remoteUser', defaults.user)],
+    ['remote_user', keyword('remoteUser', defaults.user)],
     ['port', address.port ?? null],
     ['connection', connectionName(address)],
-    ['become', becomes(delegate === undefined ? scope : runner.variables.hostScope(delegate), keywords.value, defaults)],
-    ['become_user', asked('becomeUser', defaults.becomeUser)],
-    ['become_method', asked('becomeMethod', defaults.becomeMethod ?? 'sudo')],
-    ['become_flags', asked('becomeFlags', defaults.becomeFlags)],
+    ['become', becomes(delegate === undefined ? scope : variables.hostScope(delegate), keywords.value, defaults)],
+    ['become_user', keyword('becomeUser', defaults.becomeUser)],
+    ['become_method', keyword('becomeMethod', defaults.becomeMethod ?? 'sudo')],
+    ['become_flags', keyword('becomeFlags', defaults.becomeFlags)],
   ];
   return ({ check, diff }) => ({
     args: new Map(Object.entries(args)),
     isTainted,
     keywords: new Map<Value, Value>([...known, ['check_mode', check], ['diff', diff]]),
     variables: scope.asWritten(),
-    ...(delegate !== undefined && { delegated: runner.variables.hostScope(delegate).asWritten() }),
+    ...(delegate !== undefined && { delegated: variables.hostScope(delegate).asWritten() }),
     host: host.name,
     connection: connectionName(address),
     isOurs: address.connection !== 'plugin',
-    settings: settingsOf(defaults, options.verbosity),
+    settings: settingsOf(defaults, context.mode.verbosity),
     passwords: { conn_pass: defaults.password ?? '', become_pass: defaults.becomePassword ?? '' },
-    folder: runner.variables.play.folder,
-    search: [...task.folders, runner.variables.play.folder],
+    folder: variables.play.folder,
+    search: [...task.folders, variables.play.folder],
     ...(task.role && { role: { name: task.role.name, path: task.role.path } }),
   });
 };

@@ -1,31 +1,39 @@
-import type { ActionContext, Fields, JobState, Plain } from '../../../model/module.ts';
-import { addHost, groupBy } from '../../../inventory/dynamic-hosts.ts';
-import type { LayeredScope } from '../../../ansible/vars/layered.ts';
 import { requireDefined } from '../../../ansible/value/errors.ts';
 import { toPlain } from '../../../ansible/value/plain.ts';
 import { markAllUnsafe } from '../../../ansible/value/unsafe.ts';
 import { fromPlain, Undefined } from '../../../ansible/value/value.ts';
 import { withCiphertext } from '../../../ansible/value/vaulted.ts';
 import { readVarsFile } from '../../../ansible/vars/files.ts';
-import { forgetJob, stateOf } from '../../remote/async-job.ts';
+import { addHost, groupBy } from '../../../inventory/dynamic-hosts.ts';
+import type { Action, ActionContext, Fields, JobState, Plain } from '../../../model/module.ts';
+import { factsOf } from '../../evaluate/arguments.ts';
 import { jobFolder } from '../../evaluate/async-options.ts';
+import { forgetJob, stateOf } from '../../remote/async-job.ts';
 import { connectionError } from '../../remote/reconnect.ts';
-import { controllerFor } from '../../evaluate/controller.ts';
 import type { ExecutionContext } from '../../remote/targets.ts';
-import type { TaskRunner } from '../run-task.ts';
-import type { TaskRun } from '../execution.ts';
+import { failureText, type Result } from '../../result/result.ts';
+import { connect, controllerOf, modeOf, placementOf } from '../../state/task-on-host.ts';
+import type { ModuleExecution, TaskExecution } from '../execution.ts';
 
-/** What one controller-side task sees of its host and of the run. */
-export const actionContext = (runner: TaskRunner, { host, task, info }: TaskRun, scope: LayeredScope): ActionContext => {
-  const { options, observer, vault, templating: templar, jobs, observations, targets } = runner.context;
-  const { clock, signal } = options;
+/** Runs a module that works on the controller: debug, set_fact, assert, fetch and their like. */
+export const runAction = async (execution: ModuleExecution, action: Action): Promise<Result> => {
+  const { context, task, scope, args } = execution;
+  const fields = await action.run(args, actionContext(execution));
+  const facts = action.facts === 'set_fact' ? factsOf(task, context.templating, scope) : undefined;
+  return { fields: { changed: false, ...fields }, changes: [], ...(facts && { facts }), ...failureText(fields) };
+};
+
+const actionContext = (execution: TaskExecution): ActionContext => {
+  const { context, host, task, info, scope } = execution;
+  const { project, io, observer, vault, templating: templar, jobs, observations, targets } = context;
+  const { clock, signal } = io;
   return {
-    ...controllerFor(task, scope, runner.variables.controllerServices(), runner.mode(host, task, scope)),
+    ...controllerOf(execution, modeOf(execution)),
     host: host.name,
-    keepsTypes: options.templar.keepsTypes,
+    keepsTypes: project.templar.keepsTypes,
     signal,
-    viaSftp: () => runner.plannedContext(host, task, scope).viaSftp,
-    observe: async probes => observer.observe(await runner.where(host, task, scope), probes),
+    viaSftp: () => placementOf(execution).viaSftp,
+    observe: async probes => observer.observe(await connect(execution), probes),
     condition: expression => templar.condition(expression, scope, task.at),
     variable(name) {
       const value = scope.lookup(name);
@@ -38,7 +46,7 @@ export const actionContext = (runner: TaskRunner, { host, task, info }: TaskRun,
     template: (value: unknown): Plain => toPlain(templar.resolve(fromPlain(value as Plain), scope, task.at)),
     readVars: (path): Fields => toPlain(withCiphertext(new Map(readVarsFile(path, { vault })))) as Fields,
     async job(jid, mode): Promise<JobState> {
-      const where = await runner.where(host, task, scope);
+      const where = await connect(execution);
       const runtime = { observations, signal, now: () => clock.now() };
       const folder = jobFolder(scope);
       const state = await stateOf(jobs.get(jid), { jid, folder }, where, runtime);
@@ -47,29 +55,29 @@ export const actionContext = (runner: TaskRunner, { host, task, info }: TaskRun,
     },
     inventory: {
       addHost: ({ name, groups, vars }) =>
-        addHost(options.inventory, {
+        addHost(project.inventory, {
           name,
           groups,
           vars: new Map(Object.entries(vars).map(([key, value]) => [key, markAllUnsafe(fromPlain(value))])),
         }),
-      groupBy: (group, parents) => groupBy(options.inventory, host.name, group, parents),
+      groupBy: (group, parents) => groupBy(project.inventory, host.name, group, parents),
     },
     reach(connectTimeoutMs) {
-      const { address } = runner.plannedContext(host, task, scope);
+      const { address } = placementOf(execution);
       const known = address.connection === 'local' ? undefined : targets.known(address);
-      const connect = async (): Promise<ExecutionContext> => {
+      const reconnect = async (): Promise<ExecutionContext> => {
         if (known) await targets.reset(known);
-        return runner.where(host, task, scope, connectTimeoutMs);
+        return connect(execution, connectTimeoutMs);
       };
-      return connectionError(connect, { signal, now: () => clock.now() });
+      return connectionError(reconnect, { signal, now: () => clock.now() });
     },
     now: () => clock.now(),
-    wait: durationMs => runner.context.wait(host.name, durationMs),
+    wait: durationMs => context.wait(host.name, durationMs),
     title: info.role === undefined ? info.name : `${info.role} : ${info.name}`,
-    async ask(question, isShown, end) {
-      if (options.ask) return runner.context.measure(host.name)({ on: 'wait' }, () => options.ask!(question, isShown, end));
-      if (end?.limitMs !== undefined) return undefined;
-      options.emit({ type: 'warning', message: 'Not waiting for response to prompt as stdin is not interactive', at: task.at });
+    async ask(question, isShown, limits) {
+      if (io.ask) return context.measure(host.name)({ on: 'wait' }, () => io.ask!(question, isShown, limits));
+      if (limits?.limitMs !== undefined) return undefined;
+      io.emit({ type: 'warning', message: 'Not waiting for response to prompt as stdin is not interactive', at: task.at });
       return undefined;
     },
   };

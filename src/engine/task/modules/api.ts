@@ -1,44 +1,52 @@
 import type { Duplex } from 'node:stream';
-import { KplayError } from '../../../model/errors.ts';
 import type { ApiTunnel } from '../../../model/api-tunnel.ts';
-import type { RunContext } from '../../state/run-context.ts';
-import type { ExecutionContext } from '../../remote/targets.ts';
-import type { TaskRun } from '../execution.ts';
+import type { AnyApiModule } from '../../../model/catalog.ts';
+import { KplayError } from '../../../model/errors.ts';
+import { convergeApi } from '../../remote/converge.ts';
+import type { Result } from '../../result/result.ts';
+import type { ModuleExecution, TaskExecution } from '../execution.ts';
+import { awaitHostCall, type HostCall, openHostCall, resultOfCall, withInvocation } from './host-call.ts';
 
-/** Gives one task a tunnel through its host's connection, and closes every stream of it at the end. */
-export const withApiTunnel = async <T>(
-  { options, observer }: RunContext,
-  { task, info, host }: TaskRun,
-  { where, timeoutMs }: { readonly where: ExecutionContext; readonly timeoutMs?: number },
-  invocation: (tunnel: ApiTunnel) => Promise<T>,
+/** Runs a module that calls an API (Kubernetes, etcd) from the controller, through the connection to the task's host. */
+export const runApiModule = async (execution: ModuleExecution, module: AnyApiModule): Promise<Result> => {
+  const call = await openHostCall(execution);
+  const work = withApiTunnel(execution, call.invocation, tunnel => convergeApi({ ...call.invocation, module }, call.runtime, tunnel));
+  return withInvocation(execution, resultOfCall(await awaitHostCall(execution, call, work)));
+};
+
+/** Closes every stream of the tunnel when `use` ends. */
+const withApiTunnel = async <T>(
+  { context, task, info, host }: TaskExecution,
+  { where, timeoutMs }: HostCall['invocation'],
+  use: (tunnel: ApiTunnel) => Promise<T>,
 ): Promise<T> => {
-  const { clock, emit } = options;
+  const { clock, emit, signal } = context.io;
   const streams = new Set<Duplex>();
-  const [over, late] = [new AbortController(), new AbortController()];
+  const [finished, timeout] = [new AbortController(), new AbortController()];
   if (timeoutMs !== undefined)
-    clock.wait(timeoutMs, over.signal).then(
-      () => late.abort(new KplayError('E_TIMEOUT', `The task took longer than ${timeoutMs / 1000} s`, { at: task.at })),
+    clock.wait(timeoutMs, finished.signal).then(
+      () => timeout.abort(new KplayError('E_TIMEOUT', `The task took longer than ${timeoutMs / 1000} s`, { at: task.at })),
       () => undefined,
     );
   const { address, connection } = where.target;
   const tunnel: ApiTunnel = {
-    run: options.run,
+    run: context.runId,
     host: address.name,
     clock,
-    signal: AbortSignal.any([options.signal, late.signal]),
+    signal: AbortSignal.any([signal, timeout.signal]),
     async connect(to, port) {
       const stream = (await connection.forward(to, port)) as Duplex;
       streams.add(stream);
       stream.once('close', () => streams.delete(stream));
       return stream;
     },
-    observe: probes => observer.observe(where, probes),
+    observe: probes => context.observer.observe(where, probes),
     waiting: reason => emit({ type: 'host-wait', task: info, host: host.name, reason }),
   };
   try {
-    return await invocation(tunnel);
+    return await use(tunnel);
   } finally {
-    over.abort();
+    finished.abort();
     for (const stream of streams) stream.destroy();
   }
 };

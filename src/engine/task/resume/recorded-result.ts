@@ -1,14 +1,13 @@
-import type { Fields } from '../../../model/module.ts';
 import type { Task } from '../../../ansible/playbook/types.ts';
 import { toPlain } from '../../../ansible/value/plain.ts';
-import type { StepResult } from '../../journal/entry.ts';
+import type { Fields } from '../../../model/module.ts';
 import type { Secrets } from '../../../model/secrets.ts';
-import { factsIn } from '../../evaluate/conditions.ts';
-import { censored, isChanged, isFailed, isSkipped, type Result } from '../../result/result.ts';
+import type { StepResult } from '../../journal/entry.ts';
+import { censored, factsIn, isChanged, isFailed, isSkipped, type Result } from '../../result/result.ts';
 
 /** What the journal keeps of a result: all of it only where the playbook can read it. Contents of files are left out. */
 export const endingOf = (secrets: Secrets, task: Task, result: Result, isHidden: boolean): StepResult => {
-  const { changes, diff, facts, note: _note, about: _about, ...rest } = result;
+  const { changes, diff, facts, onChanged: _onChanged, keywordValues: _keywordValues, ...rest } = result;
   const isRead = factsIn(result.fields) !== undefined;
   const flags: StepResult = {
     ...(isChanged(result) && { changed: true }),

@@ -1,44 +1,36 @@
-import type { LayeredScope } from '../../../ansible/vars/layered.ts';
 import { applyResultConditions, firstFalseCondition, withResult } from '../../evaluate/conditions.ts';
 import { isChanged, isFailed, isUnreachable, type Result } from '../../result/result.ts';
-import type { TaskRun } from '../execution.ts';
-import type { TaskRunner } from '../run-task.ts';
+import { keywordsOf } from '../../state/task-on-host.ts';
+import type { ModuleExecution, RetryState, TaskExecution } from '../execution.ts';
+import type { Next, Stage } from '../pipeline.ts';
 
-/** Where the attempts of an execution begin. */
-export interface Start {
-  /** How many have ended before. */
-  readonly attempts: number;
-  /** It counts as changed even where nothing is left to do. */
-  readonly hasChanged: boolean;
-  /** Is given the delay between two attempts, to await it. */
-  readonly between: (delay: () => Promise<void>) => Promise<void>;
-}
-export const FIRST_ATTEMPT: Start = { attempts: 0, hasChanged: false, between: delay => delay() };
+const FIRST_ATTEMPT: RetryState = { attempts: 0, hasChanged: false, between: delay => delay() };
 
-/** One attempt, or as many as `until` and `retries` ask for, each judged by `changed_when` and `failed_when`. */
-export const withRetries = async (
-  runner: TaskRunner,
-  { host, task, info }: TaskRun,
-  scope: LayeredScope,
-  once: () => Promise<Result>,
-  start: Start,
+/** Makes as many attempts as `until` and `retries` ask for, and applies `changed_when` and `failed_when` to each. */
+export const retry: Stage<ModuleExecution> = (execution, next) => withRetries(execution, next, execution.retryState);
+
+export const withRetries = async <Execution extends TaskExecution>(
+  execution: Execution,
+  next: Next<Execution>,
+  state = FIRST_ATTEMPT,
 ): Promise<Result> => {
-  const { templating: templar, options } = runner.context;
-  const keywords = runner.keywords(host, task, scope);
+  const { context, host, task, info, scope } = execution;
+  const { templating: templar } = context;
+  const keywords = keywordsOf(execution);
   const attempts = Math.max(1, (keywords.number(task.retries) ?? (task.until ? 3 : 0)) + 1);
-  for (let attempt = Math.min(start.attempts + 1, attempts); ; attempt++) {
-    const raw = await once();
+  for (let attempt = Math.min(state.attempts + 1, attempts); ; attempt++) {
+    const raw = await next(execution);
     if (raw.isFinal || raw.unevaluated) return raw;
-    const added = { ...(attempts > 1 && { attempts: attempt }), ...(start.hasChanged && !isFailed(raw) && { changed: true }) };
+    const added = { ...(attempts > 1 && { attempts: attempt }), ...(state.hasChanged && !isFailed(raw) && { changed: true }) };
     const result = applyResultConditions(task, scope, isUnreachable(raw) ? raw : { ...raw, fields: { ...raw.fields, ...added } }, templar);
-    if (isChanged(result)) result.note?.();
+    if (isChanged(result)) result.onChanged?.();
     if (attempts === 1 || isUnreachable(result)) return result;
-    const good = task.until ? firstFalseCondition(task.until, withResult(task, scope, result), templar) === undefined : !isFailed(result);
-    if (good) return result;
-    // Ansible leaves the last attempt out: `retries: 2` makes three attempts and reports two.
+    const isDone = task.until ? firstFalseCondition(task.until, withResult(task, scope, result), templar) === undefined : !isFailed(result);
+    if (isDone) return result;
+    // Ansible does not count the last attempt: `retries: 2` makes three attempts and reports two.
     if (attempt === attempts) return { ...result, fields: { ...result.fields, attempts: attempts - 1, failed: true } };
     const reason = `retry ${attempt} of ${attempts - 1}`;
-    options.emit({ type: 'host-wait', task: info, host: host.name, reason, retriesLeft: attempts - attempt });
-    await start.between(() => runner.context.wait(host.name, Math.max(0, keywords.number(task.delay) ?? 5) * 1000));
+    context.io.emit({ type: 'host-wait', task: info, host: host.name, reason, retriesLeft: attempts - attempt });
+    await state.between(() => context.wait(host.name, Math.max(0, keywords.number(task.delay) ?? 5) * 1000));
   }
 };

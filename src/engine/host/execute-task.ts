@@ -1,0 +1,108 @@
+import { moduleOf } from '../../ansible/playbook/module-choice.ts';
+import type { Task } from '../../ansible/playbook/types.ts';
+import type { Catalog } from '../../model/catalog.ts';
+import type { TaskInfo } from '../../model/event.ts';
+import { isChanged, isFailed, outcomeOf, type Result, statusOf } from '../result/result.ts';
+import type { HostState } from '../state/host-state.ts';
+import { storeResult, withGatheredFact } from '../state/store-result.ts';
+import type { TaskRun } from '../task/execution.ts';
+import { runTask } from '../task/run-task.ts';
+import { chainCandidatesOf } from './chaining.ts';
+import { HostEnded } from './control-flow.ts';
+import { type Cursor, type HostRun, tasksOf, upcoming } from './cursor.ts';
+import { runWithDebugger } from './debugger.ts';
+import { notify } from './handlers.ts';
+import { prefetchInclude } from './include.ts';
+import type { Round } from './lockstep.ts';
+
+/** A task that a host has reached, other than an include or `meta`. */
+interface TaskTurn {
+  readonly task: Task;
+  readonly info: TaskInfo;
+  readonly round: Round;
+  readonly cursor: Cursor;
+}
+
+interface TaskEnd {
+  readonly result: Result;
+  /** The task ran once for all hosts. */
+  readonly once: boolean;
+  /** A task that runs once is reported and counted for the first host only. */
+  readonly isReported: boolean;
+  /** All hosts get the result of a `run_once` task. Only the first gets that of a module that always runs once (add_host, pause). */
+  readonly isStored: boolean;
+  /** Hosts that get the result of a `run_once` task without having reached it, because they are outside its include. */
+  readonly absent: readonly HostState[];
+  readonly durationMs: number;
+}
+
+/** Runs a task under `run_once`, forks, `throttle` and `debugger`, and records its result. Throws HostFailed or HostEnded. */
+export const executeTask = async (hostRun: HostRun, turn: TaskTurn): Promise<void> => {
+  const { batch, host, chain } = hostRun;
+  const { task, info, round } = turn;
+  const { io, project } = batch.context;
+  const started = io.clock.tick();
+  if (task !== batch.gather) batch.begun.add(host.name);
+  const isLinear = batch.play.strategy === 'linear';
+  const runOnce = isLinear && batch.variables.keywords(host, task).flag('runOnce');
+  const once = runOnce || (isLinear && bypassesHostLoop(task, project.catalog));
+  const work = (): Promise<Result> => {
+    io.emit({ type: 'host-start', task: info, host: host.name });
+    return runWithDebugger(batch, taskRunOf(hostRun, turn, once), taskRun => batch.interceptor?.run(taskRun) ?? runTask(taskRun));
+  };
+  const result = await (once ? round.once(() => batch.limited(host, task, work)) : batch.limited(host, task, work));
+  const isReported = !once || round.hosts[0] === host.name;
+  const absent = isReported && runOnce ? batch.hosts.filter(({ name, out }) => !out && !round.hosts.includes(name)) : [];
+  const durationMs = Math.max(0, io.clock.tick() - started + (chain?.takeShiftMs() ?? 0));
+  recordResult(hostRun, turn, { result, once, isReported, isStored: isReported || runOnce, absent, durationMs });
+};
+
+const bypassesHostLoop = (task: Task, catalog: Catalog): boolean => {
+  const module = moduleOf(task, catalog);
+  return (module?.kind === 'action' || module?.kind === 'action-plugin') && module.bypassHostLoop === true;
+};
+
+const taskRunOf = ({ batch, host, chain }: HostRun, { task, info, round, cursor }: TaskTurn, once: boolean): TaskRun => ({
+  context: batch.context,
+  variables: batch.variables,
+  permits: batch.permits,
+  pacing: batch.pacing,
+  interceptor: batch.interceptor,
+  host,
+  task,
+  info,
+  once,
+  lookAhead: {
+    chain,
+    upcoming: () => upcoming(cursor.remaining),
+    includedTasks: (...include) => tasksOf(prefetchInclude(batch, ...include)),
+    chainCandidates: () => chainCandidatesOf(batch, task, round, cursor),
+  },
+});
+
+/** Stores variables, counts and reports the result, notifies handlers, and fails the host if the task failed. */
+const recordResult = (hostRun: HostRun, { task, info, round, cursor }: TaskTurn, end: TaskEnd): void => {
+  const { batch, host } = hostRun;
+  const { result, once, isReported, isStored } = end;
+  if (isStored) storeResult(batch, host, task, task === batch.gather ? withGatheredFact(result) : result);
+  for (const other of end.absent) storeResult(batch, other, task, result);
+  const status = statusOf(result, cursor.rescued);
+  const isIgnored = status === 'unreachable' && result.keywordValues?.ignoreUnreachable === true;
+  if (isReported) {
+    // A role in which no task ran may be applied again.
+    if (task.role && status !== 'skipped' && status !== 'unreachable') host.beginRole(task.role.key);
+    host.count(isIgnored ? 'ignored' : status, isChanged(result));
+    batch.context.io.emit({ type: 'outcome', outcome: outcomeOf(info, host.name, result, status, end.durationMs) });
+  }
+  const notifies = isStored && isChanged(result) && !isFailed(result);
+  if (notifies) notify(batch, host, task, info);
+  hostRun.pending?.conclude(task, result, status, notifies);
+  const isLost = status === 'unreachable' && !isIgnored;
+  if (status === 'failed' || isLost) batch.fail(host, info, result);
+  if (isLost) {
+    host.unreachable = true;
+    hostRun.failOthers(task, round, once);
+    throw new HostEnded('unreachable');
+  }
+  if (status === 'failed' || status === 'rescued') hostRun.failAt({ task, result, round, once, rescued: cursor.rescued });
+};

@@ -1,0 +1,33 @@
+import { isTemplate } from '../../../ansible/template/language/syntax.ts';
+import { firstFalseCondition } from '../../evaluate/conditions.ts';
+import { withPackageManager } from '../../evaluate/package-manager.ts';
+import { skipped } from '../../result/result.ts';
+import { keywordsOf } from '../../state/task-on-host.ts';
+import type { TaskExecution } from '../execution.ts';
+import type { Stage } from '../pipeline.ts';
+
+/** The module's name may be a template: `action: "{{ ansible_pkg_mgr }} name=vim"`. */
+export const resolveActionName: Stage<TaskExecution> = (execution, next) => {
+  const { context, task, scope } = execution;
+  if (!isTemplate(task.action)) return next(execution);
+  return next({ ...execution, task: { ...task, action: String(context.templating.resolve(task.action, scope, task.at)) } });
+};
+
+/** Skips the execution if its `when` is false. */
+export const evaluateWhen: Stage<TaskExecution> = (execution, next) => {
+  const condition = firstFalseCondition(execution.task.when, execution.scope, execution.context.templating);
+  return condition === undefined ? next(execution) : Promise.resolve(skipped(condition));
+};
+
+/** Replaces `package` with the module of the host's package manager. */
+export const resolvePackageManager: Stage<TaskExecution> = (execution, next) => {
+  const { context, task, scope } = execution;
+  const resolved = withPackageManager(task, scope, context.templating, context.project.catalog);
+  return next(resolved === task ? execution : { ...execution, task: resolved });
+};
+
+/** Fails the execution if a templated keyword has the wrong type, or the delegate is undefined. */
+export const validateKeywords: Stage<TaskExecution> = (execution, next) => {
+  keywordsOf(execution).check();
+  return next(execution);
+};
