@@ -112,7 +112,7 @@ test('a success that says it is a failure, and one that says nothing', async () 
   await using server = await apiServer({ [NODE]: [{ status: 201, body: failure }, { body: '<html>' }] });
   using api = await through(server, {});
   await expect(api.get(node)).rejects.toMatchObject({ status: 500, message: 'get Node n: no' });
-  await expect(api.get(node)).rejects.toMatchObject({ message: expect.stringMatching(/no JSON/) });
+  await expect(api.get(node)).rejects.toMatchObject({ message: expect.stringMatching(/not JSON/) });
 });
 
 test('an amendment survives a conflict, a lost answer and a load balancer without a server, and is not made twice', async () => {
