@@ -50,7 +50,8 @@ export class RunSummary {
     const hosts = new Set(ran.flatMap(phase => phase.hosts.map(host => host.name)));
     const verb = { completed: 'completed in', failed: 'failed after', interrupted: 'was interrupted after' }[result];
     const head = `${name} ${verb} ${durationText(endedMs - Date.parse(time))}`;
-    const totals = `${counted(hosts.size, 'host')}, ${changes === 0 ? 'no changes' : counted(changes, check ? 'pending change' : 'change')}`;
+    const changed = changes === 0 ? 'no changes' : counted(changes, check ? 'pending change' : 'change');
+    const totals = `${counted(hosts.size, 'host')}, ${changed}`;
     const rest = result === 'completed' ? stepLines(this.#steps(ran, changes), paint) : this.#failureLines(columns, paint);
     const gap = head.length + 2 + totals.length <= columns ? ' ' : '\n  ';
     return [`${paint(result === 'completed' ? 'ok' : 'failed', head)}:${gap}${totals}`, ...rest];
@@ -81,7 +82,9 @@ export class RunSummary {
           ...wrap(truncate(message, MAX_MESSAGE_LENGTH), '    '),
         ]),
       ...(hidden > 0 ? [`  and ${counted(hidden, 'more failed task')}`] : []),
-      ...(stopped ? ['', paint('failed', `Stopped: ${stopped.message}`), ...stoppedLines(stopped).map(line => `  ${line}`)] : []),
+      ...(stopped ? ['', ...wrap(`Stopped: ${stopped.message}`, '').map(line => paint('failed', line))] : []),
+      // Not wrapped: the hint may contain a command to copy.
+      ...(stopped ? stoppedLines(stopped).map(line => `  ${line}`) : []),
     ];
   }
 }
