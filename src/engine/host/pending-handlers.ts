@@ -152,8 +152,8 @@ export class PendingHandlers implements ActWatcher {
   /** It stays the same when other plays are added or removed. */
   #playDigest(index = this.#batch.number - 1): string {
     const plays = this.#plays();
-    const variants = plays.slice(0, index).filter(({ name }) => name === plays[index]?.name);
-    return digest([plays[index]?.name, variants.length], this.#journal.secrets);
+    const sameName = plays.slice(0, index).filter(({ name }) => name === plays[index]?.name);
+    return digest([plays[index]?.name, sameName.length], this.#journal.secrets);
   }
   #digestOf(handler: Task): string {
     const name = nameOf(this.#batch, this.#host, handler);
