@@ -8,7 +8,7 @@ const preload = (): Promise<unknown> =>
   Promise.all([import('./commands/run.ts'), import('../app/run/playbooks.ts'), import('../app/report/plain.ts')]);
 
 /** Makes this process the connection daemon of one version. Resolves with the name of its socket in the directory. */
-export const serveDaemon = async (folder: string, version: string): Promise<string> => {
+export const serveDaemon = async (directory: string, version: string): Promise<string> => {
   const commands = new DaemonCommandRunner({ ...packageInfo(), run: runCli, preload });
-  return (await startDaemonServer({ folder, version, clock: realClock, commands })).name;
+  return (await startDaemonServer({ directory, version, clock: realClock, commands })).name;
 };

@@ -37,7 +37,7 @@ export class DaemonCommandRunner implements CommandRunner {
     const command = message as DaemonCommand;
     const client = new CommandClient(socket);
     const isDeclined = this.#isBusy || process.memoryUsage.rss() > MAX_RSS_BYTES || command.processContext !== processContext();
-    if (isDeclined || !changeFolder(command.cwd)) return client.end({});
+    if (isDeclined || !changeDirectory(command.cwd)) return client.end({});
     this.#isBusy = true;
     const ownEnv = { ...process.env };
     const ownUmask = process.umask(command.umask);
@@ -90,9 +90,9 @@ export class DaemonCommandRunner implements CommandRunner {
 }
 
 /** Returns whether the directory could be entered. */
-const changeFolder = (folder: string): boolean => {
+const changeDirectory = (directory: string): boolean => {
   try {
-    process.chdir(folder);
+    process.chdir(directory);
     return true;
   } catch {
     return false;

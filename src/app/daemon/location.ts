@@ -15,7 +15,7 @@ const SEMI_SPACE_OPTION = '--max-semi-space-size=';
 export const daemonLocation = (env: Env): DaemonLocation => {
   const entry = join(import.meta.dirname, extname(import.meta.filename) === '.ts' ? '../../cli/daemon.ts' : 'daemon.js');
   return {
-    folder: daemonDirectory(env),
+    directory: daemonDirectory(env),
     // The built daemon.js names the files that it loads by their contents, so its digest changes with any of them.
     version: createHash('sha256').update(process.version).update(readFileSync(entry)).digest('hex').slice(0, 16),
     command: [process.execPath, ...process.execArgv.filter(option => option.startsWith(SEMI_SPACE_OPTION)), entry],

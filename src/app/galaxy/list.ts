@@ -5,7 +5,7 @@ import { galaxyPaths } from '../settings/settings.ts';
 import type { Kind } from './install.ts';
 
 interface Installed {
-  readonly folder: string;
+  readonly directory: string;
   readonly all: ReturnType<typeof rolesIn>;
 }
 
@@ -15,9 +15,9 @@ export const installedContent = (config: Config, kind: Kind | undefined, path: s
   const withPath = (paths: readonly string[]): readonly string[] => (path === undefined ? paths : [...new Set([path, ...paths])]);
   const [rolesPath, collectionsPath] = [withPath(configured.rolesPath), withPath(configured.collectionsPath)];
   return [
-    ...(kind === 'collections' ? [] : rolesPath.map(folder => ({ folder, all: rolesIn(folder) }))),
+    ...(kind === 'collections' ? [] : rolesPath.map(directory => ({ directory, all: rolesIn(directory) }))),
     ...(kind === 'roles'
       ? []
-      : collectionsPath.map(folder => ({ folder: join(folder, 'ansible_collections'), all: collectionsIn(folder) }))),
+      : collectionsPath.map(directory => ({ directory: join(directory, 'ansible_collections'), all: collectionsIn(directory) }))),
   ];
 };

@@ -72,8 +72,8 @@ const chosenHosts = ({ inventory, limit }: Project): readonly string[] => {
   return hosts.map(({ name }) => name);
 };
 
-const sourceOf = (host: string, project: Project, links: HostLinks, folder: string): LogSource => {
-  const scope = project.hostScope(project.inventory.host(host)!, folder);
+const sourceOf = (host: string, project: Project, links: HostLinks, directory: string): LogSource => {
+  const scope = project.hostScope(project.inventory.host(host)!, directory);
   const variable = (name: string, usual: string): string => String(scope.lookup(name) ?? usual);
   const link = links.to(host, scope);
   return {

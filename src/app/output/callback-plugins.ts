@@ -13,7 +13,7 @@ import type { PluginUse } from './callbacks.ts';
 /** Sends the run's events to Python callback plugins. Returns undefined, with a warning, if ansible-core is not installed. */
 export const openPlugins = (
   settings: Settings,
-  { lines, folders }: PluginUse,
+  { lines, directories }: PluginUse,
   { env, stdout, stderr, daemon }: System,
 ): Report | undefined => {
   // Plugins may have side effects, which must happen in the user's process and not in the daemon.
@@ -36,7 +36,7 @@ export const openPlugins = (
     if (err !== '') stderr.write(escaped(err));
   };
   const { verbosity, check = false, diff, collectionsPath: collections } = settings;
-  print(plugins.start({ check, diff, verbosity, columns: lineWidth(stdout.columns), folders, collections, lines }));
+  print(plugins.start({ check, diff, verbosity, columns: lineWidth(stdout.columns), folders: directories, collections, lines }));
   return {
     handle(event: Event): void {
       if (event.type === 'warning' && lines) warn(warningText(event));

@@ -54,19 +54,19 @@ export interface PluginUse {
   /** A plugin is the stdout callback. */
   readonly lines: boolean;
   /** Playbook directories, which may contain `callback_plugins`. */
-  readonly folders: readonly string[];
+  readonly directories: readonly string[];
 }
 
 /** Which callbacks need ansible-core; undefined if none does. `isRun` is false for an ad hoc command. */
 export const pluginUse = (settings: Settings & { readonly playbooks?: readonly string[] }, isRun: boolean): PluginUse | undefined => {
   const { stdoutCallback, callbacksEnabled, callbackPlugins = DEFAULT_PLUGIN_PATH, loadsCallbacks, json, playbooks = [] } = settings;
   if (!isRun && !loadsCallbacks) return undefined;
-  const folders = [...new Set(playbooks.map(file => dirname(file)))];
+  const directories = [...new Set(playbooks.map(file => dirname(file)))];
   const additional =
     callbacksEnabled.some(name => !BUILT_IN_CALLBACKS.includes(name)) ||
-    [...callbackPlugins, ...folders.map(folder => join(folder, 'callback_plugins'))].some(hasPlugins);
+    [...callbackPlugins, ...directories.map(directory => join(directory, 'callback_plugins'))].some(hasPlugins);
   const lines = !json && !STDOUT_CALLBACKS.includes(stdoutCallback);
-  return lines || additional ? { lines, folders } : undefined;
+  return lines || additional ? { lines, directories } : undefined;
 };
 
 /** Output options from Ansible's settings. */
@@ -90,7 +90,17 @@ export const lineOptions = (settings: Settings): Omit<PlainOptions, 'verbosity' 
  * command. `usesBuiltIn` is false if Python plugins run the callbacks.
  */
 export const openCallbacks = (settings: Settings, isRun: boolean, usesBuiltIn: boolean, system: System): readonly Report[] => {
-  const { callbacksEnabled, json, logPath, logVerbosity, retryFilesEnabled, retryFilesFolder: folder, verbosity, diff, secrets } = settings;
+  const {
+    callbacksEnabled,
+    json,
+    logPath,
+    logVerbosity,
+    retryFilesEnabled,
+    retryFilesDirectory: directory,
+    verbosity,
+    diff,
+    secrets,
+  } = settings;
   const { stdout, stderr } = system;
   const write = terminalWriter(json ? stderr : stdout, false);
   // As in Ansible, a file that cannot be written is only a warning.
@@ -110,7 +120,7 @@ export const openCallbacks = (settings: Settings, isRun: boolean, usesBuiltIn: b
   const open: Readonly<Record<string, () => Report>> = {
     junit: () => redacted([junit(system, save)], secrets),
     log_plays: () =>
-      redacted([hostLogsReport((host, text) => save(join(settings.hostLogFolder, host.replaceAll('/', '_')), text, 'a'))], secrets),
+      redacted([hostLogsReport((host, text) => save(join(settings.hostLogDirectory, host.replaceAll('/', '_')), text, 'a'))], secrets),
     profile_roles: () => profileRolesReport(write),
     profile_tasks: () => profileTasksReport(write, lineWidth(stdout.columns)),
     timer: () => timerReport(write),
@@ -123,16 +133,16 @@ export const openCallbacks = (settings: Settings, isRun: boolean, usesBuiltIn: b
   return [
     ...(isRun && usesBuiltIn ? callbacksEnabled.flatMap(name => open[name]?.() ?? []) : []),
     ...(log ? [redacted([logReport(log, logOptions)], secrets)] : []),
-    ...(isRun && retryFilesEnabled ? [retryReport(write, { writeFile: save, ...(folder !== undefined && { folder }) })] : []),
+    ...(isRun && retryFilesEnabled ? [retryReport(write, { writeFile: save, ...(directory !== undefined && { folder: directory }) })] : []),
   ];
 };
 
 /** The junit callback is configured only through environment variables. */
 const junit = ({ env }: System, save: (path: string, text: string) => void): Report => {
   const flag = (name: string, otherwise = 'no'): boolean => yesNo.fromText!(env[name] ?? otherwise, '', name);
-  const folder = env['JUNIT_OUTPUT_DIR'] ?? fromHome('~/.ansible.log');
+  const directory = env['JUNIT_OUTPUT_DIR'] ?? fromHome('~/.ansible.log');
   return junitReport({
-    writeFile: (name, text) => save(join(folder, name), text),
+    writeFile: (name, text) => save(join(directory, name), text),
     failsOnChange: flag('JUNIT_FAIL_ON_CHANGE'),
     failsOnIgnored: flag('JUNIT_FAIL_ON_IGNORE'),
     leavesFactsOut: !flag('JUNIT_INCLUDE_SETUP_TASKS_IN_REPORT', 'yes'),

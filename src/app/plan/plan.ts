@@ -83,7 +83,7 @@ export const applyPlan = async (
   const { redactShort: hide } = settings.secrets;
   const changed = inputs.changedSince(plan.inputs ?? {}).map(hide);
   if (deviations.length > 0 || changed.length > 0) throw refusal(path, deviations, changed, cwd);
-  markPlanApplied(path, plan, settings.journaling?.folder);
+  markPlanApplied(path, plan, settings.journaling?.directory);
   if (!plan.inputs)
     io.emit({ type: 'warning', message: `${path} was created by an older version of kplay, which did not record all input files` });
   const explain = (deviation: Deviation): KplayError =>

@@ -34,7 +34,7 @@ export const inventoryText = (settings: InventorySettings, view: InventoryView, 
   const { export: exported = false, playbookDir } = settings;
   const { inventory, limit, vault, extraVars, varsPlugins } = new Project(
     settings,
-    playbookDir === undefined ? {} : { folders: [playbookDir] },
+    playbookDir === undefined ? {} : { directories: [playbookDir] },
   );
   reportInventoryMessages(inventory, settings.verbosity, {
     emit: event => event.type === 'warning' && output.warn(warningText(event)),
@@ -47,8 +47,8 @@ export const inventoryText = (settings: InventorySettings, view: InventoryView, 
     { vault, plugins: playbookDir === undefined ? undefined : varsPlugins(playbookDir) },
     merges,
   );
-  const folder = playbookDir ?? output.cwd;
-  const merged = new HostVariables(inventory, folder, { vault, plugins: varsPlugins(folder) }, merges);
+  const directory = playbookDir ?? output.cwd;
+  const merged = new HostVariables(inventory, directory, { vault, plugins: varsPlugins(directory) }, merges);
   const ofHost = (host: Host): ReadonlyMap<Value, Value> => {
     if (exported) return written.own(host);
     const vars = merged.merged(host);

@@ -55,7 +55,7 @@ export class Project {
   readonly #variables = new Map<string, HostVariables>();
   /** Whether a pattern matches a local host, by the inventory's revision and the pattern. Cached, as it is needed for every task. */
   readonly #matchesLocalHost = new Map<string, boolean>();
-  /** `folders` are playbook directories, which may contain inventory plugins. `onPython` is called before any Python process starts. */
+  /** `directories` are playbook directories, which may contain inventory plugins. `onPython` is called before any Python process starts. */
   constructor(
     {
       inventory,
@@ -67,10 +67,10 @@ export class Project {
       collectionsPath,
       ...reading
     }: Pick<InventorySettings, keyof typeof hosts.options | 'vault' | 'ansiblePython' | 'collectionsPath'>,
-    { folders = [], onPython }: { readonly folders?: readonly string[]; readonly onPython?: () => void } = {},
+    { directories = [], onPython }: { readonly directories?: readonly string[]; readonly onPython?: () => void } = {},
   ) {
     this.vault = vault;
-    this.varsPlugins = folder => varsPlugins(this.#ansibleCore, reading, folder);
+    this.varsPlugins = directory => varsPlugins(this.#ansibleCore, reading, directory);
     this.ansible = new InstalledAnsible(process.env, ansiblePython);
     this.#ansibleCore = new AnsibleCore({
       env: process.env,
@@ -79,7 +79,7 @@ export class Project {
       secrets: vault.secrets,
       ...(onPython && { onStart: onPython }),
     });
-    for (const folder of folders) this.#ansibleCore.addFolder(folder);
+    for (const directory of directories) this.#ansibleCore.addFolder(directory);
     this.#merges = reading.hashBehaviour === 'merge';
     this.extraVars = readExtraVars(extraVars, {
       splitPairs: text => parsePairs(text, false),
@@ -130,7 +130,7 @@ export class Project {
   }
 
   /** The Python vars plugins for a playbook directory. */
-  readonly varsPlugins: (folder: string) => VarsPlugins | undefined;
+  readonly varsPlugins: (directory: string) => VarsPlugins | undefined;
 
   /** Stops the project's Python processes. */
   close(): void {
@@ -143,31 +143,31 @@ export class Project {
   }
 
   /** The variables that are the same for every host, and those of a role about itself. */
-  scope(playVars: Vars, folder: string, role?: Pick<Role, 'name' | 'path'>): Scope {
+  scope(playVars: Vars, directory: string, role?: Pick<Role, 'name' | 'path'>): Scope {
     return layeredScope(
       layersByPrecedence({ playVars: [playVars], extraVars: this.extraVars, merges: this.#merges }),
       (value, scope) => this.templar.resolve(value, scope, { as: 'variable' }),
-      this.#magic(folder, role && { role: { ...role, parents: [] } }),
+      this.#magic(directory, role && { role: { ...role, parents: [] } }),
       this.#taint,
     );
   }
 
   /** A host's variables, without facts. */
-  hostScope(host: Host, folder: string): Scope {
+  hostScope(host: Host, directory: string): Scope {
     const scopeOf = (one: Host, hostvars?: HostVars): LayeredScope =>
       layeredScope(
-        layersByPrecedence({ host: this.#hostVariables(folder).layers(one), extraVars: this.extraVars, merges: this.#merges }),
+        layersByPrecedence({ host: this.#hostVariables(directory).layers(one), extraVars: this.extraVars, merges: this.#merges }),
         (value, scope) => this.templar.resolve(value, scope, { as: 'variable' }),
-        this.#magic(folder, hostvars && { hostvars }),
+        this.#magic(directory, hostvars && { hostvars }),
         this.#taint,
       );
     return scopeOf(host, new HostVars(this.inventory, name => scopeOf(this.inventory.host(name)!).lenient()));
   }
 
-  #magic(folder: string, more?: Partial<MagicContext>): NamedValues {
+  #magic(directory: string, more?: Partial<MagicContext>): NamedValues {
     return magicVariables({
       inventory: this.inventory,
-      playbookDir: folder,
+      playbookDir: directory,
       omit: this.templar.version === '2.18' ? '__omit_place_holder__' : OMIT,
       ansibleVersion: ANSIBLE_CORE[this.templar.version],
       checkMode: false,
@@ -183,22 +183,28 @@ export class Project {
   }
 
   /** The variables of inventory, group_vars and host_vars, for plays in this directory. Each file is read once. */
-  #hostVariables(folder: string): HostVariables {
-    let known = this.#variables.get(folder);
+  #hostVariables(directory: string): HostVariables {
+    let known = this.#variables.get(directory);
     if (!known)
       this.#variables.set(
-        folder,
-        (known = new HostVariables(this.inventory, folder, { vault: this.vault, plugins: this.varsPlugins(folder) })),
+        directory,
+        (known = new HostVariables(this.inventory, directory, { vault: this.vault, plugins: this.varsPlugins(directory) })),
       );
     return known;
   }
 
   /** Returns a test for whether a variable is defined for at least one host. */
-  isDefined(folder: string): (name: string) => boolean {
+  isDefined(directory: string): (name: string) => boolean {
     let names: Set<string> | undefined;
     const collect = (): Set<string> => {
-      const variables = this.#hostVariables(folder);
-      const all = new Set([...this.extraVars.keys(), ...this.scope(new Map(), folder).names(), 'hostvars', 'vars', 'inventory_hostname']);
+      const variables = this.#hostVariables(directory);
+      const all = new Set([
+        ...this.extraVars.keys(),
+        ...this.scope(new Map(), directory).names(),
+        'hostvars',
+        'vars',
+        'inventory_hostname',
+      ]);
       for (const host of this.inventory.hosts.values())
         for (const vars of variables.layers(host)) for (const name of vars.keys()) all.add(name);
       return all;
@@ -207,7 +213,7 @@ export class Project {
   }
 
   compileOptions(
-    folder: string,
+    directory: string,
     {
       rolesPath,
       collectionsPath,
@@ -221,7 +227,7 @@ export class Project {
     >,
     files: Files = filesOf(this.vault),
   ): CompileOptions {
-    this.#addPlugins(folder, rolesPath, files);
+    this.#addPlugins(directory, rolesPath, files);
     for (const actions of actionPlugins) this.catalog.thirdParty?.addActions(fromHome(actions), 'last');
     return {
       catalog: this.catalog,
@@ -232,10 +238,10 @@ export class Project {
       library,
       files,
       vault: this.vault,
-      isDefined: rules.errorOnUndefinedVars ? this.isDefined(folder) : () => true,
+      isDefined: rules.errorOnUndefinedVars ? this.isDefined(directory) : () => true,
       duplicateKeys: rules.duplicateKeys,
       ...(rules.privateRoleVars !== undefined && { privateRoleVars: rules.privateRoleVars }),
-      render: (text, vars, role) => this.templar.resolve(text, this.scope(vars, folder, role)),
+      render: (text, vars, role) => this.templar.resolve(text, this.scope(vars, directory, role)),
       ...(rules.strategy !== undefined && { strategy: rules.strategy }),
       matchesHosts: hosts => {
         const parts = (Array.isArray(hosts) ? hosts : [hosts]).map(String);
@@ -243,10 +249,10 @@ export class Project {
       },
       mayBeController: hosts => {
         const parts = (Array.isArray(hosts) ? hosts : [hosts]).map(String);
-        const key = JSON.stringify([this.inventory.revision, folder, ...parts]);
+        const key = JSON.stringify([this.inventory.revision, directory, ...parts]);
         let reached = this.#matchesLocalHost.get(key);
         if (reached === undefined) {
-          reached = this.inventory.match(parts, this.limit).hosts.some(host => this.#isLocal(host, folder));
+          reached = this.inventory.match(parts, this.limit).hosts.some(host => this.#isLocal(host, directory));
           this.#matchesLocalHost.set(key, reached);
         }
         return reached;
@@ -255,14 +261,14 @@ export class Project {
   }
 
   /** Adds the user's filters: those beside the playbook, and those of every role that it could use. */
-  #addPlugins(folder: string, rolesPath: readonly string[], files: Files): void {
-    this.#plugins.add(folder);
-    for (const roles of [join(folder, 'roles'), ...rolesPath])
+  #addPlugins(directory: string, rolesPath: readonly string[], files: Files): void {
+    this.#plugins.add(directory);
+    for (const roles of [join(directory, 'roles'), ...rolesPath])
       if (files.isFolder(roles)) for (const role of files.list(roles)) this.#plugins.add(join(roles, role));
   }
   /** Whether the host is the controller, or may be: its connection may be a template. */
-  #isLocal(host: Host, folder: string): boolean {
-    const layers = this.#hostVariables(folder).layers(host);
+  #isLocal(host: Host, directory: string): boolean {
+    const layers = this.#hostVariables(directory).layers(host);
     const connections = layers.map(vars => vars.get('ansible_connection'));
     const addresses = [host.name, ...layers.map(vars => vars.get('ansible_host'))];
     return (
@@ -270,8 +276,8 @@ export class Project {
     );
   }
 
-  hostsOf({ hosts, keywordVars }: Play, folder: string): readonly string[] {
-    const pattern = this.templar.resolve(hosts.value, this.scope(keywordVars, folder));
+  hostsOf({ hosts, keywordVars }: Play, directory: string): readonly string[] {
+    const pattern = this.templar.resolve(hosts.value, this.scope(keywordVars, directory));
     return this.inventory.match((Array.isArray(pattern) ? pattern : [pattern]).map(String), this.limit).hosts.map(({ name }) => name);
   }
 }

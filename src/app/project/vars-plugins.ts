@@ -10,8 +10,8 @@ interface VarsSettings {
 }
 
 /** The vars plugins for a playbook directory; undefined if there is only host_group_vars, which is built in. */
-export const varsPlugins = (core: AnsibleCore, settings: VarsSettings, folder: string): VarsPlugins | undefined => {
-  const folders = [join(folder, 'vars_plugins'), ...settings.varsPlugins.map(fromHome)];
+export const varsPlugins = (core: AnsibleCore, settings: VarsSettings, directory: string): VarsPlugins | undefined => {
+  const directories = [join(directory, 'vars_plugins'), ...settings.varsPlugins.map(fromHome)];
   const isEnabled = settings.varsPluginsEnabled.some(name => !/^(?:ansible\.builtin\.)?host_group_vars$/.test(name));
-  return folders.some(hasPlugins) || isEnabled ? (...asked) => core.variables(...asked) : undefined;
+  return directories.some(hasPlugins) || isEnabled ? (...asked) => core.variables(...asked) : undefined;
 };

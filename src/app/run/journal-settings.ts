@@ -24,7 +24,7 @@ export const withJournal = (
   const run = resuming?.invocations[0]?.head.run ?? randomBytes(6).toString('hex');
   return {
     ...settings,
-    journaling: { run, command, flags, cwd: system.cwd, folder: journalDirectory(system.env), ...(resuming && { resuming }) },
+    journaling: { run, command, flags, cwd: system.cwd, directory: journalDirectory(system.env), ...(resuming && { resuming }) },
   };
 };
 

@@ -26,14 +26,14 @@ type Run = (options: RunOptions) => Promise<number>;
 
 /** Runs playbooks and writes their journal. If the journal cannot be written, a new run continues without one and a resumed run fails. */
 export const runWithJournal = async (settings: Journaled, given: RunOptions, run: Run): Promise<number> => {
-  const { run: id, resuming, folder } = settings.journaling;
+  const { run: id, resuming, directory } = settings.journaling;
   const options = { ...given, run: id };
   const warn = (message: string): void => given.emit({ type: 'warning', message });
   const resumed = resuming && resumedOf(resuming, settings, options);
   const head = headOf(settings, options);
   let file: JournalFile;
   try {
-    file = new JournalFile(resuming?.path ?? join(folder, `${logName(head.time, id)}.ndjson`), !resuming, warn);
+    file = new JournalFile(resuming?.path ?? join(directory, `${logName(head.time, id)}.ndjson`), !resuming, warn);
   } catch (cause) {
     if (resuming) throw new KplayError('E_FILE', `the journal ${resuming.path} cannot be written`, { cause });
     warn(
@@ -43,12 +43,12 @@ export const runWithJournal = async (settings: Journaled, given: RunOptions, run
   }
   if (resuming)
     warn(`resuming run ${id}, started ${resuming.invocations[0]!.head.time}: completed tasks are shown again but do not run again`);
-  const journal = new Journal(file, given.secrets, resumed, journalKey(folder, warn));
+  const journal = new Journal(file, given.secrets, resumed, journalKey(directory, warn));
   const work = (): Promise<number> => writing(file, head, { ...options, journal }, run);
   // A resumed run took the lock before it read the journal.
   const exitCode = await (resuming ? work() : withRunLock(id, work));
   try {
-    if (!resuming) removeOldLogs(folder, settings.keepRuns, new Date());
+    if (!resuming) removeOldLogs(directory, settings.keepRuns, new Date());
   } catch (error) {
     warn(`cannot remove old journals: ${(error as Error).message}`);
   }

@@ -34,7 +34,7 @@ export const runPlaybooks = async (settings: RunSettings, io: Io): Promise<numbe
   settings.secrets.resetNames();
   // Python's output must reach the user's terminal, so the daemon hands the command back.
   const project = new Project(settings, {
-    folders: settings.playbooks.map(folderOf),
+    directories: settings.playbooks.map(directoryOf),
     onPython: () => void (isCompiled || io.daemon?.decline()),
   });
   try {
@@ -50,9 +50,9 @@ type Start = (options: RunOptions) => Promise<number>;
 
 const checkAndRun = async (settings: RunSettings, project: Project, io: Io, onCompiled: () => void, start: Start): Promise<number> => {
   const compiled = settings.playbooks.map(file => {
-    const folder = folderOf(file);
+    const directory = directoryOf(file);
     const options = {
-      ...project.compileOptions(folder, settings),
+      ...project.compileOptions(directory, settings),
       tags: settings.tags,
       skipTags: settings.skipTags,
       runsNothing: settings.isListing,
@@ -126,7 +126,7 @@ const startRun = async (options: RunOptions): Promise<number> => {
   return (await run(options)).exitCode;
 };
 
-const folderOf = (file: string): string => file.replace(/\/[^/]*$/, '') || '/';
+const directoryOf = (file: string): string => file.replace(/\/[^/]*$/, '') || '/';
 
 /** As in Ansible, a limit that leaves no host at all is an error (exit code 1). */
 const refuseEmptyLimit = ({ limit }: Settings, { inventory, limit: parts }: Project): void => {
@@ -154,16 +154,16 @@ const listPlaybooks = (settings: RunSettings, project: Project, playbooks: reado
     return 0;
   }
   for (const [index, { file, plays }] of playbooks.entries()) {
-    const folder = folderOf(file);
+    const directory = directoryOf(file);
     io.write(
       listPlaybook(settings.playbookNames[index]!, plays, {
         // With --list-tags alone, Ansible also lists tasks that are tagged `never`.
         tags: listTags && !listTasks && settings.tags.length === 0 ? ['never', 'all'] : settings.tags,
         skipTags: settings.skipTags,
-        evaluate: (value: Value, play: Play) => project.templar.resolve(value, project.scope(play.keywordVars, folder)),
+        evaluate: (value: Value, play: Play) => project.templar.resolve(value, project.scope(play.keywordVars, directory)),
         listTasks,
         listTags,
-        ...(listHosts && { hosts: (play: Play) => project.hostsOf(play, folder) }),
+        ...(listHosts && { hosts: (play: Play) => project.hostsOf(play, directory) }),
       }),
     );
   }
@@ -174,8 +174,8 @@ const listPlaybooks = (settings: RunSettings, project: Project, playbooks: reado
 export const runTask = async (settings: Settings, hosts: string, task: Fields, io: Io): Promise<number> => {
   const project = new Project(settings);
   addExtraVars(settings.secrets, project.extraVars, isInFiles(settings));
-  const folder = settings.playbookDir ?? process.cwd();
-  const file = `${folder}/<command line>`;
+  const directory = settings.playbookDir ?? process.cwd();
+  const file = `${directory}/<command line>`;
   const text = JSON.stringify([{ name: 'ad-hoc', hosts, gather_facts: false, tasks: [task] }]);
   const disk = filesOf(settings.vault);
   const files: Files = {
@@ -183,7 +183,7 @@ export const runTask = async (settings: Settings, hosts: string, task: Fields, i
     exists: path => path === file || disk.exists(path),
     read: path => (path === file ? text : disk.read(path)),
   };
-  const options = project.compileOptions(folder, settings, files);
+  const options = project.compileOptions(directory, settings, files);
   reportInventoryWarnings(project.inventory, hosts, settings, io);
   const { playbook, diagnostics } = compilePlaybook(file, options);
   if (diagnostics.length > 0) io.diagnose(diagnostics);
@@ -223,8 +223,8 @@ export const renderFile = async (settings: Settings, file: string, hostName: str
     throw new KplayError('E_INVENTORY', `host ${hostName} is not in the inventory`, {
       hint: 'list hosts and groups with: kplay inventory --graph',
     });
-  const folder = folderOf(file);
-  project.templar.addPlugins(folder);
-  io.write(project.templar.renderFile(file, project.hostScope(host, folder), [folder]));
+  const directory = directoryOf(file);
+  project.templar.addPlugins(directory);
+  io.write(project.templar.renderFile(file, project.hostScope(host, directory), [directory]));
   return 0;
 };

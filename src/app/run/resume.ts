@@ -21,8 +21,8 @@ export const resume = async ({ names: typed, flags, pathOf }: ResumeRequest, sys
   // In `--resume site.yml` the word is a playbook.
   const names = word === undefined || word === id ? typed : [word, ...typed];
   const playbooks = names.map(pathOf);
-  const folder = journalDirectory(system.env);
-  const run = id === undefined ? latestRun(folder, system.cwd, playbooks) : findRun(folder, id);
+  const directory = journalDirectory(system.env);
+  const run = id === undefined ? latestRun(directory, system.cwd, playbooks) : findRun(directory, id);
   requireResumable(run, system.cwd, playbooks);
   return await withRunLock(run.head.run, async () => {
     const invocations = readInvocations(run);
@@ -36,8 +36,8 @@ export const resume = async ({ names: typed, flags, pathOf }: ResumeRequest, sys
 };
 
 /** Prints nothing if the run cannot be resumed. */
-export const printResumeHint = ({ folder, run }: JournalSettings, { stderr }: System): void => {
-  const [kept] = recordedRuns(folder, run);
+export const printResumeHint = ({ directory, run }: JournalSettings, { stderr }: System): void => {
+  const [kept] = recordedRuns(directory, run);
   if (!kept || kept.isTruncated || kept.head.check) return;
   stderr.write(`To resume this run: kplay run --resume ${run}${kept.head.extraNames.length > 0 ? ', with the same -e options' : ''}\n`);
 };
@@ -50,8 +50,8 @@ const merged = (before: Options, now: Options): Options => {
 const matchesPlaybooks = ({ head }: RecordedRun, playbooks: readonly string[]): boolean =>
   playbooks.length === 0 || playbooks.join('\0') === head.playbooks.join('\0');
 
-const latestRun = (folder: string, cwd: string, playbooks: readonly string[]): RecordedRun => {
-  for (const run of recordedRuns(folder)) if (run.head.cwd === cwd && !run.head.check && matchesPlaybooks(run, playbooks)) return run;
+const latestRun = (directory: string, cwd: string, playbooks: readonly string[]): RecordedRun => {
+  for (const run of recordedRuns(directory)) if (run.head.cwd === cwd && !run.head.check && matchesPlaybooks(run, playbooks)) return run;
   const which = playbooks.length === 0 ? '' : ` of ${playbooks.join(', ')}`;
   throw new KplayError('E_USAGE', `nothing to resume: no run${which} was started in ${cwd}`, { hint: 'list runs with: kplay runs' });
 };

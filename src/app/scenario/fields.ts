@@ -99,9 +99,9 @@ export const pathOf = (node: YamlNode, kind: 'playbook' | 'directory'): string =
 };
 
 /** `name.yaml` or `name.yml`, if either exists. */
-export const yamlIn = (folder: string, name: string): string | undefined =>
-  [`${name}.yaml`, `${name}.yml`].map(file => join(folder, file)).find(file => fileAt(file)?.isFile());
+export const yamlIn = (directory: string, name: string): string | undefined =>
+  [`${name}.yaml`, `${name}.yml`].map(file => join(directory, file)).find(file => fileAt(file)?.isFile());
 
 /** The playbook that the field names, or else the one with the default name. */
-export const playbookOf = (node: Field, folder: string, usual: string): string | undefined =>
-  isGiven(node) ? pathOf(node, 'playbook') : yamlIn(folder, usual);
+export const playbookOf = (node: Field, directory: string, usual: string): string | undefined =>
+  isGiven(node) ? pathOf(node, 'playbook') : yamlIn(directory, usual);

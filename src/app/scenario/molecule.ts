@@ -7,7 +7,14 @@ import type { YamlNode } from '../../ansible/yaml/node.ts';
 import { fromHome } from '../settings/value-types.ts';
 import type { Env } from '../system.ts';
 import * as read from './fields.ts';
-import { defaultScenario, type Scenario, type ScenarioHost, type ScenarioLocation, type ScenarioStep, VARS_FOLDERS } from './scenario.ts';
+import {
+  defaultScenario,
+  type Scenario,
+  type ScenarioHost,
+  type ScenarioLocation,
+  type ScenarioStep,
+  VARS_DIRECTORIES,
+} from './scenario.ts';
 
 // The format of molecule.yml: https://docs.ansible.com/projects/molecule/configuration/
 
@@ -16,7 +23,7 @@ export const readMolecule = (file: string, place: ScenarioLocation, outerEnv: En
   const ownEnv = {
     MOLECULE_FILE: file,
     MOLECULE_PROJECT_DIRECTORY: place.project,
-    MOLECULE_SCENARIO_DIRECTORY: place.folder,
+    MOLECULE_SCENARIO_DIRECTORY: place.directory,
     MOLECULE_SCENARIO_NAME: place.name,
   };
   const root = read.readYaml(file, text => interpolated(text, { ...outerEnv, ...ownEnv }));
@@ -26,16 +33,16 @@ export const readMolecule = (file: string, place: ScenarioLocation, outerEnv: En
   if (realHosts)
     throw read.syntaxError(realHosts, 'a scenario cannot use hosts other than its platforms', 'list the hosts under platforms');
   const env = Object.fromEntries([...read.varsOf(provisioner?.get('env'), 'env')].map(([name, value]) => [str(name), str(value ?? '')]));
-  const links = VARS_FOLDERS.map(name => [name, inventory?.get('links')?.get(name)] as const);
+  const links = VARS_DIRECTORIES.map(name => [name, inventory?.get('links')?.get(name)] as const);
   const rolesPath = env['ANSIBLE_ROLES_PATH']?.split(':') ?? [];
   return {
     ...defaultScenario(place),
     hosts: hostsOf(root, inventory?.get('host_vars')),
     groupVars: read.groupVarsOf(inventory?.get('group_vars')),
     children: childrenOf(root),
-    varsFolders: new Map(links.flatMap(([name, node]) => (read.isGiven(node) ? [[name, read.pathOf(node, 'directory')]] : []))),
-    steps: stepsOf(root, place.folder),
-    rolesPath: rolesPath.filter(Boolean).map(path => resolve(place.folder, fromHome(path))),
+    varsDirectories: new Map(links.flatMap(([name, node]) => (read.isGiven(node) ? [[name, read.pathOf(node, 'directory')]] : []))),
+    steps: stepsOf(root, place.directory),
+    rolesPath: rolesPath.filter(Boolean).map(path => resolve(place.directory, fromHome(path))),
     env: { ...ownEnv, ...env },
     warnings: unsupportedSettings(root),
   };
@@ -89,15 +96,15 @@ const SKIPPED_STEPS = ['create', 'destroy', 'syntax', 'dependency', 'lint'] as c
 const ACTIONS = [...SEQUENCE, 'check', ...SKIPPED_STEPS];
 const NOT_IN_TESTS = ['notest', 'molecule-notest'];
 
-const stepsOf = (root: YamlNode, folder: string): readonly ScenarioStep[] => {
+const stepsOf = (root: YamlNode, directory: string): readonly ScenarioStep[] => {
   const playbooks = root.get('provisioner')?.get('playbooks');
-  const playbookOf = (action: string): string | undefined => read.playbookOf(playbooks?.get(action), folder, action);
-  const converge = playbookOf('converge') ?? read.yamlIn(folder, 'playbook');
+  const playbookOf = (action: string): string | undefined => read.playbookOf(playbooks?.get(action), directory, action);
+  const converge = playbookOf('converge') ?? read.yamlIn(directory, 'playbook');
   if (converge === undefined) throw read.syntaxError(root, 'this scenario has no converge.yml');
   const sequence = root.get('scenario')?.get('test_sequence');
   const actions = read.isGiven(sequence) ? read.itemsOf(sequence, 'test_sequence').map(one => read.oneOf(one, 'step', ACTIONS)) : SEQUENCE;
   if (!actions.includes('converge')) throw read.syntaxError(sequence!, 'test_sequence has no converge');
-  if (actions.includes('verify')) refuseOtherVerifier(root, folder);
+  if (actions.includes('verify')) refuseOtherVerifier(root, directory);
   return actions.flatMap((action, index): readonly ScenarioStep[] => {
     const step = { name: action, playbook: converge, skipTags: NOT_IN_TESTS };
     if (action === 'converge') return [step];
@@ -111,15 +118,15 @@ const stepsOf = (root: YamlNode, folder: string): readonly ScenarioStep[] => {
 };
 
 /** A scenario must not pass with its checks skipped. */
-const refuseOtherVerifier = (root: YamlNode, folder: string): void => {
+const refuseOtherVerifier = (root: YamlNode, directory: string): void => {
   const name = root.get('verifier')?.get('name');
   if (!read.isGiven(name) || name.value === 'ansible') return;
-  const tests = resolve(folder, str(root.get('verifier')?.get('directory')?.value ?? 'tests'));
+  const tests = resolve(directory, str(root.get('verifier')?.get('directory')?.value ?? 'tests'));
   if (name.value === 'testinfra' && !(isFolder(tests) && readdirSync(tests).length > 0)) return;
   throw read.syntaxError(
     name,
     `the verifier ${str(name.value)} is not supported`,
-    `write the checks as ${join(folder, 'verify.yml')}, or remove verify from test_sequence`,
+    `write the checks as ${join(directory, 'verify.yml')}, or remove verify from test_sequence`,
   );
 };
 

@@ -6,7 +6,7 @@ import type { YamlEntry, YamlNode } from '../../ansible/yaml/node.ts';
 import * as read from './fields.ts';
 import { isRole } from './role.ts';
 import { defaultHost, defaultScenario, type Scenario, type ScenarioHost, type ScenarioLocation, type ScenarioStep } from './scenario.ts';
-import { SYSTEMS, twoRuns, VARS_FOLDERS } from './scenario.ts';
+import { SYSTEMS, twoRuns, VARS_DIRECTORIES } from './scenario.ts';
 
 const KEYS = ['version', 'hosts', 'vars', 'group_vars', 'extra_vars', 'prepare', 'playbook', 'verify'];
 
@@ -17,12 +17,12 @@ export const readScenarioFile = (file: string, place: ScenarioLocation): Scenari
   if (version && version.value !== 1) throw read.syntaxError(version, `unsupported scenario version ${str(version.value)}: expected 1`);
   read.refuseUnknownKeys(root, 'a scenario', KEYS);
   const hosts = hostsOf(root.get('hosts'));
-  const folders = VARS_FOLDERS.map(name => [name, join(place.folder, name)] as const);
+  const directories = VARS_DIRECTORIES.map(name => [name, join(place.directory, name)] as const);
   return {
     ...defaultScenario(place),
     hosts,
     groupVars: groupVarsOf(root, hosts),
-    varsFolders: new Map(folders.filter(([, folder]) => isFolder(folder))),
+    varsDirectories: new Map(directories.filter(([, directory]) => isFolder(directory))),
     extraVars: read.varsOf(root.get('extra_vars'), 'extra_vars'),
     steps: stepsOf(root, place),
   };
@@ -58,12 +58,12 @@ const groupVarsOf = (root: YamlNode, hosts: readonly ScenarioHost[]): ReadonlyMa
   return new Map([...byGroup, ['all', new Map([...read.varsOf(root.get('vars'), 'vars'), ...(byGroup.get('all') ?? [])])]]);
 };
 
-const stepsOf = (root: YamlNode, { folder, project }: ScenarioLocation): readonly ScenarioStep[] => {
+const stepsOf = (root: YamlNode, { directory, project }: ScenarioLocation): readonly ScenarioStep[] => {
   const optional = (name: string): readonly ScenarioStep[] => {
-    const playbook = read.playbookOf(root.get(name), folder, name);
+    const playbook = read.playbookOf(root.get(name), directory, name);
     return playbook === undefined ? [] : [{ name, playbook, skipTags: [] }];
   };
-  const playbook = read.playbookOf(root.get('playbook'), folder, 'converge');
+  const playbook = read.playbookOf(root.get('playbook'), directory, 'converge');
   if (playbook === undefined && !isRole(project))
     throw read.syntaxError(
       root,

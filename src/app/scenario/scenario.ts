@@ -25,7 +25,7 @@ export interface ScenarioStep {
 /** A test scenario, from either a scenario.yaml or a molecule.yml. Paths are absolute. */
 export interface Scenario {
   readonly name: string;
-  readonly folder: string;
+  readonly directory: string;
   /** The role or project that it belongs to. */
   readonly project: string;
   readonly hosts: readonly ScenarioHost[];
@@ -33,7 +33,7 @@ export interface Scenario {
   /** The child groups of each group. */
   readonly children: ReadonlyMap<string, readonly string[]>;
   /** The `group_vars` and `host_vars` directories of its inventory, by those names. */
-  readonly varsFolders: ReadonlyMap<string, string>;
+  readonly varsDirectories: ReadonlyMap<string, string>;
   readonly extraVars: Dict;
   readonly steps: readonly ScenarioStep[];
   readonly rolesPath: readonly string[];
@@ -44,9 +44,9 @@ export interface Scenario {
 }
 
 /** The name and location of a scenario. */
-export type ScenarioLocation = Pick<Scenario, 'name' | 'folder' | 'project'>;
+export type ScenarioLocation = Pick<Scenario, 'name' | 'directory' | 'project'>;
 
-export const VARS_FOLDERS = ['group_vars', 'host_vars'] as const;
+export const VARS_DIRECTORIES = ['group_vars', 'host_vars'] as const;
 
 /** One host, to which the role is applied twice. */
 export const defaultScenario = (place: ScenarioLocation): Scenario => ({
@@ -54,7 +54,7 @@ export const defaultScenario = (place: ScenarioLocation): Scenario => ({
   hosts: [defaultHost('h1')],
   groupVars: new Map(),
   children: new Map(),
-  varsFolders: new Map(),
+  varsDirectories: new Map(),
   extraVars: new Map(),
   steps: twoRuns(undefined),
   rolesPath: [],

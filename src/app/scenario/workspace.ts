@@ -24,12 +24,16 @@ export const prepareWorkspace = async (scenario: Scenario, lab: Lab, settings: S
     docker: system === 'docker',
     bare: system === 'bare',
   }));
-  const [folder, roles] = [join(lab.dir, 'scenario'), join(lab.dir, 'roles')];
-  const [inventory, extraVars, rolePlaybook] = [join(folder, 'hosts.yaml'), join(folder, 'extra-vars.yaml'), join(lab.dir, 'role.yaml')];
-  for (const made of [folder, roles]) await mkdir(made, { mode: 0o700 });
+  const [directory, roles] = [join(lab.dir, 'scenario'), join(lab.dir, 'roles')];
+  const [inventory, extraVars, rolePlaybook] = [
+    join(directory, 'hosts.yaml'),
+    join(directory, 'extra-vars.yaml'),
+    join(lab.dir, 'role.yaml'),
+  ];
+  for (const made of [directory, roles]) await mkdir(made, { mode: 0o700 });
   await writeFile(inventory, inventoryText(scenario, hosts, lab));
   await writeFile(extraVars, yamlText(scenario.extraVars));
-  for (const [name, target] of scenario.varsFolders) await symlink(target, join(folder, name));
+  for (const [name, target] of scenario.varsDirectories) await symlink(target, join(directory, name));
   if (isRole(project)) {
     for (const name of roleNames(project)) await symlink(project, join(roles, name));
     await writeFile(rolePlaybook, JSON.stringify([{ name: basename(project), hosts: 'all', roles: [project] }]));

@@ -21,20 +21,20 @@ const PLAYBOOK = /\.(ya?ml|json)$/;
  */
 export const findPlaybook = (name: string, { cwd, configDir, home, collectionsPath }: Places): string => {
   const bare = [cwd, ...(configDir === undefined ? [] : [join(configDir, 'playbooks')]), join(home, 'playbooks')];
-  const folders = name.includes('/') ? [cwd] : [...new Set(bare.map(folder => resolve(folder)))];
+  const directories = name.includes('/') ? [cwd] : [...new Set(bare.map(directory => resolve(directory)))];
   const names = PLAYBOOK.test(name) ? [name] : [name, `${name}.yml`, `${name}.yaml`];
   const found = [
     ...collectionPlaybooks(name, collectionsPath),
-    ...folders.flatMap(folder => names.map(each => resolve(folder, each))),
+    ...directories.flatMap(directory => names.map(each => resolve(directory, each))),
   ].find(isFile);
-  if (found === undefined) throw missingError(name, folders);
+  if (found === undefined) throw missingError(name, directories);
   return found;
 };
 
 const isFile = (path: string): boolean => existsSync(path) && !statSync(path).isDirectory();
 
-const missingError = (name: string, folders: readonly string[]): KplayError => {
-  const places = folders.map(folder => dirname(resolve(folder, name)));
+const missingError = (name: string, directories: readonly string[]): KplayError => {
+  const places = directories.map(directory => dirname(resolve(directory, name)));
   const known = places.flatMap(playbooksIn);
   const hint =
     didYouMean(basename(name), known) ??
@@ -47,5 +47,5 @@ const missingError = (name: string, folders: readonly string[]): KplayError => {
     ...(hint !== undefined && { hint }),
   });
 };
-const playbooksIn = (folder: string): readonly string[] =>
-  existsSync(folder) && statSync(folder).isDirectory() ? readdirSync(folder).filter(name => PLAYBOOK.test(name)) : [];
+const playbooksIn = (directory: string): readonly string[] =>
+  existsSync(directory) && statSync(directory).isDirectory() ? readdirSync(directory).filter(name => PLAYBOOK.test(name)) : [];

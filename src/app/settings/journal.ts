@@ -10,6 +10,6 @@ export interface ResumedRun extends Pick<RecordedRun, 'path'> {
 /** What a run needs to write its journal. */
 export interface JournalSettings extends Pick<Head, 'run' | 'command' | 'cwd'> {
   readonly flags: Options;
-  readonly folder: string;
+  readonly directory: string;
   readonly resuming?: ResumedRun;
 }

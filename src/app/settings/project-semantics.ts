@@ -12,8 +12,8 @@ export interface ProjectSemantics {
 }
 
 /** The semantics that the project's requirements imply, or else those of the installed ansible-core. */
-export const projectSemantics = (folder: string, env: Env): ProjectSemantics | undefined => {
-  for (const each of foldersOf(folder)) {
+export const projectSemantics = (directory: string, env: Env): ProjectSemantics | undefined => {
+  for (const each of directoriesOf(directory)) {
     const detected = detectIn(join(each, 'requirements.txt'), ofRequirement) ?? detectIn(join(each, 'meta/runtime.yml'), ofCollection);
     if (detected) return detected;
   }
@@ -23,12 +23,12 @@ export const projectSemantics = (folder: string, env: Env): ProjectSemantics | u
 };
 
 /** The directory and its parents up to the root of its git repository; outside a repository, only the directory. */
-const foldersOf = (folder: string): readonly string[] => {
+const directoriesOf = (directory: string): readonly string[] => {
   const above: string[] = [];
-  for (let each = folder; ; each = dirname(each)) {
+  for (let each = directory; ; each = dirname(each)) {
     above.push(each);
     if (existsSync(join(each, '.git'))) return above;
-    if (each === dirname(each)) return [folder];
+    if (each === dirname(each)) return [directory];
   }
 };
 

@@ -61,7 +61,7 @@ export interface RunSettings extends Settings {
 export const runSettings = async (names: readonly string[], flags: Options, config: Config, system: System): Promise<RunSettings> => {
   const isListing = [flags.listHosts, flags.listTasks, flags.listTags, flags.syntaxCheck].includes(true);
   const playbooks = names.map(name => playbookPath(name, flags, config, system));
-  const settings = await hostSettings(flags, config, system, { readsPasswords: !isListing, folder: dirname(playbooks[0]!) });
+  const settings = await hostSettings(flags, config, system, { readsPasswords: !isListing, directory: dirname(playbooks[0]!) });
   return { playbooks, playbookNames: names, isListing, ...settings };
 };
 
@@ -71,18 +71,18 @@ export const playbookPath = (name: string, flags: Options, config: Config, syste
   return findPlaybook(name, places);
 };
 
-/** For commands that connect to hosts. SSH and become passwords are read unless nothing will run. `folder` is the project's directory. */
+/** For commands that connect to hosts. SSH and become passwords are read unless nothing will run. `directory` is the project's directory. */
 export const hostSettings = async (
   flags: Options,
   config: Config,
   system: System,
-  { readsPasswords = true, folder = system.cwd }: { readonly readsPasswords?: boolean; readonly folder?: string } = {},
+  { readsPasswords = true, directory = system.cwd }: { readonly readsPasswords?: boolean; readonly directory?: string } = {},
 ): Promise<Settings> => {
   const merged = merge(flags, config);
   // The daemon only runs commands that use persistent connections. It has no stdin, which --step may read.
   if (system.daemon && ((merged.keepMs ?? 0) === 0 || merged.step)) system.daemon.decline();
   const asked = readsPasswords ? await passwords(merged, flags, system) : {};
-  const settings = { ...(await inventorySettings(flags, config, system, folder)), ...asked };
+  const settings = { ...(await inventorySettings(flags, config, system, directory)), ...asked };
   return { ...settings, secrets: openSecrets(settings), color: isColored(merged, system) };
 };
 
@@ -105,13 +105,13 @@ export const inventorySettings = async (
   flags: Options,
   config: Config,
   system: System,
-  folder = system.cwd,
+  directory = system.cwd,
 ): Promise<InventorySettings> => {
   const merged = merge(flags, config);
   return {
     ...merged,
     ...galaxyPaths(merged),
-    ...semanticsOf(merged, folder, system),
+    ...semanticsOf(merged, directory, system),
     inventory: merged.inventory ?? systemInventory(),
     vault: await openVault(flags, config, system),
   };
@@ -119,10 +119,10 @@ export const inventorySettings = async (
 /** The configured semantics, or else those detected from the project. The built-in runbooks always use 2.18. */
 export const semanticsOf = (
   { semantics }: Options,
-  folder: string,
+  directory: string,
   { env, home }: Pick<System, 'env' | 'home'>,
 ): Pick<InventorySettings, 'semantics' | 'semanticsBy'> => {
-  const project = semantics === undefined && !`${folder}/`.startsWith(`${home}/`) ? projectSemantics(folder, env) : undefined;
+  const project = semantics === undefined && !`${directory}/`.startsWith(`${home}/`) ? projectSemantics(directory, env) : undefined;
   return project ? { semantics: project.semantics, semanticsBy: project.by } : { semantics: semantics ?? '2.18' };
 };
 /** The search paths for roles and collections. The first entry of each is the installation directory. */

@@ -33,8 +33,8 @@ export const bundleFiles = (paths: readonly string[]): FileBundle => {
   } catch (cause) {
     throw cause instanceof KplayError ? cause : new KplayError('E_FILE', 'cannot read a file to copy to the shards', { cause });
   }
-  const folders = [...new Set(paths.map(path => (files.has(path) ? dirname(path) : path)))];
-  const roots = folders.filter(folder => !folders.some(other => folder.startsWith(`${other}/`)));
+  const directories = [...new Set(paths.map(path => (files.has(path) ? dirname(path) : path)))];
+  const roots = directories.filter(directory => !directories.some(other => directory.startsWith(`${other}/`)));
   const hidden = roots.find(root => /^\/(?:(?:usr|etc|bin|lib|dev|proc|sys)(?:\/local)?)?$/.test(root));
   if (hidden !== undefined)
     throw new KplayError('E_USAGE', `cannot copy files in ${hidden} to the shards: the mount would hide the image's own files`, {

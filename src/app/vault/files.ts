@@ -19,10 +19,10 @@ export const readInput = (file: string): Buffer => {
 export const resolveLinks = (file: string, cwd: string): string => (file === '-' ? file : followed(resolve(cwd, file)));
 
 /** A file system in memory. */
-const MEMORY_FOLDER = '/dev/shm';
-const isWritable = (folder: string): boolean => {
+const MEMORY_DIRECTORY = '/dev/shm';
+const isWritable = (directory: string): boolean => {
   try {
-    accessSync(folder, constants.W_OK);
+    accessSync(directory, constants.W_OK);
     return true;
   } catch {
     return false;
@@ -34,14 +34,14 @@ const isWritable = (folder: string): boolean => {
  * with E_FILE if the editor cannot be run or fails.
  */
 export const editInEditor = async (before: Uint8Array, file: string, editor: readonly string[]): Promise<Buffer> => {
-  const folder = mkdtempSync(join(isWritable(MEMORY_FOLDER) ? MEMORY_FOLDER : tmpdir(), 'kplay-vault-'));
+  const directory = mkdtempSync(join(isWritable(MEMORY_DIRECTORY) ? MEMORY_DIRECTORY : tmpdir(), 'kplay-vault-'));
   try {
-    const copy = join(folder, `text${extname(file)}`);
+    const copy = join(directory, `text${extname(file)}`);
     writeFileSync(copy, before, { mode: 0o600 });
     await runEditor([...editor, copy]);
     return readInput(copy);
   } finally {
-    rmSync(folder, { recursive: true, force: true });
+    rmSync(directory, { recursive: true, force: true });
   }
 };
 

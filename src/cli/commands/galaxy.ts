@@ -38,13 +38,13 @@ export const listInstalled = async (
 ): Promise<number> => {
   const places = installedContent(await loadConfig(system.cwd, system.env), kind, path);
   const found = places
-    .map(({ folder, all }) => ({ folder, listed: all.filter(one => name === undefined || one.name === name) }))
+    .map(({ directory, all }) => ({ directory, listed: all.filter(one => name === undefined || one.name === name) }))
     .filter(({ listed }) => listed.length > 0);
-  for (const { folder, listed } of found)
-    system.stdout.write(`# ${folder}\n${listed.map(one => `- ${one.name}, ${one.version ?? '(unknown version)'}\n`).join('')}`);
+  for (const { directory, listed } of found)
+    system.stdout.write(`# ${directory}\n${listed.map(one => `- ${one.name}, ${one.version ?? '(unknown version)'}\n`).join('')}`);
   if (found.length > 0) return 0;
   system.stderr.write(
-    `[WARNING]: ${name === undefined ? 'nothing is' : `${name} is not`} installed in ${places.map(({ folder }) => folder).join(', ')}\n`,
+    `[WARNING]: ${name === undefined ? 'nothing is' : `${name} is not`} installed in ${places.map(({ directory }) => directory).join(', ')}\n`,
   );
   return name === undefined ? 0 : 1;
 };

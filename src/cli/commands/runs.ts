@@ -48,9 +48,9 @@ const tableOf = (rows: readonly (readonly string[])[]): string => {
 
 /** `kplay runs show`: prints the last invocation, which replays everything that earlier ones did. */
 export const showRun = async (id: string | undefined, flags: Options & { readonly open?: boolean }, system: System): Promise<number> => {
-  const folder = journalDirectory(system.env);
-  const [run] = id === undefined ? recordedRuns(folder) : [findRun(folder, id)];
-  if (!run) throw new KplayError('E_USAGE', `no runs are recorded in ${folder}`);
+  const directory = journalDirectory(system.env);
+  const [run] = id === undefined ? recordedRuns(directory) : [findRun(directory, id)];
+  if (!run) throw new KplayError('E_USAGE', `no runs are recorded in ${directory}`);
   const { head, lines } = readInvocations(run).at(-1)!;
   const state = await stateOf(run);
   const page = flags.report ?? (flags.open ? run.path.replace(/\.ndjson$/, '.html') : undefined);

@@ -17,7 +17,7 @@ const versionText = (command: string, config: Config, system: VersionOf): string
   const lines = [
     `kplay ${command} [core ${ANSIBLE_CORE[semanticsOf(settings, system.cwd, system).semantics]}]`,
     `  config file = ${config.file ?? 'None'}`,
-    `  configured module search path = [${settings.modulePath.map(folder => `'${folder}'`).join(', ')}]`,
+    `  configured module search path = [${settings.modulePath.map(directory => `'${directory}'`).join(', ')}]`,
     `  ansible collection location = ${galaxyPaths(settings).collectionsPath.join(':')}`,
     `  executable location = ${resolve(home, 'bin/kplay')}`,
     `  kplay version = ${version}`,

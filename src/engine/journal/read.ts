@@ -23,11 +23,11 @@ const HEAD_BYTES = 4096;
 const END_BYTES = 256;
 
 /** Newest first. Each file is opened only when the iteration reaches it. */
-export function* recordedRuns(folder: string, id = ''): Generator<RecordedRun> {
-  const names = reading(folder, () => (existsSync(folder) ? readdirSync(folder) : []));
+export function* recordedRuns(directory: string, id = ''): Generator<RecordedRun> {
+  const names = reading(directory, () => (existsSync(directory) ? readdirSync(directory) : []));
   const seconds = Map.groupBy(names.filter(name => isLogName(name) && name.includes(`Z-${id}`)).toSorted(), name => name.split('Z-')[0]);
   for (const together of [...seconds.values()].toReversed())
-    yield* together.flatMap(name => readRecordedRun(join(folder, name)) ?? []).toSorted((a, b) => (a.head.time < b.head.time ? 1 : -1));
+    yield* together.flatMap(name => readRecordedRun(join(directory, name)) ?? []).toSorted((a, b) => (a.head.time < b.head.time ? 1 : -1));
 }
 
 /** Undefined if the run was killed before it wrote a line, and therefore before it did anything. */
@@ -51,10 +51,10 @@ const readRecordedRun = (path: string): RecordedRun | undefined =>
   });
 
 /** Finds a run by a prefix of its ID. Throws E_USAGE. */
-export const findRun = (folder: string, id: string): RecordedRun => {
-  const [run, other] = id === '' ? [] : recordedRuns(folder, id);
+export const findRun = (directory: string, id: string): RecordedRun => {
+  const [run, other] = id === '' ? [] : recordedRuns(directory, id);
   if (run && !other) return run;
-  throw new KplayError('E_USAGE', run ? `several run IDs start with ${id}` : `run ${id} was not found in ${folder}`, {
+  throw new KplayError('E_USAGE', run ? `several run IDs start with ${id}` : `run ${id} was not found in ${directory}`, {
     hint: 'list runs with: kplay runs',
   });
 };

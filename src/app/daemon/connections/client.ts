@@ -59,9 +59,9 @@ export class SocketDaemonClient implements DaemonClient {
 
   async #findDaemon(): Promise<{ socket: Socket; path: string }> {
     const location = this.#options.location();
-    ensurePrivateDirectory(location.folder);
+    ensurePrivateDirectory(location.directory);
     const daemon = (await connectToDaemon(location)) ?? (await startDaemon(location).then(() => connectToDaemon(location)));
     if (daemon) return daemon;
-    throw new KplayError('E_CONNECT', `No connection daemon responds in ${location.folder}.`);
+    throw new KplayError('E_CONNECT', `No connection daemon responds in ${location.directory}.`);
   }
 }

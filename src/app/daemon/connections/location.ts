@@ -10,7 +10,7 @@ import { sh } from '../../../hosts/shell/sh.ts';
 /** Where this user's daemons are, and how to start one. */
 export interface DaemonLocation {
   /** An absolute path. */
-  readonly folder: string;
+  readonly directory: string;
   /** The version of kplay and Node.js. A run uses only daemons of its own version. */
   readonly version: string;
   /** Starts a daemon. The directory and the version are added as its last arguments. It prints the name of its socket once it listens. */
@@ -25,30 +25,30 @@ const MAX_PATH_BYTES = 107;
 const NAME_BYTES = 32;
 
 /** Creates the directory if needed. Fails with E_USAGE unless it belongs to this user and is closed to all others. */
-export const ensurePrivateDirectory = (folder: string): void => {
-  if (Buffer.byteLength(folder) + NAME_BYTES > MAX_PATH_BYTES)
-    throw new KplayError('E_USAGE', `The path of the connection daemon's directory is too long for a socket: ${folder}.`, {
+export const ensurePrivateDirectory = (directory: string): void => {
+  if (Buffer.byteLength(directory) + NAME_BYTES > MAX_PATH_BYTES)
+    throw new KplayError('E_USAGE', `The path of the connection daemon's directory is too long for a socket: ${directory}.`, {
       hint: 'Set XDG_RUNTIME_DIR to a private directory with a shorter path.',
     });
   try {
-    makeDirectory(folder, 0o700);
+    makeDirectory(directory, 0o700);
   } catch (cause) {
     throw new KplayError('E_USAGE', `The connection daemon's directory cannot be created: ${(cause as Error).message}.`, { cause });
   }
-  const stat = lstatSync(folder);
+  const stat = lstatSync(directory);
   if (stat.isDirectory() && stat.uid === process.getuid?.() && (stat.mode & 0o077) === 0) return;
-  const message = `The directory ${folder} is not private, so other users could use the connections in it.`;
-  throw new KplayError('E_USAGE', message, { hint: `It must be a directory that you own, with mode 700: ${sh`chmod 700 ${folder}`}` });
+  const message = `The directory ${directory} is not private, so other users could use the connections in it.`;
+  throw new KplayError('E_USAGE', message, { hint: `It must be a directory that you own, with mode 700: ${sh`chmod 700 ${directory}`}` });
 };
 
 /** The symbolic link to the socket of a version's current daemon. */
-export const currentLink = (folder: string, version: string): string => join(folder, `current-${version}`);
+export const currentLink = (directory: string, version: string): string => join(directory, `current-${version}`);
 
 /** Opens a socket to the current daemon. Resolves with undefined if there is none. */
-export const connectToDaemon = async ({ folder, version }: DaemonLocation): Promise<{ socket: Socket; path: string } | undefined> => {
-  const name = await readlink(currentLink(folder, version)).catch(() => undefined);
+export const connectToDaemon = async ({ directory, version }: DaemonLocation): Promise<{ socket: Socket; path: string } | undefined> => {
+  const name = await readlink(currentLink(directory, version)).catch(() => undefined);
   if (name === undefined) return undefined;
-  const path = join(folder, basename(name));
+  const path = join(directory, basename(name));
   const stat = await lstat(path).catch(() => undefined);
   if (!stat?.isSocket() || stat.uid !== process.getuid?.()) return undefined;
   try {
@@ -70,10 +70,10 @@ export const openSocket = (path: string): Promise<Socket> =>
   });
 
 /** Starts a daemon, which outlives this process. Resolves when it listens, or when it has failed. */
-export const startDaemon = ({ command, folder, version, env }: DaemonLocation): Promise<void> =>
+export const startDaemon = ({ command, directory, version, env }: DaemonLocation): Promise<void> =>
   new Promise(resolve => {
     const [file = '', ...args] = command;
-    const child = spawn(file, [...args, folder, version], { detached: true, stdio: ['ignore', 'pipe', 'ignore'], cwd: '/', env });
+    const child = spawn(file, [...args, directory, version], { detached: true, stdio: ['ignore', 'pipe', 'ignore'], cwd: '/', env });
     const finish = (): void => {
       child.stdout.destroy();
       child.unref();

@@ -15,7 +15,7 @@ import { relay } from './relay.ts';
 import { ServerSession } from './server-session.ts';
 
 interface DaemonServerOptions {
-  readonly folder: string;
+  readonly directory: string;
   readonly version: string;
   readonly clock: Clock;
   readonly commands?: CommandRunner;
@@ -43,8 +43,8 @@ const FIRST_RUN_MS = 10_000;
  * Keeps SSH logins open between the runs of one user. Each login serves one run at a time. The daemon logs in as a run would, and relays
  * the streams of programs. It exits when no run and no login is left.
  */
-export const startDaemonServer = async ({ folder, version, clock, commands }: DaemonServerOptions): Promise<RunningDaemon> => {
-  ensurePrivateDirectory(folder);
+export const startDaemonServer = async ({ directory, version, clock, commands }: DaemonServerOptions): Promise<RunningDaemon> => {
+  ensurePrivateDirectory(directory);
   const name = `keeper-${process.pid}-${randomBytes(4).toString('hex')}`;
   const ended = Promise.withResolvers<void>();
   const sockets = new Set<Socket>();
@@ -53,7 +53,7 @@ export const startDaemonServer = async ({ folder, version, clock, commands }: Da
 
   const endIfIdle = (): void => {
     if (sessions.size + runningCommands > 0 || !pool.isEmpty || !server.listening) return;
-    const link = currentLink(folder, version);
+    const link = currentLink(directory, version);
     if (targetOf(link) === name) rmSync(link, { force: true });
     for (const socket of sockets) socket.destroy();
     server.close(() => ended.resolve());
@@ -94,8 +94,8 @@ export const startDaemonServer = async ({ folder, version, clock, commands }: Da
     socket.on('error', () => undefined).on('close', () => sockets.delete(socket));
     void serve(socket);
   });
-  await once(server.listen(join(folder, name)), 'listening');
-  publish(folder, version, name);
+  await once(server.listen(join(directory, name)), 'listening');
+  publish(directory, version, name);
   clock.wait(FIRST_RUN_MS).then(endIfIdle, () => undefined);
   return { name, ended: ended.promise };
 };
@@ -104,10 +104,10 @@ export const startDaemonServer = async ({ folder, version, clock, commands }: Da
  * Makes runs of this version use this daemon from now on. If several daemons start at once, the last one wins, and the others end with
  * their runs.
  */
-const publish = (folder: string, version: string, name: string): void => {
-  const link = join(folder, `${name}.link`);
+const publish = (directory: string, version: string, name: string): void => {
+  const link = join(directory, `${name}.link`);
   symlinkSync(name, link);
-  renameSync(link, currentLink(folder, version));
+  renameSync(link, currentLink(directory, version));
 };
 
 const targetOf = (link: string): string | undefined => {

@@ -33,7 +33,7 @@ export const callbacks = group({
     docs: 'also load callbacks for `kplay exec`',
     default: false,
   },
-  hostLogFolder: {
+  hostLogDirectory: {
     type: type.path,
     ansible: ['callback_log_plays', 'log_folder', 'ANSIBLE_LOG_FOLDER'],
     docs: 'directory in which `log_plays` writes one log file per host',

@@ -25,7 +25,7 @@ export const factRules = group({
       'warn and use `memory`',
     default: 'memory',
   },
-  factCacheFolder: {
+  factCacheDirectory: {
     type: type.path,
     ansible: ['defaults', 'fact_caching_connection', 'ANSIBLE_CACHE_PLUGIN_CONNECTION'],
     docs: 'directory of the `jsonfile` fact cache',

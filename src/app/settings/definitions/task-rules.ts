@@ -43,7 +43,7 @@ export const taskRules = group({
     docs: 'write failed hosts to `PLAYBOOK.retry`, for `--limit @PLAYBOOK.retry`',
     default: false,
   },
-  retryFilesFolder: {
+  retryFilesDirectory: {
     type: type.path,
     ansible: ['defaults', 'retry_files_save_path', 'ANSIBLE_RETRY_FILES_SAVE_PATH'],
     docs: 'directory for retry files (default: next to the playbook)',

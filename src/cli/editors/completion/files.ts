@@ -15,12 +15,12 @@ export const orNothing = <T>(read: () => T): T | undefined => {
 };
 
 /** The subdirectories and wanted files of a directory. Hidden ones are included only after a leading dot. */
-const entriesOf = (folder: string, typed: string, isWanted: (path: string) => boolean): readonly Candidate[] =>
-  (orNothing(() => readdirSync(folder)) ?? [])
+const entriesOf = (directory: string, typed: string, isWanted: (path: string) => boolean): readonly Candidate[] =>
+  (orNothing(() => readdirSync(directory)) ?? [])
     .filter(name => name.startsWith(typed) && (typed !== '' || !name.startsWith('.')))
     .flatMap(name => {
-      if (isFolder(join(folder, name))) return [{ name: `${name}/`, isUnfinished: true }];
-      return isWanted(join(folder, name)) ? [{ name }] : [];
+      if (isFolder(join(directory, name))) return [{ name: `${name}/`, isUnfinished: true }];
+      return isWanted(join(directory, name)) ? [{ name }] : [];
     });
 
 export const offerPaths = (text: string, cwd: string, isWanted: (path: string) => boolean = () => true): Offer => {
@@ -29,8 +29,8 @@ export const offerPaths = (text: string, cwd: string, isWanted: (path: string) =
   return offer(typed, entriesOf(expandPath(text.slice(0, start), cwd), typed, isWanted));
 };
 
-export const playbooksIn = (folder: string, typed: string): readonly Candidate[] =>
-  entriesOf(folder, typed, isPlaybook).filter(({ isUnfinished }) => !isUnfinished);
+export const playbooksIn = (directory: string, typed: string): readonly Candidate[] =>
+  entriesOf(directory, typed, isPlaybook).filter(({ isUnfinished }) => !isUnfinished);
 
 /** A heuristic, so that a playbook with a syntax error still counts: a list with a play, or a vault file. */
 export const isPlaybook = (path: string): boolean => {

@@ -34,7 +34,7 @@ export const offerValues = async ({ placeholder, flag, text }: Slot, position: P
 
 const nothing: Complete = text => offer(text, []);
 const files: Complete = (text, { system }) => offerPaths(text, system.cwd);
-const folders: Complete = (text, { system }) => offerPaths(text, system.cwd, () => false);
+const directories: Complete = (text, { system }) => offerPaths(text, system.cwd, () => false);
 const afterAt = (text: string): string => text.slice(text.indexOf('@') + 1);
 
 /** A bare name is looked for in `playbooks/` too, and last among kplay's own. */
@@ -114,8 +114,8 @@ const BY_PLACEHOLDER: Readonly<Record<string, Complete>> = {
   module: modules,
   file: files,
   path: files,
-  directory: folders,
-  directories: (text, context) => folders(text.split(':').at(-1)!, context),
+  directory: directories,
+  directories: (text, context) => directories(text.split(':').at(-1)!, context),
   'label@file': (text, context) => files(afterAt(text), context),
   'guard@host': guardAtHost,
   vars: (text, context) => (text.startsWith('@') ? files(afterAt(text), context) : nothing(text, context)),

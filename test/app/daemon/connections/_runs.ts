@@ -10,7 +10,12 @@ import { realClock } from '../../../../src/app/clock.ts';
 export const MINUTE_MS = 60_000;
 const ENTRY = join(import.meta.dirname, '../../../../src/cli/daemon.ts');
 
-export const locationIn = (folder: string): DaemonLocation => ({ folder, version: 'v1', command: [process.execPath, ENTRY], env: {} });
+export const locationIn = (directory: string): DaemonLocation => ({
+  directory,
+  version: 'v1',
+  command: [process.execPath, ENTRY],
+  env: {},
+});
 
 /** What the runs of one user share. */
 export interface DaemonUser {

@@ -20,12 +20,12 @@ describe.runIf(canRunSshd)('a daemon in a process of its own', () => {
 
   const newUser = (): DaemonUser => {
     const location = locationIn(join(tempFolder(), 'daemon'));
-    ensurePrivateDirectory(location.folder);
+    ensurePrivateDirectory(location.directory);
     onTestFinished(() => pids(location).forEach(pid => isAlive(pid) && process.kill(pid, 'SIGKILL')));
     return { location, warnings: [] };
   };
-  const pids = ({ folder }: DaemonLocation): readonly number[] =>
-    readdirSync(folder).flatMap(name => (name.startsWith('keeper-') ? [Number(name.split('-')[1])] : []));
+  const pids = ({ directory }: DaemonLocation): readonly number[] =>
+    readdirSync(directory).flatMap(name => (name.startsWith('keeper-') ? [Number(name.split('-')[1])] : []));
 
   test('outlives the run, and is there for the next one of the same version only', async () => {
     const user = newUser();
@@ -74,7 +74,7 @@ describe.runIf(canRunSshd)('a daemon in a process of its own', () => {
     const user = newUser();
     for (const location of [
       { ...user.location, command: ['/nonexistent'] },
-      { ...user.location, folder: sshd.dir },
+      { ...user.location, directory: sshd.dir },
     ]) {
       chmodSync(sshd.dir, 0o755);
       const connection = await connect({ ...user, location });

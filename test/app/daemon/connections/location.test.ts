@@ -6,18 +6,18 @@ import { tempFolder } from '../../../hosts/transport/_shells.ts';
 
 describe('the folder of kept connections', () => {
   test('is made for its user alone', () => {
-    const folder = join(tempFolder(), 'a/daemon');
-    ensurePrivateDirectory(folder);
-    ensurePrivateDirectory(folder);
+    const directory = join(tempFolder(), 'a/daemon');
+    ensurePrivateDirectory(directory);
+    ensurePrivateDirectory(directory);
   });
 
-  test.each<[what: string, make: (folder: string) => void]>([
-    ['others may enter', folder => (mkdirSync(folder), chmodSync(folder, 0o750))],
-    ['a link leads to', folder => symlinkSync(tempFolder(), folder)],
+  test.each<[what: string, make: (directory: string) => void]>([
+    ['others may enter', directory => (mkdirSync(directory), chmodSync(directory, 0o750))],
+    ['a link leads to', directory => symlinkSync(tempFolder(), directory)],
   ])('that %s is refused', (_what, make) => {
-    const folder = join(tempFolder(), 'daemon');
-    make(folder);
-    expect(() => ensurePrivateDirectory(folder)).toThrow(expect.objectContaining({ code: 'E_USAGE' }));
+    const directory = join(tempFolder(), 'daemon');
+    make(directory);
+    expect(() => ensurePrivateDirectory(directory)).toThrow(expect.objectContaining({ code: 'E_USAGE' }));
   });
 
   test('whose name is too long for a socket is refused', () => {

@@ -29,10 +29,10 @@ interface RunningUser extends DaemonUser {
 
 /** A user with a daemon in this process, whose clock the test moves. */
 const startUser = async (): Promise<RunningUser> => {
-  const folder = join(tempFolder(), 'daemon');
+  const directory = join(tempFolder(), 'daemon');
   const clock = new ManualClock();
-  const daemon = await startDaemonServer({ folder, version: 'v1', clock });
-  return { location: { ...locationIn(folder), command: ['false'] }, clock, daemon, warnings: [] };
+  const daemon = await startDaemonServer({ directory, version: 'v1', clock });
+  return { location: { ...locationIn(directory), command: ['false'] }, clock, daemon, warnings: [] };
 };
 
 describe.runIf(canRunSshd)('a kept connection', () => {
@@ -100,7 +100,7 @@ describe.runIf(canRunSshd)('a kept connection', () => {
     await expect.poll(() => user.clock.isAwaited(MINUTE_MS)).toBe(true);
     user.clock.advance(MINUTE_MS);
     await user.daemon.ended;
-    expect(readdirSync(user.location.folder)).toEqual([]);
+    expect(readdirSync(user.location.directory)).toEqual([]);
   });
 
   test('that nobody wanted leaves no daemon behind', async () => {

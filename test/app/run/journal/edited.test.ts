@@ -68,8 +68,10 @@ test('whatever is edited between a kill and the resume, no step is repeated or s
     const answers: string[] = [];
     let ran = await site.resume();
     for (; ran.code === 6 && answers.length < 10; ran = await site.resume(...answers)) {
-      const [, name, place = ''] = /a: "(\w+)" \((\S+)\)/.exec(ran.stdout) ?? [];
-      answers.push(name === 'double' && read('counter') === 'xx' ? '--take-as-done' : '--run-again', place);
+      const [, name = '', place = ''] = /a: "(?:restart )?(\w+)" \((\S+)\)/.exec(ran.stdout) ?? [];
+      // A handler is in question when an earlier resume ran it, then stopped at another question.
+      const isDone = NOTIFIED.includes(name) || (name === 'double' && read('counter') === 'xx');
+      answers.push(isDone ? '--take-as-done' : '--run-again', place);
     }
     expect(ran.code, ran.stdout + ran.stderr).toBe(0);
 
