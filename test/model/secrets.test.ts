@@ -28,6 +28,8 @@ const knowing = (...texts: readonly string[]): Secrets => {
 test.for([
   ['that overlap', ['abcdefgh', 'efghijkl'], '<abcdefghijkl>'],
   ['that YAML folds', ['correct horse battery'], '<correct horse\n    battery>'],
+  ['that YAML folds between two spaces', ['correct  horse'], '<correct\n    \\ horse>'],
+  ['with a backslash after a fold', ['correct \\ horse'], '<correct\n    \\ horse>'],
   ['that are wrapped', ['0123456789'], '<01234\n56789>'],
   ['that are truncated', [`${'0123456789'.repeat(30)}x`], `<${'0123456789'.repeat(28)}>`],
 ] as const)('secrets %s are redacted, and a resumed run does not guess them', ([, texts, text]) => {

@@ -4,13 +4,18 @@ import type { Match, TextIndex } from './text-index.ts';
 const MAX_RESCANNED = 32;
 /** How YAML folds a scalar in double quotes and in other styles, and how base64 and PEM wrap. */
 const LINE_BREAK = /\\\n *(?:\\(?= ))?|\r?\n */g;
+/** libyaml folds at the first of two spaces in double quotes, and escapes the second. In other styles that backslash is content. */
+const ESCAPED_SPACE = /\n +\\(?= )/;
+const QUOTED_LINE_BREAK = new RegExp(`${ESCAPED_SPACE.source}|${LINE_BREAK.source}`, 'g');
 
 /** The parts of a text that hold entries, in order and without overlap. A part that is not exactly one entry has no `entry`. */
 export const spansIn = (index: TextIndex, text: string, flags: number): readonly Match[] => {
   if (!index.hasAny(flags)) return [];
   const spans = merged(matchesIn(index, text, flags));
   const isCovered = spans[0]?.start === 0 && spans[0].end === text.length;
-  const wrapped = !isCovered && text.includes('\n') ? wrappedMatches(index, text, flags) : [];
+  if (isCovered || !text.includes('\n')) return spans;
+  const breaks = ESCAPED_SPACE.test(text) ? [LINE_BREAK, QUOTED_LINE_BREAK] : [LINE_BREAK];
+  const wrapped = breaks.flatMap(pattern => wrappedMatches(index, text, flags, pattern));
   return wrapped.length === 0 ? spans : merged([...spans, ...wrapped].toSorted((a, b) => a.start - b.start || b.end - a.end));
 };
 
@@ -34,12 +39,12 @@ const merged = (matches: Iterable<Match>): readonly Match[] => {
 };
 
 /** Matches that a line break interrupts. */
-const wrappedMatches = (index: TextIndex, text: string, flags: number): readonly Match[] => {
+const wrappedMatches = (index: TextIndex, text: string, flags: number, breaks: RegExp): readonly Match[] => {
   // For each break: where the next line starts in the joined text, and how many characters were removed up to there.
   const starts: number[] = [];
   const removed: number[] = [];
-  const joined = text.replaceAll(LINE_BREAK, (lineBreak, at: number) => {
-    const kept = !lineBreak.startsWith('\\') && lineBreak.endsWith(' ') ? ' ' : '';
+  const joined = text.replaceAll(breaks, (lineBreak, at: number) => {
+    const kept = !lineBreak.startsWith('\\') && lineBreak.includes(' ') ? ' ' : '';
     removed.push((removed.at(-1) ?? 0) + lineBreak.length - kept.length);
     starts.push(at + lineBreak.length - removed.at(-1)!);
     return kept;
