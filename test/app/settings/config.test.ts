@@ -150,7 +150,7 @@ describe("Ansible's other settings", () => {
   test('are told in one line where they have no effect', async () => {
     const cfg = '[defaults]\npoll_interval=3\nnocows=1\nretry_files_enabled=False\npipelining=True\n';
     expect(await warningsOf(cfg, { ANSIBLE_STRATEGY: 'company.own.strategy' })).toEqual([
-      expect.stringMatching(/^without effect .*: ANSIBLE_STRATEGY, poll_interval in [^,]*$/),
+      expect.stringMatching(/^ignoring unsupported settings .*: ANSIBLE_STRATEGY, poll_interval in [^,]*$/),
     ]);
     expect(
       await warningsOf(

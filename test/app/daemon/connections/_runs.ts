@@ -24,11 +24,11 @@ export interface DaemonUser {
 }
 
 /** Options for a run that wants connections kept for a minute. */
-export const daemonOptions = ({ location, warnings }: DaemonUser): Partial<ConnectorOptions> => ({
+export const daemonOptions = ({ location, warnings }: DaemonUser, clock = realClock): Partial<ConnectorOptions> => ({
   daemon: {
     keepMs: MINUTE_MS,
     createClient: askPassphrase =>
-      new SocketDaemonClient({ location: () => location, clock: realClock, askPassphrase, warn: message => warnings.push(message) }),
+      new SocketDaemonClient({ location: () => location, clock, askPassphrase, warn: message => warnings.push(message) }),
   },
 });
 
@@ -38,7 +38,7 @@ export const connectRun = (
   user: DaemonUser,
   options: Partial<ConnectorOptions> = {},
   address = addressOf(sshd),
-): Promise<Connection> => connectorTo([sshd], { ...daemonOptions(user), ...options }).connect(address);
+): Promise<Connection> => connectorTo([sshd], { ...daemonOptions(user, options.clock), ...options }).connect(address);
 
 /** Identifies the TCP connection of a login by its port on this side. */
 export const portOf = async (connection: Connection): Promise<string> =>
