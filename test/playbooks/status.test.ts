@@ -108,7 +108,7 @@ const remarks = async (...args: Parameters<typeof status>): Promise<readonly str
 
 test('healthy members have a leader, and there are no findings', async () => {
   expect(await status({ h1: { etcd: {} }, h2: { etcd: {} }, h3: { etcd: {} } })).toEqual([
-    'Desired: Kubernetes 1.34.4, etcd 3.5.35. VIP 192.0.2.1: not found on any host.',
+    'Desired: Kubernetes 1.34.4, etcd 3.5.35. VIP 192.0.2.1: not on any probed host.',
     'host  etcd           API server  kubelet  node  certificates',
     'h1    3.5.35 leader  -           -        -     -',
     'h2    3.5.35         -           -        -     -',

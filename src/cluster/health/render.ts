@@ -16,7 +16,7 @@ const headline = (state: ClusterState, { vip }: ClusterSpec): string => {
   const [first] = state.hosts;
   const desired = `Desired: Kubernetes ${first?.spec.kubeVersion || '-'}, etcd ${first?.spec.etcdVersion || first?.etcd?.version || '-'}.`;
   const holders = hostNames(state, ({ holdsVip }) => holdsVip);
-  return vip === '' ? desired : `${desired} VIP ${vip}: ${holders.length > 0 ? `on ${holders.join(', ')}` : 'not found on any host'}.`;
+  return vip === '' ? desired : `${desired} VIP ${vip}: ${holders.length > 0 ? `on ${holders.join(', ')}` : 'not on any probed host'}.`;
 };
 
 const rowOf = ({ name, spec, probe, etcd, apiServerVersion, node, certificates }: HostState): readonly string[] => {
