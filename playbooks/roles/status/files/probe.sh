@@ -9,7 +9,7 @@ within() { timeout 4 "$@" 2>/dev/null; }
 
 [ "$(id -u)" = 0 ] || echo "user $(id -un)"
 command -v curl >/dev/null || echo 'lacks curl'
-[ -z "$(within ip -4 -o address show to "$vip/32")" ] || echo 'holds the address'
+[ -z "$(within ip -4 -o address show to "$vip/32")" ] || echo 'holds vip'
 
 # The fullest file system, by its blocks or its inodes.
 for what in -k -i; do
