@@ -52,7 +52,7 @@
         - name: Wait for the node's pod subnet
           wait_for:
             path: /run/flannel/subnet.env
-            timeout: 120
+            timeout: 300
             msg: flannel on {{ inventory_hostname }} got no pod subnet. `kplay status` shows where its log is.
 
         - name: Read the node's pod subnet
