@@ -15,6 +15,10 @@ bundle src/cli/bundle.ts --outdir=$new/cli --metafile=$new/meta.json --format=cj
   --external:'*.node' --external:age-encryption --alias:cpu-features=./none.node --external:chokidar --alias:yaml=./node_modules/yaml/browser/index.js \
   --define:import.meta.dirname=__dirname --define:import.meta.filename=__filename --define:import.meta.url=__filename
 code=$(basename $new/cli/bundle-*.cjs)
+if LC_ALL=C grep -n '[^[:print:][:cntrl:]]' "$new/cli/$code" | grep -v '^[0-9]*: *\(//\|/\*\)' >&2; then
+  echo 'The bundle is loaded as ASCII. Escape these characters in the regular expressions of the source.' >&2
+  exit 1
+fi
 bundle src/cli/main.ts src/cli/daemon.ts --outdir=$new/cli --format=esm --splitting --external:./bundle.ts "--define:BUNDLE=\"$code\""
 
 bundle scripts/write-help.ts scripts/write-for-editors.ts scripts/write-notices.ts --outdir=$new/help --format=esm --splitting --packages=external

@@ -1,3 +1,4 @@
+import { loadWithCodeCache } from './startup/code-cache.ts';
 import type { Env } from '../app/system.ts';
 import type * as Bundle from './bundle.ts';
 
@@ -12,21 +13,12 @@ export const bundleLoader = (env: Env): (() => Promise<typeof Bundle>) => {
 
 const loadBundle = async (env: Env): Promise<typeof Bundle> => {
   if (typeof BUNDLE === 'undefined') return await import('./bundle.ts');
-  const { createRequire, enableCompileCache } = process.getBuiltinModule('node:module');
-  const directory = compileCacheDirectory(env);
-  if (directory !== undefined) enableCompileCache(directory);
-  return createRequire(import.meta.url)(`./${BUNDLE}`) as typeof Bundle;
+  return loadWithCodeCache(`${import.meta.dirname}/${BUNDLE}`, cacheDirectories(env)) as typeof Bundle;
 };
 
-/**
- * Cached code is executed, so only a directory of this user will do: under `sudo -E`, HOME is another user's. Relative paths are ignored, as
- * https://specifications.freedesktop.org/basedir-spec requires.
- */
-export const compileCacheDirectory = ({ XDG_CACHE_HOME: cache, HOME: home }: Env): string | undefined => {
-  const [base, below] = cache?.startsWith('/') ? [cache, 'kplay/code'] : [home, '.cache/kplay/code'];
-  if (!base?.startsWith('/')) return undefined;
-  const { existsSync, statSync } = process.getBuiltinModule('node:fs');
-  if (!existsSync(base)) return undefined;
-  const { uid, mode } = statSync(base);
-  return uid === process.getuid?.() && (mode & 0o022) === 0 ? `${base}/${below}` : undefined;
+/** In the user's cache directory. Relative paths are ignored, as https://specifications.freedesktop.org/basedir-spec asks. */
+const cacheDirectories = ({ XDG_CACHE_HOME: cache, HOME: home, NODE_DISABLE_COMPILE_CACHE: isDisabled }: Env): readonly string[] => {
+  if (isDisabled) return [];
+  if (cache?.startsWith('/')) return [cache, `${cache}/kplay`, `${cache}/kplay/code`];
+  return home?.startsWith('/') ? [home, `${home}/.cache`, `${home}/.cache/kplay`, `${home}/.cache/kplay/code`] : [];
 };
