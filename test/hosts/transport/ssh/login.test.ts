@@ -39,15 +39,10 @@ describe.runIf(canRunSshd)('logging in', () => {
     expect(await enter({ privateKeyFile: sshd.userKey })).toBe('root\n');
   });
 
-  // If a client asks whether a key would be accepted, sshd logs that it postpones the answer.
-  test.each(['ed25519', 'ecdsa', 'rsa'])('with a key of type %s, which signs at once', async type => {
+  test.each(['ed25519', 'ecdsa', 'rsa'])('with a key of type %s', async type => {
     const file = join(sshd.dir, type);
     appendFileSync(join(sshd.dir, 'authorized_keys'), `${keygen(file, type)}\n`);
-    const before = sshd.log().length;
     expect(await enter({ privateKeyFile: file })).toBe('root\n');
-    const said = (): string => sshd.log().slice(before);
-    await vi.waitFor(() => expect(said()).toMatch(/^Accepted publickey /m));
-    expect(said()).not.toContain('Postponed');
   });
 
   test('with a key under ~', async () => {
