@@ -14,14 +14,14 @@ import { readSource } from './read-source.ts';
 import type { Listener } from './published-reports.ts';
 
 /**
- * `lines`: as of a run; `changes`: only what changed or failed; `messages`: only those of debug tasks; `results`: as of an ad-hoc command;
- * `result lines`: the same, each on one line; `none`: nothing but what the command itself prints.
+ * `lines`: a run's output; `changes`: only changes and failures; `messages`: only the output of debug tasks; `results`: an ad hoc
+ * command's output; `result lines`: the same with one line per host; `none`: only what the command itself prints.
  */
 export type OutputStyle = 'lines' | 'changes' | 'messages' | 'results' | 'result lines' | 'none';
 
 /**
- * Opens the reports, does the work, and closes them even if it fails. In the style `changes` not all events are emitted, so the work itself
- * tells them to `shared`: the reports that others read, and the `listener`.
+ * Opens the reports, runs `work`, and closes them even if it fails. In the style `changes` not all events are emitted, so `work` itself
+ * passes them to `shared`: the published reports and the `listener`.
  */
 export const withReports = async (
   settings: Settings,
@@ -63,7 +63,7 @@ export const withReports = async (
   }
 };
 
-/** Questions come in turn with what a report draws. That of `pause` may quote a host. */
+/** Suspends the live view during a prompt. The prompt is escaped, because that of `pause` may quote a host's output. */
 const withAside = (terminal: System['terminal'], reports: readonly Report[]): System['terminal'] => {
   const aside = reports.find(report => report.aside)?.aside ?? (ask => ask());
   return { ...terminal, ask: (question, ...how) => aside(() => terminal.ask(escapeControls(question), ...how)) };
@@ -77,7 +77,7 @@ const areResultsUnread = (settings: Settings, style: OutputStyle): boolean =>
   settings.report === undefined &&
   settings.junit === undefined &&
   ![settings.stdoutCallback, ...settings.callbacksEnabled].some(name => RESULTS.includes(name));
-/** Callbacks that tell every result. */
+/** Callbacks that print every result. */
 const RESULTS: readonly string[] = ['minimal', 'oneline', 'json', 'junit', 'log_plays'];
 
 const openReports = async (
@@ -95,7 +95,7 @@ const openReports = async (
   ].filter(report => report !== undefined);
 };
 
-/** An ad-hoc command prints as a run does where it loads callbacks and another than the usual one is named. */
+/** An ad hoc command prints like a run if it loads callbacks and the stdout callback is not the default. */
 const printsAsRun = ({ loadsCallbacks, stdoutCallback }: Settings, style: OutputStyle): boolean =>
   style === 'results' && loadsCallbacks && stdoutCallback !== 'default';
 

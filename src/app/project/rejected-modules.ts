@@ -11,7 +11,8 @@ export const withoutRejectedModules = (catalog: Catalog, file = FILE): Catalog =
   if (rejected.includes('stat'))
     throw new KplayError(
       'E_USAGE',
-      `The stat module was specified in the module reject list file, ${file}, but Ansible will not function without the stat module.  Please remove stat from the reject list.`,
+      `The stat module was specified in the module reject list file, ${file}, but Ansible will not ` +
+        'function without the stat module.  Please remove stat from the reject list.',
     );
   if (rejected.length === 0) return catalog;
   const isRejected = (name: string): boolean => rejected.includes(name.replace(/^ansible\.(?:builtin|legacy)\./, ''));

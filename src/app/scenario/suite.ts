@@ -3,7 +3,7 @@ import { type ScenarioResult, scenarioReport } from './report.ts';
 import { asKplayError, exitCodeOf } from '../errors.ts';
 import { errorText } from '../output/error-text.ts';
 import { type Config, loadConfig } from '../settings/config.ts';
-import { connection } from '../settings/definitions/hosts.ts';
+import { connection } from '../settings/definitions/connection.ts';
 import type { Options } from '../settings/definitions/index.ts';
 import { hostSettings, semanticsOf } from '../settings/settings.ts';
 import { readSource } from '../output/read-source.ts';

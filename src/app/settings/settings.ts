@@ -71,7 +71,7 @@ export const playbookPath = (name: string, flags: Options, config: Config, syste
   return findPlaybook(name, places);
 };
 
-/** For commands that connect to hosts. SSH and become passwords are read unless nothing will run. `directory` is the project's directory. */
+/** For commands that connect to hosts. Passwords are read unless nothing will run. `directory` is that of the project. */
 export const hostSettings = async (
   flags: Options,
   config: Config,

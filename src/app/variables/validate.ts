@@ -50,7 +50,9 @@ export const validateVariables = (project: Project, plays: readonly Play[], sett
   if (errors.length > 0)
     throw new KplayError('E_ARGS', `Invalid cluster variables: ${[...new Set(errors.map(({ name }) => name))].join(', ')}`, {
       detail: lines(errors).join('\n'),
-      hint: 'nothing was changed. docs/reference/variables.md lists all variables; list your own in kube_custom_variables if they are reported as typos',
+      hint:
+        'nothing was changed. docs/reference/variables.md lists all variables; ' +
+        'list your own in kube_custom_variables if they are reported as typos',
     });
 };
 

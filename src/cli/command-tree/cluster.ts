@@ -1,8 +1,9 @@
 import * as command from '../../app/settings/definitions/commands.ts';
-import { privilegeEscalation, connection, hosts, vaultPasswords } from '../../app/settings/definitions/hosts.ts';
+import { hosts, vaultPasswords } from '../../app/settings/definitions/hosts.ts';
+import { privilegeEscalation, connection } from '../../app/settings/definitions/connection.ts';
 import type { Options } from '../../app/settings/definitions/index.ts';
 import { newCluster } from '../../app/settings/definitions/init.ts';
-import { lines, verbose } from '../../app/settings/definitions/run.ts';
+import { lines, verbose } from '../../app/settings/definitions/output.ts';
 import type { CommandDefinition } from '../command.ts';
 import { HOST_OPTIONS } from './host-options.ts';
 

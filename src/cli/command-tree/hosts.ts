@@ -1,7 +1,8 @@
 import * as command from '../../app/settings/definitions/commands.ts';
 import { hosts, vaultPasswords } from '../../app/settings/definitions/hosts.ts';
 import type { Options } from '../../app/settings/definitions/index.ts';
-import { adHoc, guardOverrides, verbose } from '../../app/settings/definitions/run.ts';
+import { adHoc, guardOverrides } from '../../app/settings/definitions/run.ts';
+import { verbose } from '../../app/settings/definitions/output.ts';
 import type { CommandDefinition } from '../command.ts';
 import { HOST_OPTIONS } from './host-options.ts';
 

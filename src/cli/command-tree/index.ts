@@ -1,9 +1,11 @@
 import { Argument } from 'commander';
 import { SCHEMAS, type SchemaName, schemaView, SHELLS, type Shell } from '../editors/choices.ts';
 import * as command from '../../app/settings/definitions/commands.ts';
-import { privilegeEscalation, connection, hosts, vaultPasswords } from '../../app/settings/definitions/hosts.ts';
+import { hosts, vaultPasswords } from '../../app/settings/definitions/hosts.ts';
+import { privilegeEscalation, connection } from '../../app/settings/definitions/connection.ts';
 import type { Options } from '../../app/settings/definitions/index.ts';
-import { lines, tasks } from '../../app/settings/definitions/run.ts';
+import { tasks } from '../../app/settings/definitions/run.ts';
+import { lines } from '../../app/settings/definitions/output.ts';
 import type { CommandDefinition } from '../command.ts';
 import { CLUSTER_COMMANDS } from './cluster.ts';
 import { GALAXY_COMMANDS } from './galaxy.ts';

@@ -1,19 +1,10 @@
-import { privilegeEscalation, connection, hosts, vaultPasswords } from '../../app/settings/definitions/hosts.ts';
+import { hosts, vaultPasswords } from '../../app/settings/definitions/hosts.ts';
+import { privilegeEscalation, connection } from '../../app/settings/definitions/connection.ts';
 import type { Options } from '../../app/settings/definitions/index.ts';
 import { jobReports, testResults } from '../../app/settings/definitions/reports.ts';
 import { planned, planning } from '../../app/settings/definitions/plan.ts';
-import {
-  guardOverrides,
-  job,
-  lines,
-  listings,
-  oneRun,
-  otherOutput,
-  resuming,
-  runsView,
-  runView,
-  tasks,
-} from '../../app/settings/definitions/run.ts';
+import { guardOverrides, job, listings, oneRun, resuming, runsView, tasks } from '../../app/settings/definitions/run.ts';
+import { lines, otherOutput, runView } from '../../app/settings/definitions/output.ts';
 import { scenarios } from '../../app/settings/definitions/scenarios.ts';
 import { sharding } from '../../app/settings/definitions/shards.ts';
 import type { CommandDefinition } from '../command.ts';

@@ -1,7 +1,7 @@
 import * as command from '../../app/settings/definitions/commands.ts';
 import { vaultPasswords } from '../../app/settings/definitions/hosts.ts';
 import type { Options } from '../../app/settings/definitions/index.ts';
-import { verbose } from '../../app/settings/definitions/run.ts';
+import { verbose } from '../../app/settings/definitions/output.ts';
 import type { CommandDefinition } from '../command.ts';
 
 const encrypting = [vaultPasswords, command.encryption, verbose];

@@ -43,8 +43,7 @@ export const listInstalled = async (
   for (const { directory, listed } of found)
     system.stdout.write(`# ${directory}\n${listed.map(one => `- ${one.name}, ${one.version ?? '(unknown version)'}\n`).join('')}`);
   if (found.length > 0) return 0;
-  system.stderr.write(
-    `[WARNING]: ${name === undefined ? 'nothing is' : `${name} is not`} installed in ${places.map(({ directory }) => directory).join(', ')}\n`,
-  );
+  const searched = places.map(({ directory }) => directory).join(', ');
+  system.stderr.write(`[WARNING]: ${name === undefined ? 'nothing is' : `${name} is not`} installed in ${searched}\n`);
   return name === undefined ? 0 : 1;
 };

@@ -48,7 +48,8 @@ export const initCluster = async (name: string, words: readonly string[], flags:
 
     const shown = file.startsWith(`${system.cwd}/`) ? relative(system.cwd, file) : file;
     const warnings = findingLines([...becomeFindings(layout, reached), ...preflight(layout).filter(({ check }) => check !== 'root')]);
-    const ignoreHint = `${join(dirname(shown), '.gitignore')} already exists and was not changed. Add ${unignored.join(' ')} to keep keys out of git.`;
+    const gitignore = join(dirname(shown), '.gitignore');
+    const ignoreHint = `${gitignore} already exists and was not changed. Add ${unignored.join(' ')} to keep keys out of git.`;
     for (const message of [...warnings, ...(unignored.length > 0 ? [ignoreHint] : [])]) io.emit({ type: 'warning', message });
     io.write(summary(shown, layout, warnings.length > 0, repeatedOptions(flags, reached)));
     return 0;

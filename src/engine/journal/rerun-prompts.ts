@@ -89,7 +89,9 @@ export class RerunPrompts {
       type: 'stopped',
       message: 'resuming would run a command a second time, which needs your confirmation',
       detail: lines.join('\n'),
-      hint: `check the host, then run: kplay run --resume ${this.#options.run} with --run-again ${place} or --take-as-done ${place} (${place}@${host} for one host)`,
+      hint:
+        `check the host, then run: kplay run --resume ${this.#options.run} with --run-again ${place} ` +
+        `or --take-as-done ${place} (${place}@${host} for one host)`,
       at: first.at,
     };
   }

@@ -3,10 +3,12 @@ import { encryption, inventoryView } from './commands.ts';
 import { galaxyServer } from './galaxy.ts';
 import { callbacks } from './callbacks.ts';
 import { factRules } from './facts.ts';
-import { privilegeEscalation, connection, hosts, vaultPasswords } from './hosts.ts';
+import { hosts, vaultPasswords } from './hosts.ts';
+import { privilegeEscalation, connection } from './connection.ts';
 import { testResults } from './reports.ts';
 import { taskRules } from './task-rules.ts';
-import { guardOverrides, lines, listings, oneRun, otherOutput, playbookRules, resuming, tasks } from './run.ts';
+import { guardOverrides, listings, oneRun, playbookRules, resuming, tasks } from './run.ts';
+import { lines, otherOutput } from './output.ts';
 
 /**
  * Every option that several commands share, or that a config file or the environment can set. Journals and plans store the keys of flags,

@@ -1,6 +1,6 @@
 import { group } from '../option.ts';
 import * as type from '../value-types.ts';
-import { otherOutput } from './run.ts';
+import { otherOutput } from './output.ts';
 
 export const testResults = group(
   {

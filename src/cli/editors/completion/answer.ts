@@ -15,7 +15,7 @@ interface Answer extends Offer {
 }
 
 /**
- * `kplay __complete SHELL BEFORE AFTER …`: prints completions for the command line around the cursor, in the format of that shell's script.
+ * `kplay __complete SHELL BEFORE AFTER …`: prints completions at the cursor, in the format of that shell's script.
  */
 export const printAnswer = async (args: readonly string[], commands: readonly CommandDefinition[], system: System): Promise<number> => {
   const [name, before = '', after = '', ...more] = args;
