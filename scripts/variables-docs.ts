@@ -19,11 +19,14 @@ const CLUSTER_ROLES: readonly string[] =
   'cluster runtime host artifacts preflight pki etcd masters node flannel loadbalancer coredns smoke backup cordon adopt wipe status'.split(
     ' ',
   );
+const PLATFORM_ROLES: readonly string[] =
+  'platform ceph storage registry images ingress addons metrics logs app build deploy delivery traffic testcluster converge'.split(' ');
 
 /** The defaults or vars of those roles. The `cluster` role takes precedence: the others' values are fallbacks for runs without it. */
 export const roleVariables = (kind: 'defaults' | 'vars'): Vars =>
   new Map(
-    CLUSTER_ROLES.toReversed()
+    [...CLUSTER_ROLES, ...PLATFORM_ROLES]
+      .toReversed()
       .map(role => join(shippedDirectory(), 'roles', role, kind))
       .flatMap(directory => (fileAt(directory) ? readdirSync(directory).map(name => join(directory, name)) : []))
       .flatMap(file => [...readVarsFile(file)]),
@@ -32,8 +35,8 @@ export const roleVariables = (kind: 'defaults' | 'vars'): Vars =>
 const INTRODUCTION = `# Cluster variables
 
 Set these in the inventory, in \`group_vars\` or \`host_vars\`, or with \`-e\`. If two defaults are listed, the first applies
-with \`kube_defaults=1\` and the second with \`kube_defaults=2\`, which \`kplay init\` sets. Each [platform](../guides/platform/README.md) component
-lists its variables on its own page.
+with \`kube_defaults=1\` and the second with \`kube_defaults=2\`, which \`kplay init\` sets. The variables of the
+[platform](../guides/platform/README.md) follow those of the cluster.
 
 ## Validation
 
@@ -50,6 +53,7 @@ ERROR! Invalid cluster variables: kube_pod_cdir, drain_timeout
 - With \`kube_defaults=2\` an invalid variable stops the run with exit code 4. With 1 it is a warning, except for \`kube_defaults\` and \`kube_pattern\`.
 - kplay validates \`-e\` and the variables of the hosts in \`etcds\`, \`masters\` and \`nodes\`. It skips templates and \`!vault\` strings, and
   never prints a value.
+- The platform's roles validate their essential settings again after templating. That check fails the run with either set of defaults.
 - An unknown name is reported only if it looks like a typo of a known one. If the variable is your own, list it in \`kube_custom_variables\`.
 
 Strings are converted to the variable's type for the whole run:

@@ -131,10 +131,10 @@ describe('traffic over two clusters', () => {
 
   test('what cannot be meant is refused before anything is changed', async () => {
     const refused = [
-      [{ weights: 'blue:0,green:0' }, 'all weights are 0'],
-      [{ weights: 'blue:80,red:20' }, 'traffic_clusters does not declare red, but blue, green'],
-      [{ weights: 'blue' }, 'weights are whole numbers'],
-      [{ traffic_ports: { 80: 99999 } }, 'each from 1 to 65535'],
+      [{ weights: 'blue:0,green:0' }, 'All weights are 0'],
+      [{ weights: 'blue:80,red:20' }, 'traffic_clusters does not declare red. The clusters are blue, green'],
+      [{ weights: 'blue' }, 'weights must be a list of integer weights'],
+      [{ traffic_ports: { 80: 99999 } }, 'all from 1 to 65535'],
       [{ traffic_ports: { 22: 30080 } }, 'Port 22 on h1 is already in use'],
       [{ traffic_ports: { 80: 30081 }, weights: 'green:100' }, 'No node of green accepts connections on port 30081'],
     ] as const;

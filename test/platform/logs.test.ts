@@ -77,7 +77,9 @@ test('all that cannot work is refused at once', async () => {
     logs_under: '',
     logs_collector: { args: [] },
   });
-  expect([code, stdout.match(/Nothing was changed/g)?.length]).toEqual([2, 9]);
+  expect(code).toBe(2);
+  expect(stdout).toMatch(/one host or three.*without credentials.*\[nodes\]: stranger.*logs_collector needs an image.*Nothing was changed/);
+  expect(stdout.match(/logs_\w+(?= must be)/g)).toEqual(['logs_days', 'logs_spool_size', 'logs_store_memory', 'logs_name', 'logs_under']);
   expect(stdout).not.toContain('hush');
 });
 

@@ -42,13 +42,13 @@ test('every alert is in the manual, and can be left out', async () => {
 });
 
 test.for([
-  [{ metrics_servers: ['b'] }, 'metrics_servers is a list'],
-  [{ metrics_webhook: 'hunter2' }, 'metrics_webhook is a URL'],
-  [{ metrics_password: 'hunter2' }, 'metrics_password is'],
+  [{ metrics_servers: ['b'] }, 'metrics_servers must be a list'],
+  [{ metrics_webhook: 'hunter2' }, 'metrics_webhook must be an http'],
+  [{ metrics_password: 'hunter2' }, 'metrics_password must be'],
   [{ metrics_delay: 30 }, 'at least twice'],
-  [{ metrics_retention: 'long' }, 'metrics_retention is'],
+  [{ metrics_retention: 'long' }, 'metrics_retention must be'],
   [{ metrics_prometheus_memory: '64Mi' }, 'too little memory'],
-  [{ metrics_checks: { etcd: 'true' } }, 'a capital first'],
+  [{ metrics_checks: { etcd: 'true' } }, 'starting with a capital'],
 ] as const)('%j is refused', async ([vars, why]) => {
   const dir = folder({ hosts: '[masters]\na ansible_connection=local ansible_host=127.0.0.1\n' });
   const all = JSON.stringify({ platform_parts: ['metrics'], platform_secret: 'x'.repeat(20), ...vars });

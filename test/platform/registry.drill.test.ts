@@ -239,7 +239,7 @@ describe.runIf(process.env['KPLAY_LAB'])('the registry', { timeout: 20 * MINUTES
       await on('h1', `docker run -d --name collector-registry ${HERE}/root/web:1 sleep 1d`);
       const collecting = kplay('registry-gc.yaml');
       await eventually(async () => expect(await upload()).toContain('push later'));
-      expectRefusal(await platform(), 'takes no pushes');
+      expectRefusal(await platform(), 'The registry is read-only');
       await on('h1', 'docker rm -f collector-registry');
       expect(told(await collecting)).toBe('');
       expect(await upload()).toBe('202');
@@ -247,7 +247,7 @@ describe.runIf(process.env['KPLAY_LAB'])('the registry', { timeout: 20 * MINUTES
 
     test('is neither removed nor given another store, and outlives the cluster', async () => {
       expectRefusal(await platform(...REMOVE), /only copy.*shop\/cart:1/);
-      expectRefusal(await platform(...withVars({ registry_s3: { ...S3, bucket: 'other' } })), 'the images are in');
+      expectRefusal(await platform(...withVars({ registry_s3: { ...S3, bucket: 'other' } })), 'The images are in');
       expectRefusal(await platform(...withVars({ registry_s3: { ...S3, secret_key: 'mistyped' } })), 'cannot list the bucket');
       expect(told(await kplay('teardown.yaml', '-e', 'cluster=hosts backup=none'))).toBe('');
       expect(await tags('root/web')).toEqual(['1']);

@@ -28,8 +28,8 @@ test('a registry that is off asks no host, and misses no group', async () => {
 });
 
 test.for([
-  ['masters', {}, ['hosts in [registries]', 'registry_address must be', 'say one store']],
-  ['registries', { registry_address: '127.0.0.1', registry_volume: '/mnt/../etc' }, ['is taken', 'registry_volume must be']],
+  ['masters', {}, ['hosts to [registries]', 'Set registry_address', 'exactly one storage backend']],
+  ['registries', { registry_address: '127.0.0.1', registry_volume: '/mnt/../etc' }, ['is already used', 'registry_volume must be']],
   [
     'registries',
     { registry_s3: { endpoint: 'http://store.invalid', bucket: 'b' }, registry_tls: { cert: '/none' } },
@@ -38,7 +38,7 @@ test.for([
   [
     'registries',
     { registry_users: { 'a b': 'hush' }, registry_keep: { '*': 0 }, registry_mirrors: { far: {} } },
-    ['registry_users is', 'registry_keep is', 'registry_mirrors is'],
+    ['registry_users must be', 'registry_keep must be', 'registry_mirrors must be'],
   ],
 ] as const)('all mistakes of an inventory are told at once: %s %j', async ([group, vars, mistakes]) => {
   const { code, stdout } = await run(
@@ -52,7 +52,7 @@ test.for([
 });
 
 test.for([{}, { from: '/a', to: '/b' }, { from: 'bundle', to: 'far.invalid' }])('no images are copied with %j', async vars => {
-  expect((await run('registries', vars, 'images.yaml')).stdout).toContain('say -e from=');
+  expect((await run('registries', vars, 'images.yaml')).stdout).toContain('Pass -e from=');
 });
 
 interface Descriptor {

@@ -147,7 +147,7 @@ describe('storage', { timeout: 40 * MINUTES }, () => {
     expect(await ceph('versions')).not.toContain('pacific');
     expect(await ceph('osd dump')).toContain('require_osd_release reef');
     expect(await kubectl('get nodes')).not.toContain('SchedulingDisabled');
-    expectRefusal(await platform(...OLD), 'never back');
+    expectRefusal(await platform(...OLD), 'cannot be downgraded');
   });
 
   test('a killed client comes back, and nothing is written in its place', async () => {

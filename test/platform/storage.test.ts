@@ -26,25 +26,6 @@ test('where storage is off no host is asked', async () => {
   expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
 });
 
-const BARE = { fsids: [], made: [], release: 0, has_key: false, has_another: false };
-const MONITOR = { ...BARE, fsids: [OURS], made: ['mon'], release: 16, has_key: true };
-test.for<[string, object, object, RegExp]>([
-  ['bare hosts', { a: BARE, b: BARE, c: BARE }, {}, /^$/],
-  ['a new first host', { a: BARE, b: MONITOR, c: MONITOR }, {}, /^$/],
-  ['a host that may have it does not answer', { a: BARE, b: BARE }, {}, /founded only with all.*lacks c$/],
-  ['only a master knows of it', { a: BARE, b: BARE, c: BARE, m: { ...BARE, fsids: [OURS] } }, {}, /not founded twice/],
-  ['two of them', { a: MONITOR, b: { ...MONITOR, fsids: [THEIRS] } }, {}, /more than one Ceph/],
-  ["somebody else's", { a: { ...BARE, has_another: true }, b: BARE, c: BARE }, {}, /^a has a monitor of somebody/],
-  ['three releases ahead', { a: MONITOR }, { ceph_version: '19.2.0' }, /at most two ahead/],
-  ['an upgrade of some hosts', { a: MONITOR }, { ansible_play_hosts: ['a'] }, /another release only with all.*b, c$/],
-  ['more copies than hosts', { a: MONITOR }, { ceph_pools: { p: { copies: 4 } } }, /^4 copies/],
-  ['other rights for the administrator', { a: MONITOR }, { ceph_users: { admin: {} } }, /called admin/],
-])('what speaks against Ceph: %s', async ([, seen, vars, said]) =>
-  expect((await render('objections.j2', { ceph_host_states: seen, ansible_play_hosts: ['a', 'b', 'c'], ...vars })).join('\n')).toMatch(
-    said,
-  ),
-);
-
 test('Ceph is told what differs, and nothing is deleted', async () => {
   const has = {
     map: { pools: ['cephfs-data', 'cephfs-metadata', 'theirs'].map(name => ({ pool_name: name, size: 3 })), osds: [] },

@@ -18,28 +18,28 @@ test('all is off until an inventory asks for it', async () => {
 });
 
 test.for<[playbook: string, why: string, vars: object]>([
-  ['platform.yaml', 'platform_parts is a list of', { platform_parts: ['log'] }],
-  ['platform.yaml', 'platform_parts is a list of', { platform_parts: 'logs' }],
-  ['platform.yaml', 'take ingress out of platform_parts', { ...ingress, remove: 'ingress' }],
-  ['platform.yaml', 'must say ingress_address', { ...ingress, ingress_address: '' }],
-  ['platform.yaml', 'is taken', { ...ingress, ingress_address: '127.0.0.100' }],
-  ['platform.yaml', 'cannot have the ports', { ...ingress, ingress_tcp: { 2379: 30001 } }],
-  ['platform.yaml', 'from ports to node ports', { ...ingress, ingress_tcp: { 5432: 'db' } }],
+  ['platform.yaml', 'platform_parts must be a list of', { platform_parts: ['log'] }],
+  ['platform.yaml', 'platform_parts must be a list of', { platform_parts: { logs: true } }],
+  ['platform.yaml', 'Take ingress out of platform_parts', { ...ingress, remove: 'ingress' }],
+  ['platform.yaml', 'Set ingress_address', { ...ingress, ingress_address: '' }],
+  ['platform.yaml', 'is already used', { ...ingress, ingress_address: '127.0.0.100' }],
+  ['platform.yaml', 'cannot use the reserved ports', { ...ingress, ingress_tcp: { 2379: 30001 } }],
+  ['platform.yaml', 'ingress_tcp must be a dict of ports', { ...ingress, ingress_tcp: { 5432: 'db' } }],
   ['platform.yaml', 'needs Kubernetes 1.31 or newer', { ...addons, kube_version: '1.30.9' }],
   ['platform.yaml', '0.10 is not known', { ...addons, addons_metrics_server_version: '0.10.0' }],
-  ['platform.yaml', 'must say addons_dashboard_image', { ...addons, addons: ['dashboard'] }],
+  ['platform.yaml', 'Set addons_dashboard_image', { ...addons, addons: ['dashboard'] }],
   ['build.yaml', 'source is not set', shop()],
   ['build.yaml', 'needs a stack', shop({ stack: 'cobol' })],
-  ['deploy.yaml', 'which application?', {}],
-  ['deploy.yaml', 'which version?', { ...shop(), version: undefined }],
-  ['deploy.yaml', "a version is an image's tag", { ...shop(), version: '1; reboot' }],
-  ['deploy.yaml', 'shop says replica,', shop({ replica: 3 })],
+  ['deploy.yaml', 'Pass -e app=NAME', {}],
+  ['deploy.yaml', 'version is not set', { ...shop(), version: undefined }],
+  ['deploy.yaml', 'version must be an image tag', { ...shop(), version: '1; reboot' }],
+  ['deploy.yaml', 'shop has the unknown setting replica (did you mean', shop({ replica: 3 })],
   ['deploy.yaml', 'from 0 to 100', { ...shop(), weight: '10%' }],
-  ['deploy.yaml', 'a weight needs the ingress', { ...shop(), weight: 10 }],
+  ['deploy.yaml', 'A canary needs the ingress', { ...shop(), weight: 10 }],
   ['deploy.yaml', 'autoscale needs min and max', shop({ autoscale: { min: 3, max: 2 } })],
-  ['deploy.yaml', 'can only roll', shop({ chart: '.', strategy: 'blue-green' })],
+  ['deploy.yaml', 'supports only rolling updates', shop({ chart: '.', strategy: 'blue-green' })],
 ])('%s refuses: %s', async ([playbook, why, vars]) => {
   const { code, stdout, stderr } = await run(playbook, vars);
-  expect(stdout + stderr).toContain(why);
+  expect(stdout, stderr).toContain(why);
   expect([code, stdout]).toEqual([2, expect.stringContaining('changed=0')]);
 });

@@ -10,14 +10,14 @@ const ROLES = join(import.meta.dirname, '../../playbooks/roles');
 
 /** Of what is refused before any cluster is asked. */
 test.for<[args: string, inventory: readonly string[], why: string]>([
-  ['', INVENTORY, 'which test cluster?'],
-  ['cluster=Try_1', INVENTORY, 'which test cluster?'],
-  ['cluster=try.1', INVENTORY, 'which test cluster?'],
-  ['cluster=-try1', INVENTORY, 'which test cluster?'],
-  [`cluster=${'a'.repeat(64)}`, INVENTORY, 'which test cluster?'],
-  ['cluster=try1 nodes=-1', INVENTORY, 'nodes is how many'],
-  ['cluster=try1 state=gone', INVENTORY, 'state is present or absent'],
-  ['cluster=try1', [], 'in which cluster?'],
+  ['', INVENTORY, 'Name the test cluster'],
+  ['cluster=Try_1', INVENTORY, 'Name the test cluster'],
+  ['cluster=try.1', INVENTORY, 'Name the test cluster'],
+  ['cluster=-try1', INVENTORY, 'Name the test cluster'],
+  [`cluster=${'a'.repeat(64)}`, INVENTORY, 'Name the test cluster'],
+  ['cluster=try1 nodes=-1', INVENTORY, 'nodes must be an integer'],
+  ['cluster=try1 state=gone', INVENTORY, 'state must be present or absent'],
+  ['cluster=try1', [], 'No cluster to run the test cluster in'],
 ])('a test cluster with "%s" is refused', async ([args, inventory, why]) => {
   const { code, stdout } = await kplay(folder({}), ['run', ...inventory, 'test-cluster.yaml', '-e', args]);
   expect(code).toBe(2);
@@ -28,7 +28,7 @@ test.for<[args: string, inventory: readonly string[], why: string]>([
 test('one without an inventory is told which images', async () => {
   const args = ['run', 'test-cluster.yaml', '-e', 'cluster=try1'];
   const { stdout } = await kplay(folder({}), args, { KUBECONFIG: '/nowhere' });
-  expect(stdout).toContain('which images?');
+  expect(stdout).toContain('No images are selected');
 });
 
 interface PodSpec {
@@ -39,7 +39,7 @@ const objectsWith = async (args: string): Promise<{ pod: PodSpec; kwok: PodSpec;
   const dir = folder({
     'render.yaml': '- {hosts: localhost, gather_facts: false, tasks: [include_role: {name: testcluster, tasks_from: render}]}',
     'roles/testcluster/tasks/render.yml': `
-- assert: {that: testcluster_refusal == ''}
+- assert: {that: 'testcluster_problems == []'}
 - template: {src: "{{ item }}.j2", dest: "{{ playbook_dir }}/{{ item }}"}
   loop: [cluster.yaml, kwok.yaml]`,
   });

@@ -1,4 +1,4 @@
-import { type Variable, variable, type Variables, type VariableType, type VariableTypes } from './types.ts';
+import { argument, variable, type Variables, type VariableType, type VariableTypes } from './types.ts';
 
 export const checkVariables = (type: VariableTypes): Variables => ({
   preflight_max_clock_skew: variable(type.seconds, 'The maximum clock skew between a host and the controller.'),
@@ -49,9 +49,6 @@ export const backupVariables = (type: VariableTypes): Variables => ({
   backup_name: variable(type.text, 'The file name of the backup.', { default: '`CLUSTER-TIME.age`' }),
 });
 
-const argument = (runbooks: string, type: VariableType, description: string, byDefault = 'required'): Variable =>
-  variable(type, description, { runbooks: runbooks.split(' ').map(name => `${name}.yaml`), default: byDefault });
-
 export const runbookArguments = (type: VariableTypes): Variables => {
   const pattern: VariableType = { ...type.text, expected: 'a host pattern', schema: type.text.schema.or(type.text.schema.array()) };
   return {
@@ -64,7 +61,7 @@ export const runbookArguments = (type: VariableTypes): Variables => {
     force: argument('etcd-replace', type.boolean, 'Recreate the member although it is healthy.', '`false`'),
     snapshot: argument('etcd-restore', type.text, 'A snapshot, or a member whose data is restored.', 'the snapshots are listed'),
     backup: argument('recover teardown', type.text, 'The backup to recover from. For a teardown, `none` skips the last snapshot.', 'none'),
-    cluster: argument('teardown', type.text, 'The name of the cluster, as confirmation.'),
+    cluster: argument('teardown test-cluster', type.text, 'The name of the cluster. For a teardown it is the confirmation.'),
     renew: argument('renew', type.orEmpty(type.choice('all', 'authorities')), 'Renew all certificates, or rotate the CAs.', 'those due'),
     reboot: argument('patch', type.orEmpty(type.choice('always', 'never')), 'Whether patched hosts reboot.', 'for a new kernel'),
     inventory: argument('adopt', type.path, 'The inventory file to write.'),

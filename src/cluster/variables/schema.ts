@@ -1,9 +1,28 @@
+import { convergeVariables, deliveryVariables, platformArguments, testClusterVariables, trafficVariables } from './applications.ts';
 import { artifactVariables, hostVariables, imageVariables } from './hosts.ts';
 import { clusterVariables, etcdVariables, networkVariables, nodeVariables, pkiVariables } from './kubernetes.ts';
+import { logsVariables, metricsVariables } from './observability.ts';
 import { backupVariables, checkVariables, maintenanceVariables, runbookArguments } from './operations.ts';
+import { addonVariables, ingressVariables, platformVariables, registryVariables, storageVariables } from './platform.ts';
 import { type Variable, type Variables, variableTypes } from './types.ts';
 
 export type VariableSchema = ReadonlyMap<string, Variable>;
+
+/** The variables of the platform and of the applications' runbooks, by section of the reference. */
+export const platformSections = (types = variableTypes()): Readonly<Record<string, Variables>> => ({
+  Platform: platformVariables(types),
+  Storage: storageVariables(types),
+  'Image registry': registryVariables(types),
+  Ingress: ingressVariables(types),
+  'Add-ons': addonVariables(types),
+  'Metrics and alerts': metricsVariables(types),
+  Logs: logsVariables(types),
+  'Applications and continuous delivery': deliveryVariables(types),
+  'Traffic between clusters': trafficVariables(types),
+  'Test clusters': testClusterVariables(types),
+  'Scheduled drift repair': convergeVariables(types),
+  'Arguments of the platform and application runbooks': platformArguments(types),
+});
 
 /** The public variables of the cluster runbooks, by section of the reference. Their defaults are in the roles. */
 export const variableSections = (): Readonly<Record<string, Variables>> => {
@@ -21,6 +40,7 @@ export const variableSections = (): Readonly<Record<string, Variables>> => {
     'Upgrades and drains': maintenanceVariables(types),
     Backups: backupVariables(types),
     'Runbook arguments': runbookArguments(types),
+    ...platformSections(types),
   };
 };
 

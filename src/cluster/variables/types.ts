@@ -82,3 +82,7 @@ export const variable = (type: VariableType, description: string, more: Omit<Var
   description,
   ...more,
 });
+
+/** A variable that only these runbooks take, with `-e`. */
+export const argument = (runbooks: string, type: VariableType, description: string, byDefault = 'required'): Variable =>
+  variable(type, description, { runbooks: runbooks.split(' ').map(name => `${name}.yaml`), default: byDefault });

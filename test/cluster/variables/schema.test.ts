@@ -11,16 +11,17 @@ import { fromPlain, type Value } from '../../../src/ansible/value/value.ts';
 import { VaultedText } from '../../../src/ansible/value/vaulted.ts';
 
 const schema = variableSchema();
+const withArguments = variableSchema(['build.yaml', 'deploy.yaml']);
 const defaults = roleVariables('defaults');
 const typeOf = (name: string) => schema.get(name)!.type;
 const mistake = (name: string, value: Value) => mistakeIn(name, typeOf(name), checkable(coerce(typeOf(name), value)));
 
-/** Settings of the platform that cluster roles read too, and the arguments of the roles artifacts and status. */
-const OUTSIDE_SCHEMA = `traffic_dir registry_address registry_name registry_port registry_endpoint artifacts_images artifacts_files
+/** The registry's derived endpoint, which cluster roles read too, and the arguments of the roles artifacts and status. */
+const OUTSIDE_SCHEMA = `registry_endpoint artifacts_images artifacts_files
   status_certificates status_etcd_url status_kubeconfig status_options`.split(/\s+/);
 
 test('the defaults of the cluster roles are settings of the schema: internal variables belong in vars/', () => {
-  expect([...defaults.keys()].filter(name => !schema.has(name) && !OUTSIDE_SCHEMA.includes(name))).toEqual([]);
+  expect([...defaults.keys()].filter(name => !withArguments.has(name) && !OUTSIDE_SCHEMA.includes(name))).toEqual([]);
 });
 
 test('no setting is in vars/, where it would override the inventory', () => {
@@ -120,7 +121,8 @@ test('a letter that is dropped, doubled or swapped with the next is recognised i
       name.slice(0, at) + name.slice(at + 1, at + 2) + letter + name.slice(at + 2),
     ]).flat(),
   );
-  expect(typos.filter(typo => !schema.has(typo) && intendedName(typo, schema) === undefined)).toEqual([]);
+  // An appended digit counts as deliberate, as in registry2.
+  expect(typos.filter(typo => !schema.has(typo) && intendedName(typo, schema) === undefined)).toEqual(['registry_s33']);
   expect(intendedName('kube_pod_cdir', schema)).toBe('kube_pod_cidr');
 });
 

@@ -1,26 +1,14 @@
-- name: refuse add-ons that there are not
+- name: Validate the add-ons and their versions
   assert:
-    that: addons_enabled is not string and addons_enabled is subset(addons_known)
-    fail_msg: addons is a list of {{ addons_known | join(', ') }}
+    that: addons_problems == []
+    fail_msg: "{{ addons_problems | join('. ') }}. Nothing was changed"
     quiet: true
-  run_once: true
-
-- name: refuse a dashboard without an image
-  assert:
-    that: "'dashboard' not in addons_enabled or addons_dashboard_image != ''"
-    fail_msg: the inventory must say addons_dashboard_image
-    quiet: true
-  run_once: true
-
-- name: refuse versions that do not go with this Kubernetes
-  assert:
-    that: addons_oldest != '' and kube_version is version(addons_oldest, '>=')
-    fail_msg: >-
-      {{ item }} {{ addons_minor }} {{ 'needs Kubernetes ' ~ addons_oldest ~ ' or newer, not ' ~ kube_version if addons_oldest else
-      'is not known: say in addons_need which Kubernetes it needs' }}
-    quiet: true
-  loop: "{{ addons_enabled | select('in', addons_table) | list }}"
   vars:
-    addons_minor: "{{ (addons_versions[item] | string).split('.')[:2] | join('.') }}"
-    addons_oldest: "{{ (addons_table | combine(addons_need, recursive=true))[item][addons_minor] | default('') }}"
+    addons_problems: >-
+      {{ {'addons': addons_enabled} | kplay.cluster.addon_problems({
+      'kube_version': kube_version | default(''),
+      'versions': {'metrics-server': addons_metrics_server_version, 'node-problem-detector': addons_problem_detector_version},
+      'minimums': addons_need,
+      'dashboard_image': addons_dashboard_image,
+      }) }}
   run_once: true

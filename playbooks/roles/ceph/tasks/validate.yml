@@ -1,21 +1,37 @@
-- name: refuse a Ceph that cannot be
+- name: Validate the Ceph settings against the existing cluster
   assert:
-    that: ceph_objections | trim == ''
-    fail_msg: "{{ ceph_objections.strip().splitlines() | map('trim') | join('. ') }}. Nothing was changed"
+    that: ceph_problems == []
+    fail_msg: "{{ ceph_problems | join('. ') }}. Nothing was changed"
     quiet: true
   vars:
-    ceph_objections: "{{ lookup('template', 'objections.j2') }}"
+    ceph_problems: >-
+      {{ {
+      'hosts': ceph_hosts,
+      'play_hosts': ansible_play_hosts,
+      'states': ceph_host_states,
+      'existing_monitors': ceph_existing_monitors,
+      'admin_host': ceph_admin_host,
+      'admin_keyring': ceph_data ~ '/admin.keyring',
+      'version': ceph_version,
+      'monitors': ceph_monitors,
+      'managers': ceph_managers,
+      'disks': ceph_hosts | map('extract', hostvars) | map(attribute='ceph_devices', default=[])
+      | zip(ceph_hosts | map('extract', hostvars) | map(attribute='ceph_files', default={})) | list,
+      'copies': ceph_copies,
+      'pools': ceph_pools,
+      'users': ceph_users | list,
+      'osd_memory_bytes': ceph_osd_memory | human_to_bytes,
+      } | kplay.cluster.ceph_problems }}
   run_once: true
 
-- name: refuse disks that are not told right
+- name: Validate the host's ceph_devices and ceph_files
   assert:
-    that:
-      - ceph_devices is not string and ceph_devices is not mapping and ceph_files is mapping
-      - ceph_devices | reject('match', '/dev/[\\w/.:+@-]+$') | list == []
-      - ceph_files | reject('match', '/(?!dev/)[\\w/.-]+$') | list == []
-      - ceph_files.values() | map('string') | reject('match', '[1-9][0-9]*[GT]$') | list == []
-    fail_msg: "ceph_devices is a list such as [/dev/sdb], and ceph_files has paths with sizes in G or T, {/srv/osd: 20G}. Nothing was changed"
+    that: ceph_disk_problems == []
+    fail_msg: "{{ ceph_disk_problems | join('. ') }}. Nothing was changed"
     quiet: true
+  vars:
+    ceph_disk_problems: >-
+      {{ {'ceph_devices': ceph_devices, 'ceph_files': ceph_files} | kplay.cluster.setting_problems }}
 
 - name: Check that the host has enough memory for Ceph
   assert:

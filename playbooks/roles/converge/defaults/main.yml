@@ -26,11 +26,3 @@ converge_user: root
 converge_command: /usr/local/bin/kplay
 # The wrapper script that cron or systemd starts. You can also run it manually.
 converge_script: /usr/local/sbin/kplay-converge
-converge_argv: >-
-  {{ [converge_command, 'converge', converge_playbook] | flatten
-     + (['--inventory', converge_inventory] if converge_inventory else [])
-     + (['--limit', converge_limit] if converge_limit else [])
-     + (['--become-password-file', converge_become_password_file] if converge_become_password_file else [])
-     + ['--max-changed-hosts', converge_max_changed_hosts, '--log-dir', converge_log_dir, '--keep', converge_keep]
-     + (['--afterwards', converge_afterwards] if converge_afterwards else [])
-     + converge_options }}

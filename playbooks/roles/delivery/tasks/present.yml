@@ -1,18 +1,16 @@
 - name: Validate the delivery settings
   assert:
-    that: delivery_refusal == ''
-    fail_msg: "{{ delivery_refusal }}"
+    that: delivery_problems == []
+    fail_msg: "{{ delivery_problems | join('. ') }}. Delivery was not changed"
     quiet: true
   vars:
-    delivery_refusal: >-
-      {%- if delivery_dir is not match('(/[-.\w]+)+\Z') -%} delivery_dir is a whole path of letters, digits, _, . and -
-      {%- elif delivery_command[0] is not file -%} there is no {{ delivery_command[0] }}: say in delivery_command where kplay is
-      {%- elif apps | default({}) | reject('match', '[a-z][-a-z0-9]*\Z') | list -%} an application's name has lower-case letters, digits and -
-      {%- elif delivery_keys | reject('match', '[-.@\w]+\Z') | list or delivery_keys.values() | reject('match', '(ssh|ecdsa|sk)-\S+ \S+.*$') | list -%}
-      delivery_keys has a public key for each name, such as {ann: ssh-ed25519 AAAA…}
-      {%- elif delivery_branches.values() | select('string') | list or delivery_branches.values() | reject | list -%}
-      delivery_branches has a list of inventories for each branch
-      {%- endif -%}
+    delivery_problems: >-
+      {{ {'delivery_dir': delivery_dir, 'delivery_keys': delivery_keys, 'delivery_branches': delivery_branches}
+      | kplay.cluster.delivery_problems({
+      'apps': apps | default({}) | list,
+      'executable': delivery_command[0],
+      'has_executable': delivery_command[0] is file,
+      }) }}
 
 - name: Create the delivery directory
   file:

@@ -3,9 +3,26 @@
   block:
     - name: Validate the deployment settings
       assert:
-        that: deploy_refusal == ''
-        fail_msg: "{{ deploy_refusal }}. Nothing was changed"
+        that: deploy_problems == []
+        fail_msg: "{{ deploy_problems | join('. ') }}. Nothing was changed"
         quiet: true
+      vars:
+        deploy_problems: >-
+          {{ {
+          'name': app,
+          'namespace': app_namespace,
+          'state': state,
+          'has_version': version is defined,
+          'weight': weight,
+          'repository': app_resolved.repository,
+          'strategy': app_resolved.strategy,
+          'autoscale': app_resolved.autoscale,
+          'volume': app_resolved.volume,
+          'gate': app_resolved.gate,
+          'host': app_resolved.host,
+          'objects': {'source': app_manifest_sources[0], 'path': deploy_path, 'exists': deploy_path is exists}
+          if app_manifest_sources else none,
+          } | kplay.cluster.deployment_problems }}
       run_once: true
 
     - name: Find a healthy API server

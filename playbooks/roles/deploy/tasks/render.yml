@@ -30,13 +30,10 @@
 
 - name: Validate the rendered objects
   assert:
-    that: deploy_wrong == ''
-    fail_msg: "{{ deploy_path }} {{ deploy_wrong }}. Nothing was deployed"
+    that: deploy_manifest_problems == []
+    fail_msg: "Cannot deploy {{ deploy_path }}. {{ deploy_manifest_problems | join('. ') }}. Nothing was deployed"
     quiet: true
   vars:
-    deploy_wrong: >-
-      {%- if deploy_image not in deploy_objects -%} does not run {{ deploy_image }}
-      {%- elif deploy_objects is search('helm[.]sh/hook\W*:') -%} has hooks, which only helm itself runs
-      {%- elif deploy_objects | length > 1000000 -%} gives more than the 1 MB that can be kept for the way back
-      {%- endif -%}
+    deploy_manifest_problems: >-
+      {{ {'objects': deploy_objects | string, 'image': deploy_image} | kplay.cluster.manifest_problems }}
   when: app_manifest_sources | length > 0

@@ -1,20 +1,3 @@
-deploy_refusal: >-
-  {%- if state not in ['present', 'absent'] -%} state is present or absent
-  {%- elif app_namespace is not match('[a-z0-9]([-a-z0-9]*[a-z0-9])?$') -%} {{ app_namespace }} is no name for a namespace: say app_namespace in the inventory
-  {%- elif deploy_set | length > 57 -%} the names of application and namespace may have 56 characters together
-  {%- elif state == 'absent' -%}
-  {%- elif version is not defined -%} which version? -e version= a tag of {{ app_resolved.repository }}, or previous
-  {%- elif weight | string is not match('(100|[1-9]?[0-9])$') -%} weight is a whole number from 0 to 100
-  {%- elif app_resolved.strategy not in ['rolling', 'blue-green'] -%} strategy is rolling or blue-green
-  {%- elif app_resolved.autoscale and not 0 < app_resolved.autoscale.min | default(0) | int <= app_resolved.autoscale.max | default(0) | int -%}
-  autoscale needs min and max, such as {min: 2, max: 10, cpu: 70}
-  {%- elif app_resolved.volume and app_resolved.volume | list is not superset(['path', 'size']) -%} volume needs path and size, such as {path: /data, size: 1Gi}
-  {%- elif app_manifest_sources and (app_resolved.strategy != 'rolling' or deploy_is_canary) -%} objects of {{ app_manifest_sources[0] }} are there once, so they can only roll
-  {%- elif app_manifest_sources and app_resolved.gate -%} gate asks kplay's own Service: with {{ app_manifest_sources[0] }} it takes gate_tasks
-  {%- elif app_manifest_sources and deploy_path is not exists -%} there is no {{ deploy_path }}
-  {%- elif deploy_is_canary and not app_resolved.host -%} a weight needs the ingress, and a host
-  {%- endif -%}
-
 # An application is three sets of objects: the shared ones (Services, HTTPProxy, volume), and a workload on each side, blue and green.
 deploy_set: "{{ app_namespace }}.{{ app }}"
 deploy_path: "{{ [inventory_dir, app_resolved[app_manifest_sources[0]]] | path_join }}"

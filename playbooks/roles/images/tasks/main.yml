@@ -1,13 +1,11 @@
 - name: Validate the source, destination and image names
   assert:
-    that:
-      - images_from != images_to and not (images_to_bundle and images_from_bundle)
-      - "[images_from, images_to] | reject('match', '/.|(https?://)?(localhost|\\w[\\w-]*[.:])[\\w.:/-]*$') | list == []"
-      - images_requested | reject('match', '[a-z0-9][\\w./:@-]*$') | list == []
-    fail_msg: >-
-      say -e from=… or -e to=… or both: two registries (HOST[:PORT][/PATH]), or a registry and a bundle (an absolute path). What is not said is the
-      platform's registry. -e images=NAME[:TAG],… names some images only
+    that: images_problems == []
+    fail_msg: "{{ images_problems | join('. ') }}. Nothing was changed"
     quiet: true
+  vars:
+    images_problems: >-
+      {{ {'from': images_from, 'to': images_to, 'images': images_requested | list} | kplay.cluster.image_copy_problems }}
 
 - name: Check whether the host has crane
   shell: command -v crane || true

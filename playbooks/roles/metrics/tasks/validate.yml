@@ -5,31 +5,31 @@
 
 - name: Validate the monitoring settings
   assert:
-    that: item.holds
-    fail_msg: "{{ item.rule }}. Nothing was changed"
+    that: metrics_problems == []
+    fail_msg: "{{ metrics_problems | join('. ') }}. Nothing was changed"
     quiet: true
-  loop:
-    - rule: metrics_servers is a list of one or more masters or nodes, which alone reach pods, and all of them are in metrics_hosts
-      holds: "{{ metrics_servers | length > 0 and metrics_servers is subset(metrics_nodes | intersect(metrics_hosts)) }}"
-    - rule: metrics_webhook is a URL with http:// or https://, in ASCII and without spaces
-      holds: "{{ metrics_webhook == '' or metrics_webhook is match('https?://[!-~]+\\Z') }}"
-    - rule: metrics_password is 12 to 72 characters of ASCII, without spaces
-      holds: "{{ metrics_password | string is match('[!-~]{12,72}\\Z') }}"
-    - rule: metrics_interval is 1 to 120 seconds, and metrics_delay at least twice as many, or an effect would be told before its cause is seen
-      holds: "{{ 1 <= metrics_interval | int <= 120 and metrics_delay | int >= 2 * metrics_interval | int }}"
-    - rule: metrics_retention is a time such as 15d, and metrics_retention_size a size such as 10GB
-      holds: "{{ metrics_retention | string is match('[0-9]+[hdwy]$') and metrics_retention_size | string is match('[0-9]+[MGT]B$') }}"
-    - rule: "too little memory: metrics_prometheus_memory is 256Mi or more"
-      holds: "{{ metrics_prometheus_bytes | int >= 256 * 1024 ** 2 }}"
-  loop_control:
-    label: "{{ item.rule }}"
+  vars:
+    metrics_problems: >-
+      {{ {
+      'metrics_webhook': metrics_webhook, 'metrics_password': metrics_password,
+      'metrics_retention': metrics_retention, 'metrics_retention_size': metrics_retention_size,
+      } | kplay.cluster.metrics_problems({
+      'servers': metrics_servers,
+      'monitored_nodes': metrics_nodes | intersect(metrics_hosts),
+      'interval': metrics_interval,
+      'delay': metrics_delay,
+      'prometheus_bytes': metrics_prometheus_bytes,
+      }) }}
   run_once: true
 
-- name: Validate the names of the custom health checks
+- name: Validate the host's custom health checks
   assert:
-    that: metrics_checks | reject('match', '[A-Z][A-Za-z0-9]*$') | list == []
-    fail_msg: names in metrics_checks are letters and digits, a capital first. Nothing was changed
+    that: metrics_check_problems == []
+    fail_msg: "{{ metrics_check_problems | join('. ') }}. Nothing was changed"
     quiet: true
+  vars:
+    metrics_check_problems: >-
+      {{ {'metrics_checks': metrics_checks} | kplay.cluster.setting_problems }}
 
 - name: Inspect the host for monitoring
   script: look.sh {{ node_address | quote }} {% for name in metrics_local_programs %}{{ name }}:{{ metrics_programs[name].port }} {% endfor %}

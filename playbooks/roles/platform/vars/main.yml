@@ -1,4 +1,3 @@
-platform_known: [registry, storage, ingress, addons, metrics, logs, delivery]
 platform_removed_parts: "{{ (remove | default('')).split(',') | select | list }}"
 # The components that this run installs or removes.
 platform_managed_parts: "{{ platform_parts + platform_removed_parts }}"

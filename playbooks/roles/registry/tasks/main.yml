@@ -4,11 +4,24 @@
 
 - name: Check that the host can run the registry
   assert:
-    that: registry_obstacles | trim == ''
-    fail_msg: "{{ registry_obstacles.splitlines() | join('; ') }}"
+    that: registry_host_problems == []
+    fail_msg: "{{ registry_host_problems | join('. ') }}. The registry was not changed"
     quiet: true
   vars:
-    registry_obstacles: "{{ lookup('template', 'obstacles.j2') }}"
+    registry_host_problems: >-
+      {{ {
+      'memory_mb': registry_facts[0].split()[1],
+      'redis_mb': registry_redis_mb,
+      'mirrors': registry_mirrors | length,
+      'lacks_docker': 'lacks docker' in registry_facts and not registry_owns_docker,
+      'lacks_volume': 'lacks its volume' in registry_facts,
+      'volume_marker': registry_volume_mark,
+      'are_pushes_blocked': 'closed' in registry_facts_all,
+      'store': registry_store,
+      'existing_stores': registry_existing_stores,
+      'is_move_confirmed': registry_moved | default(false) | bool,
+      'has_limit': ansible_limit is defined,
+      } | kplay.cluster.registry_host_problems }}
 
 - name: Prepare the shared registry volume
   include_tasks: volume.yml

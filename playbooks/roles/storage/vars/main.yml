@@ -1,6 +1,5 @@
 storage_is_managed: "{{ ceph_hosts != [] }}"
 storage_addresses: "{{ ceph_addresses.split(',') if storage_is_managed else storage_monitors }}"
-storage_rbd_parts: [plugin, provisioner, attacher, resizer, registrar]
 
 storage_given_users: "{{ storage_keyring | regex_findall('(?m)^\\s*\\[client[.]([\\w.-]+)\\]') }}"
 storage_given_keys: "{{ storage_keyring | regex_findall('(?m)^\\s*key\\s*=\\s*(\\S+)') }}"

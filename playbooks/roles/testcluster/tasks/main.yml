@@ -1,7 +1,8 @@
 - name: Validate the test cluster settings
   assert:
-    that: testcluster_refusal == ''
-    fail_msg: "{{ testcluster_refusal }}. Nothing was changed"
+    that: testcluster_problems == []
+    fail_msg: "{{ testcluster_problems | join('. ') }}. Nothing was changed"
+    quiet: true
 
 - name: Find a healthy API server
   include_role:

@@ -1,14 +1,9 @@
-testcluster_refusal: >-
-  {% if cluster | default('') | string is not match('[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$') -%}
-  which test cluster? -e cluster=try1: small letters, digits and hyphens, 63 at most, as a Namespace is called
-  {%- elif state not in ['present', 'absent'] %}state is present or absent, not {{ state }}
-  {%- elif nodes | default(0) | string is not match('[0-9]+$') %}nodes is how many, not {{ nodes }}
-  {%- elif testcluster_kubeconfig == '' and groups['masters'] | default([]) | length == 0 -%}
-  in which cluster? Set KUBECONFIG, or give the inventory of one
-  {%- elif state == 'present' and (kube_version is not defined or not kube_upstream and (registry is not defined or testcluster_etcd_version is not defined)) -%}
-  which images? Without an inventory, choose upstream's with -e kube_defaults=2 -e kube_version=1.37.3,
-  or your own with -e registry=registry:5000 -e kube_version=1.34.3 -e etcd_version=3.5.35
-  {%- endif %}
+testcluster_problems: >-
+  {{ {'state': state, 'nodes': nodes | default(0)} | kplay.cluster.test_cluster_problems({
+  'name': cluster | default(''),
+  'has_host_cluster': testcluster_kubeconfig != '' or groups['masters'] | default([]) | length > 0,
+  'has_images': kube_version is defined and (kube_upstream or registry is defined and testcluster_etcd_version is defined),
+  }) }}
 
 testcluster_delegate: "{{ 'localhost' if testcluster_kubeconfig else cluster_master }}"
 testcluster_host_config: "{{ testcluster_kubeconfig | default('/etc/kubernetes/admin.conf', true) }}"

@@ -1,39 +1,13 @@
 # Validates the settings and checks that the clusters can take the traffic. Changes nothing.
-- name: refuse ports that there are not
+- name: Validate the ports, clusters and weights
   assert:
-    that:
-      - traffic_numbers | map('string') | select('match', '[1-9][0-9]{0,4}$') | map('int') | select('le', 65535) | list | length == traffic_numbers | length
-      - traffic_ports | length > 0
-    fail_msg: "traffic_ports says which port of the balancers goes to which port of the nodes, {80: 30080}, each from 1 to 65535, and not {{ traffic_ports }}"
-  run_once: true
+    that: traffic_problems == []
+    fail_msg: "{{ traffic_problems | join('. ') }}. Nothing was changed"
+    quiet: true
   vars:
-    traffic_numbers: "{{ traffic_ports.keys() | list + traffic_ports.values() | list }}"
-
-- name: refuse clusters that say too little
-  assert:
-    that:
-      - traffic_clusters | length > 0
-      - traffic_clusters.keys() | reject('match', '[A-Za-z0-9_-]+$') | list == []
-      - traffic_clusters.values() | map(attribute='hosts', default=[]) | select | list | length == traffic_clusters | length
-    fail_msg: "traffic_clusters says the hosts and the weight of each cluster, {blue: {hosts: [10.0.0.14], weight: 100}}, and not {{ traffic_clusters }}"
-  run_once: true
-
-- name: refuse weights that are none
-  assert:
-    that: weights | default(traffic_declared) is match('[^:,]+:[0-9]+(,[^:,]+:[0-9]+)*$')
-    fail_msg: "weights are whole numbers, blue:80,green:20, and not {{ weights | default(traffic_declared) }}"
-  run_once: true
-
-- name: refuse a cluster that is not declared
-  assert:
-    that: traffic_requested_weights.keys() | difference(traffic_clusters.keys()) | list == []
-    fail_msg: "traffic_clusters does not declare {{ traffic_requested_weights.keys() | difference(traffic_clusters.keys()) | join(', ') }}, but {{ traffic_clusters.keys() | join(', ') }}"
-  run_once: true
-
-- name: refuse to send nobody anything
-  assert:
-    that: traffic_sum | int > 0
-    fail_msg: "all weights are 0: nobody would answer"
+    traffic_problems: >-
+      {{ {'traffic_ports': traffic_ports, 'traffic_clusters': traffic_clusters}
+      | kplay.cluster.traffic_problems({'weights': weights | default(none)}) }}
   run_once: true
 
 - name: Read the current HAProxy configuration

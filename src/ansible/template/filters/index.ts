@@ -1,5 +1,6 @@
 import { withoutCollection } from '../../../model/builtin.ts';
 import type { Filter } from '../evaluation.ts';
+import { platformFilters } from './cluster-platform.ts';
 import { clusterRunbookFilters } from './cluster-runbooks.ts';
 import { clusterFilters } from './cluster.ts';
 import { collectionFilters } from './collection.ts';
@@ -42,7 +43,7 @@ const filters: ReadonlyMap<string, Filter> = new Map(
     ...withCollection('ansible.utils', ipFilters),
     ...pick('json_query random_mac', communityFilters),
     ...withCollection('community.general', communityFilters),
-    ...withCollection('kplay.cluster', { ...clusterFilters, ...clusterRunbookFilters }),
+    ...withCollection('kplay.cluster', { ...clusterFilters, ...clusterRunbookFilters, ...platformFilters }),
     // Where they were before.
     ...withCollection('ansible.netcommon', ipFilters),
   }),

@@ -1,0 +1,156 @@
+import * as z from 'zod';
+import { addonProblems } from '../../../cluster/platform/addons.ts';
+import { applicationProblems, deliveryProblems, deploymentProblems, manifestProblems } from '../../../cluster/platform/applications.ts';
+import { ingressProblems } from '../../../cluster/platform/ingress.ts';
+import { logsProblems, metricsProblems } from '../../../cluster/platform/observability.ts';
+import { platformProblems } from '../../../cluster/platform/parts.ts';
+import { imageCopyProblems, isRegistryV2, registryHostProblems, registryProblems } from '../../../cluster/platform/registry.ts';
+import { type Problems, settingProblems, type Settings } from '../../../cluster/platform/settings.ts';
+import { cephProblems, storageProblems } from '../../../cluster/platform/storage.ts';
+import { testClusterProblems } from '../../../cluster/platform/test-cluster.ts';
+import { trafficProblems } from '../../../cluster/platform/traffic.ts';
+import { fieldsOf, integerOf, isSet, textOf } from '../../../cluster/variables/loose.ts';
+import { evaluationError, requireDefined } from '../../value/errors.ts';
+import { toPlain } from '../../value/plain.ts';
+import { str } from '../../value/repr.ts';
+import type { Filter } from '../evaluation.ts';
+import { defineFilter, type Filters } from './define.ts';
+
+/** Schemas are built at each call, so that other playbooks do not pay for them. */
+const fieldTypes = () => {
+  const any = z.unknown().nonoptional();
+  const text = any.transform(textOf);
+  return { any, text, texts: z.array(text), integer: any.transform(integerOf), boolean: any.transform(isSet) };
+};
+type Shape<Facts> = (type: ReturnType<typeof fieldTypes>) => { readonly [Field in keyof Facts]-?: z.ZodType<Facts[Field]> };
+
+/** Playbooks write the fields in snake case. */
+const camelCased = (dict: unknown): unknown =>
+  Object.fromEntries(
+    Object.entries(fieldsOf(dict)).map(([name, value]) => [name.replaceAll(/_(.)/g, (_, letter: string) => letter.toUpperCase()), value]),
+  );
+
+const parsed = <Facts>(shape: Shape<Facts>, dict: unknown): Facts => {
+  const { data, error } = z.strictObject(shape(fieldTypes())).safeParse(camelCased(dict));
+  if (error) throw evaluationError(`invalid input: ${error.issues.map(({ path, message }) => `${path.join('.')}: ${message}`).join('; ')}`);
+  return data as Facts;
+};
+
+/** `FACTS | kplay.cluster.NAME`. */
+const ofFacts = <Facts>(check: (facts: Facts) => Problems, shape: Shape<Facts>): Filter =>
+  defineFilter([], input => [...check(parsed(shape, toPlain(input)))]);
+
+/** `SETTINGS | kplay.cluster.NAME(FACTS)`, where SETTINGS are variables of the schema by name. */
+const ofSettings = <Facts>(check: (settings: Settings, facts: Facts) => Problems, shape: Shape<Facts>): Filter =>
+  defineFilter(['facts'], (input, [facts = null]) => [...check(fieldsOf(toPlain(input)), parsed(shape, toPlain(facts)))], 1);
+
+/** The decisions of src/cluster/platform. Each `*_problems` filter returns a list of sentences, which is empty if all is well. */
+export const platformFilters: Filters = {
+  is_registry_v2: defineFilter([], input => isRegistryV2(str(requireDefined(input)))),
+  setting_problems: defineFilter([], input => [...settingProblems(fieldsOf(toPlain(input)))]),
+  platform_problems: ofSettings(platformProblems, ({ texts }) => ({ removed: texts })),
+  addon_problems: ofSettings(addonProblems, ({ any, text }) => ({
+    kubeVersion: text,
+    versions: z.record(z.string(), text),
+    minimums: any,
+    dashboardImage: any,
+  })),
+  ingress_problems: ofSettings(ingressProblems, ({ texts, integer }) => ({
+    hosts: texts,
+    clusterHosts: texts,
+    usedAddresses: texts,
+    apiPorts: z.array(integer),
+    tlsPaths: texts,
+    tlsFiles: texts,
+  })),
+  registry_problems: ofSettings(registryProblems, ({ text, texts }) => ({
+    hosts: texts,
+    endpoint: text,
+    usedAddresses: texts,
+    tlsFiles: texts,
+  })),
+  registry_host_problems: ofFacts(registryHostProblems, ({ text, texts, integer, boolean }) => ({
+    memoryMb: integer,
+    redisMb: integer,
+    mirrors: integer,
+    lacksDocker: boolean,
+    lacksVolume: boolean,
+    volumeMarker: text,
+    arePushesBlocked: boolean,
+    store: text,
+    existingStores: texts,
+    isMoveConfirmed: boolean,
+    hasLimit: boolean,
+  })),
+  image_copy_problems: ofFacts(imageCopyProblems, ({ text, texts }) => ({ from: text, to: text, images: texts })),
+  storage_problems: ofSettings(storageProblems, ({ any, texts, integer }) => ({
+    cephHosts: texts,
+    monitors: any,
+    keyring: z.object({ users: integer, keys: integer }).nullable(),
+  })),
+  ceph_problems: ofFacts(cephProblems, ({ any, text, texts, integer, boolean }) => ({
+    hosts: texts,
+    playHosts: texts,
+    states: z.record(z.string(), z.preprocess(camelCased, z.object({ fsids: texts, release: integer, hasAnother: boolean }))),
+    existingMonitors: texts,
+    adminHost: text,
+    adminKeyring: text,
+    version: text,
+    monitors: any,
+    managers: any,
+    disks: z.array(z.array(any)),
+    copies: any,
+    pools: any,
+    users: texts,
+    osdMemoryBytes: integer,
+  })),
+  metrics_problems: ofSettings(metricsProblems, ({ any, texts, integer }) => ({
+    servers: any,
+    monitoredNodes: texts,
+    interval: integer,
+    delay: integer,
+    prometheusBytes: integer,
+  })),
+  logs_problems: ofSettings(logsProblems, ({ texts, integer }) => ({
+    brokers: texts,
+    stores: texts,
+    maxStores: integer,
+    clusterHosts: texts,
+  })),
+  application_problems: ofFacts(applicationProblems, ({ any, text, texts, boolean }) => ({
+    name: text,
+    version: any,
+    keys: texts,
+    knownKeys: texts,
+    source: text,
+    stack: any,
+    hasStackImage: boolean,
+    manifestSources: texts,
+  })),
+  deployment_problems: ofFacts(deploymentProblems, ({ any, text, boolean }) => ({
+    name: text,
+    namespace: text,
+    state: text,
+    hasVersion: boolean,
+    weight: any,
+    repository: text,
+    strategy: text,
+    autoscale: any,
+    volume: any,
+    gate: any,
+    host: any,
+    objects: z.object({ source: text, path: text, exists: boolean }).nullable(),
+  })),
+  manifest_problems: ofFacts(manifestProblems, ({ text }) => ({ objects: text, image: text })),
+  delivery_problems: ofSettings(deliveryProblems, ({ text, texts, boolean }) => ({
+    apps: texts,
+    executable: text,
+    hasExecutable: boolean,
+  })),
+  traffic_problems: ofSettings(trafficProblems, ({ any }) => ({ weights: any })),
+  test_cluster_problems: ofSettings(testClusterProblems, ({ text, boolean }) => ({
+    name: text,
+    hasHostCluster: boolean,
+    hasImages: boolean,
+  })),
+};
