@@ -34,7 +34,9 @@
     - name: Install Docker on the load balancer
       include_role:
         name: runtime
-      when: state | default('') != 'absent' and inventory_hostname not in groups['etcds'] | default([]) + groups['masters'] | default([]) + groups['nodes'] | default([])
+      when: >-
+        state | default('') != 'absent' and inventory_hostname not in groups['etcds'] | default([]) + groups['masters'] | default([])
+        + groups['nodes'] | default([])
 
     # No guard is needed, even on a cluster host: no cluster component is stopped.
     - name: Manage the load balancer without cluster guards

@@ -19,7 +19,8 @@ app_defaults:
   chart: ''
   chart_values: {}
   # Routing and rollout.
-  host: "{{ app ~ '-' ~ app_namespace ~ '.' ~ ingress_domain if 'ingress' in platform_parts and not ingress_controller | default('') else '' }}"
+  host: >-
+    {{ app ~ '-' ~ app_namespace ~ '.' ~ ingress_domain if 'ingress' in platform_parts and not ingress_controller | default('') else '' }}
   strategy: rolling
   prepull: true
   gate: ''
@@ -28,4 +29,6 @@ app_defaults:
 app_resolved: "{{ app_defaults | combine(apps[app] | default({}, true), apps_here[app] | default({}, true), recursive=true) }}"
 app_stack: "{{ {'dir': '/app', 'build': '', 'test': '', 'command': []} | combine(app_stacks[app_resolved.stack] | default({})) }}"
 # Which of manifests, kustomize and chart are set.
-app_manifest_sources: "{{ app_resolved | dict2items | selectattr('key', 'in', ['manifests', 'kustomize', 'chart']) | selectattr('value') | map(attribute='key') | list }}"
+app_manifest_sources: >-
+  {{ app_resolved | dict2items | selectattr('key', 'in', ['manifests', 'kustomize', 'chart']) | selectattr('value') | map(attribute='key')
+  | list }}

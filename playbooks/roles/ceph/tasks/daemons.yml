@@ -13,7 +13,8 @@
     loop_var: ceph_daemon
 
 - name: Add a ceph-{{ ceph_kind }} daemon
-  when: ceph_kind != 'osd' and ceph_existing_daemons == [] and inventory_hostname in (ceph_monitors if ceph_kind == 'mon' else ceph_managers)
+  when: >-
+    ceph_kind != 'osd' and ceph_existing_daemons == [] and inventory_hostname in (ceph_monitors if ceph_kind == 'mon' else ceph_managers)
   block:
     - name: Create the data directory of ceph-{{ ceph_kind }}
       command:

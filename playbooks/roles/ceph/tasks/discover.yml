@@ -12,7 +12,8 @@
 
 - name: Record the Ceph state of each host
   set_fact:
-    ceph_host_states: "{{ dict(ceph_reachable_probes | map(attribute='item') | zip(ceph_reachable_probes | map(attribute='stdout') | map('from_yaml'))) }}"
+    ceph_host_states: >-
+      {{ dict(ceph_reachable_probes | map(attribute='item') | zip(ceph_reachable_probes | map(attribute='stdout') | map('from_yaml'))) }}
   vars:
     ceph_reachable_probes: "{{ ceph_probes.results | selectattr('rc', 'defined') }}"
   run_once: true

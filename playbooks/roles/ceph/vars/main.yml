@@ -16,7 +16,8 @@ ceph_goal: "{{ 'safe to stop' if ceph_state == 'spare' else ceph_state }}"
 ceph_local: "{{ ceph_host_states[inventory_hostname] }}"
 ceph_fsids: "{{ ceph_host_states.values() | map(attribute='fsids') | flatten | unique | list }}"
 ceph_existing_monitors: "{{ ceph_host_states | dict2items | selectattr('value.made', 'contains', 'mon') | map(attribute='key') | list }}"
-ceph_admin_host: "{{ ceph_host_states | dict2items | selectattr('value.has_key') | selectattr('value.made') | map(attribute='key') | first | default('') }}"
+ceph_admin_host: >-
+  {{ ceph_host_states | dict2items | selectattr('value.has_key') | selectattr('value.made') | map(attribute='key') | first | default('') }}
 ceph_addresses: >-
   {% for host in ceph_hosts if host in ceph_monitors + ceph_existing_monitors -%}
   {{ '' if loop.first else ',' }}{{ hostvars[host].node_address | default(hostvars[host].ansible_host | default(host)) }}

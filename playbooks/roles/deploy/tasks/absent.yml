@@ -14,7 +14,9 @@
     fail_msg: This would delete {{ deploy_data | join(', ') }}, including all data. To confirm, pass -e with_data=true. Nothing was changed
     quiet: true
   vars:
-    deploy_data: "{{ deploy_removal_preview.results | map(attribute='deleted') | flatten | select('match', 'PersistentVolume|Namespace |CustomResourceDefinition ') | list }}"
+    deploy_data: >-
+      {{ deploy_removal_preview.results | map(attribute='deleted') | flatten
+      | select('match', 'PersistentVolume|Namespace |CustomResourceDefinition ') | list }}
 
 - name: Delete the application's objects
   k8s_set:

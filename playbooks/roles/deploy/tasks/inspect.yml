@@ -42,7 +42,9 @@
     quiet: true
   vars:
     deploy_host_conflicts: >-
-      {% set host = app_resolved.host | lower %}{% for site in deploy_proxies.resources if site.spec.virtualhost.fqdn | default('') | lower == host and
-      [site.metadata.namespace, site.metadata.name] != [app_namespace, app] %} {{ site.metadata.namespace }}/{{ site.metadata.name }}{% endfor %}
+      {% set host = app_resolved.host | lower %}{% for site in deploy_proxies.resources
+      if site.spec.virtualhost.fqdn | default('') | lower == host and
+      [site.metadata.namespace, site.metadata.name] != [app_namespace, app] %}
+      {{ site.metadata.namespace }}/{{ site.metadata.name }}{% endfor %}
   run_once: true
   when: deploy_has_proxy

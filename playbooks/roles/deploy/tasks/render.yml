@@ -11,9 +11,19 @@
 - name: Render the objects with Kustomize or Helm
   command:
     argv: "{{ deploy_kustomize + [deploy_path] if app_resolved.kustomize else deploy_helm + deploy_template }}"
-    stdin: "{{ {'image': {'repository': app_resolved.repository, 'tag': deploy_version}} | combine(app_resolved.chart_values, recursive=true) | to_json }}"
+    stdin: >-
+      {{ {'image': {'repository': app_resolved.repository, 'tag': deploy_version}} | combine(app_resolved.chart_values, recursive=true)
+      | to_json }}
   vars:
-    deploy_template: [template, "{{ app }}", "{{ deploy_path }}", "--namespace={{ app_namespace }}", "--kube-version={{ kube_version }}", --values=-, --include-crds, --skip-tests]
+    deploy_template:
+      - template
+      - "{{ app }}"
+      - "{{ deploy_path }}"
+      - "--namespace={{ app_namespace }}"
+      - "--kube-version={{ kube_version }}"
+      - --values=-
+      - --include-crds
+      - --skip-tests
   delegate_to: localhost
   become: false
   register: deploy_rendered

@@ -13,6 +13,12 @@ images_bundled: |
   {% endfor %}
 
 images_user: "{{ registry_users | default({}) | dict2items(key_name='username', value_name='password') | first | default({}) }}"
-images_own_login: "{{ {registry_endpoint: {'username': images_user.username, 'password': images_user.password | string} } if images_user else {} }}"
+images_own_login: >-
+  {{ {registry_endpoint: {'username': images_user.username, 'password': images_user.password | string} } if images_user else {} }}
 images_config: { auths: "{{ images_own_login | combine(images_logins) }}" }
-images_command: [sh, "{{ images_work.path }}/images.sh", "{{ '' if images_crane.stdout else images_crane_image }}", "{{ images_from }}", "{{ images_to }}"]
+images_command:
+  - sh
+  - "{{ images_work.path }}/images.sh"
+  - "{{ '' if images_crane.stdout else images_crane_image }}"
+  - "{{ images_from }}"
+  - "{{ images_to }}"

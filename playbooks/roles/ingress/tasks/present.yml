@@ -61,7 +61,9 @@
   k8s_set:
     name: platform-ingress
     namespace: kplay-ingress
-    template: "{{ ['certificates.yaml.j2'] + ([ingress_controller] if ingress_controller else ['definitions.yaml.j2', 'contour.yaml.j2', 'envoy.yaml.j2']) }}"
+    template: >-
+      {{ ['certificates.yaml.j2'] + ([ingress_controller] if ingress_controller
+      else ['definitions.yaml.j2', 'contour.yaml.j2', 'envoy.yaml.j2']) }}
     wait_timeout: "{{ platform_timeout }}"
   delegate_to: "{{ cluster_master }}"
   run_once: true

@@ -27,8 +27,12 @@
       Restore the group, or move the data as docs/guides/platform/logs.md describes. Nothing was changed
     quiet: true
   vars:
-    logs_volume_annotations: "{{ logs_volumes.resources | selectattr('spec.storageClassName', 'eq', 'logs-' ~ item.key) | map(attribute='metadata.annotations') | list }}"
-    logs_volume_hosts: "{{ logs_volume_annotations | map('dict2items') | flatten | selectattr('key', 'eq', 'kplay.dev/host') | map(attribute='value') | list }}"
+    logs_volume_annotations: >-
+      {{ logs_volumes.resources | selectattr('spec.storageClassName', 'eq', 'logs-' ~ item.key) | map(attribute='metadata.annotations')
+      | list }}
+    logs_volume_hosts: >-
+      {{ logs_volume_annotations | map('dict2items') | flatten | selectattr('key', 'eq', 'kplay.dev/host') | map(attribute='value')
+      | list }}
   loop: "{{ logs_data_hosts | dict2items }}"
   run_once: true
   any_errors_fatal: true

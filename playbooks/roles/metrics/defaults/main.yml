@@ -12,7 +12,8 @@ metrics_without_alerts: []
 metrics_prometheus_config: {}
 
 # The monitored hosts, and the nodes that run Prometheus and Alertmanager. Avoid etcd hosts: they would share etcd's disk.
-metrics_hosts: "{{ ['etcds', 'masters', 'nodes', 'registries', 'cephs'] | select('in', groups) | map('extract', groups) | flatten | unique }}"
+metrics_hosts: >-
+  {{ ['etcds', 'masters', 'nodes', 'registries', 'cephs'] | select('in', groups) | map('extract', groups) | flatten | unique }}
 metrics_servers: "{{ metrics_nodes[:2] }}"
 # The password of the user `kplay` in Prometheus and Alertmanager.
 metrics_password: "{{ ('metrics:' ~ platform_secret) | hash('sha256') }}"

@@ -21,8 +21,12 @@
 - name: Render the Prometheus and Alertmanager configuration
   set_fact:
     metrics_configs:
-      prometheus: "{{ lookup('template', 'prometheus.yml.j2') | from_yaml | combine(metrics_prometheus_config, recursive=true, list_merge='append') | to_nice_yaml(indent=2) }}"
-      alertmanager: "{{ lookup('template', 'alertmanager.yml.j2') | from_yaml | combine(metrics_alertmanager_config, recursive=true) | to_nice_yaml(indent=2) }}"
+      prometheus: >-
+        {{ lookup('template', 'prometheus.yml.j2') | from_yaml | combine(metrics_prometheus_config, recursive=true, list_merge='append')
+        | to_nice_yaml(indent=2) }}
+      alertmanager: >-
+        {{ lookup('template', 'alertmanager.yml.j2') | from_yaml | combine(metrics_alertmanager_config, recursive=true)
+        | to_nice_yaml(indent=2) }}
   no_log: true
 
 - name: Run promtool and amtool on the rules and configuration

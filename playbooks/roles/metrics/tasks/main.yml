@@ -8,7 +8,8 @@
   include_tasks: remove-units.yml
   vars:
     metrics_units: [alertmanager, prometheus]
-    metrics_paths: "{{ [metrics_dir] | product(['prometheus.taken', 'prometheus', 'alertmanager.taken', 'alertmanager']) | map('join', '/') }}"
+    metrics_paths: >-
+      {{ [metrics_dir] | product(['prometheus.taken', 'prometheus', 'alertmanager.taken', 'alertmanager']) | map('join', '/') }}
 
 - name: Delete unused versions of the monitoring programs
   shell: |

@@ -32,7 +32,8 @@
       {{ {'metrics_checks': metrics_checks} | kplay.cluster.setting_problems }}
 
 - name: Inspect the host for monitoring
-  script: look.sh {{ node_address | quote }} {% for name in metrics_local_programs %}{{ name }}:{{ metrics_programs[name].port }} {% endfor %}
+  script: >-
+    look.sh {{ node_address | quote }} {% for name in metrics_local_programs %}{{ name }}:{{ metrics_programs[name].port }} {% endfor %}
   register: metrics_probe
   changed_when: false
   check_mode: false
@@ -66,7 +67,9 @@
 
 - name: Record whether this is the first installation of Prometheus
   set_fact:
-    metrics_is_new: "{{ 'unit prometheus' not in groups['metrics_serving'] | default([]) | map('extract', hostvars, ['metrics_probe', 'stdout_lines']) | flatten }}"
+    metrics_is_new: >-
+      {{ 'unit prometheus' not in groups['metrics_serving'] | default([]) | map('extract', hostvars, ['metrics_probe', 'stdout_lines'])
+      | flatten }}
   run_once: true
 
 - name: Validate the alerting rules and configuration

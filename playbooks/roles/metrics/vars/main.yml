@@ -26,7 +26,9 @@ metrics_own_rules:
 # A fixed salt, or every run would report a change.
 metrics_web:
   basic_auth_users:
-    kplay: "{{ metrics_password | string | password_hash('bcrypt', (('metrics salt:' ~ platform_secret) | hash('sha256'))[:21] ~ 'e', rounds=6) }}"
+    kplay: >-
+      {{ metrics_password | string | password_hash('bcrypt', (('metrics salt:' ~ platform_secret) | hash('sha256'))[:21]
+      ~ 'e', rounds=6) }}
 
 # Each health check's alert, and the checks on the same host whose failure suppresses it.
 metrics_alerts:

@@ -9,7 +9,9 @@
 
 - name: Record the allocatable memory of the Nodes
   set_fact:
-    platform_node_memory: "{{ platform_nodes.resources | map(attribute='status.allocatable.memory', default='0') | map('regex_replace', 'i$', '') | map('human_to_bytes') | list }}"
+    platform_node_memory: >-
+      {{ platform_nodes.resources | map(attribute='status.allocatable.memory', default='0') | map('regex_replace', 'i$', '')
+      | map('human_to_bytes') | list }}
   run_once: true
   when: platform_node_memory is not defined
 
@@ -22,6 +24,7 @@
       much. Lower its memory setting, or add nodes
     quiet: true
   vars:
-    platform_fitting_nodes: "{{ platform_node_memory | select('ge', platform_memory_request.memory | regex_replace('i$', '') | human_to_bytes) | list | length }}"
+    platform_fitting_nodes: >-
+      {{ platform_node_memory | select('ge', platform_memory_request.memory | regex_replace('i$', '') | human_to_bytes) | list | length }}
   run_once: true
   any_errors_fatal: true

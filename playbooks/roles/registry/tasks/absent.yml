@@ -9,7 +9,9 @@
   block:
     - name: Check that the inventory describes the installed registry
       assert:
-        that: registry_existing_stores == [registry_store] and registry_facts_all | select('match', 'endpoint ') | unique | list == ['endpoint ' ~ registry_endpoint]
+        that: >-
+          registry_existing_stores == [registry_store] and registry_facts_all | select('match', 'endpoint ') | unique
+          | list == ['endpoint ' ~ registry_endpoint]
         fail_msg: >-
           The inventory does not match the installed registry. Keep registry_address and the storage backend
           ({{ registry_existing_stores | join(', ') }}) in the inventory until the registry is removed. Nothing was changed
@@ -28,7 +30,9 @@
         quiet: true
       vars:
         registry_names: "{{ ([registry_name, registry_address] + registry_addresses.values() | list) | map('regex_escape') | join('|') }}"
-        registry_sole_copies: "{{ (registry_running + ([kube_images['kube-apiserver']] if registry_has_cluster else [])) | select('match', '(' ~ registry_names ~ '):' ~ registry_port ~ '/') | unique | list }}"
+        registry_sole_copies: >-
+          {{ (registry_running + ([kube_images['kube-apiserver']] if registry_has_cluster
+          else [])) | select('match', '(' ~ registry_names ~ '):' ~ registry_port ~ '/') | unique | list }}
       run_once: true
 
 # This comes first, because removing the registry deletes the hosts' record of their storage.
@@ -43,7 +47,9 @@
       when: registry_volume != ''
 
     - name: Delete the registry volume's directories if they are empty
-      shell: cd / && for folder in {{ registry_volume | quote }}/docker {{ registry_volume | quote }}; do [ ! -d "$folder" ] || mountpoint -q "$folder" || rmdir --ignore-fail-on-non-empty "$folder"; done
+      shell: >-
+        cd / && for folder in {{ registry_volume | quote }}/docker {{ registry_volume
+        | quote }}; do [ ! -d "$folder" ] || mountpoint -q "$folder" || rmdir --ignore-fail-on-non-empty "$folder"; done
       when: registry_volume != ''
 
     - name: Delete the images from the S3 bucket

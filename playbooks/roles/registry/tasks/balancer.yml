@@ -28,7 +28,9 @@
     mode: '0644'
 
 - name: Compute the checksum of HAProxy's files
-  shell: cat {{ registry_dir }}/*.cfg {{ registry_dir }}/*.crt {{ registry_dir ~ '/given.pem' if registry_tls else '' }} 2>/dev/null | sha256sum | cut -c 1-16
+  shell: >-
+    cat {{ registry_dir }}/*.cfg {{ registry_dir }}/*.crt {{ registry_dir ~ '/given.pem' if registry_tls
+    else '' }} 2>/dev/null | sha256sum | cut -c 1-16
   register: registry_config_checksum
   changed_when: false
   check_mode: false

@@ -1,6 +1,7 @@
 # Makes the images of registry_needed available to Docker: from the bundle registry_source, or else by pulling them.
 - name: List the images that Docker lacks
-  shell: for image in {{ registry_needed | map('quote') | join(' ') }}; do docker image inspect "$image" >/dev/null 2>&1 || echo "$image"; done
+  shell: >-
+    for image in {{ registry_needed | map('quote') | join(' ') }}; do docker image inspect "$image" >/dev/null 2>&1 || echo "$image"; done
   register: registry_missing
   changed_when: false
   check_mode: false
@@ -11,4 +12,6 @@
   loop_control:
     loop_var: registry_missing_image
   vars:
-    registry_archive: "{{ registry_source }}/{{ registry_missing_image | regex_replace('^[^/]*[.:][^/]*/', '') | replace('/', '+') | replace(':', '=') }}.tar"
+    registry_archive: >-
+      {{ registry_source }}/{{ registry_missing_image | regex_replace('^[^/]*[.:][^/]*/', '') | replace('/', '+')
+      | replace(':', '=') }}.tar

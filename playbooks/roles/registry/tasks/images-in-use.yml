@@ -27,10 +27,16 @@
 
 - name: Record the images in use
   set_fact:
-    registry_running: "{{ (registry_on_hosts | select('match', 'runs ') | map('split') | map('last') | list + registry_specs | to_json | regex_findall(registry_image_pattern)) | unique }}"
-    registry_used: "{{ (registry_on_hosts | select('match', 'runs |keeps ') | map('split') | map('last') | list + registry_object_lists | to_json | regex_findall(registry_image_pattern)) | unique }}"
+    registry_running: >-
+      {{ (registry_on_hosts | select('match', 'runs ') | map('split') | map('last') | list + registry_specs | to_json
+      | regex_findall(registry_image_pattern)) | unique }}
+    registry_used: >-
+      {{ (registry_on_hosts | select('match', 'runs |keeps ') | map('split') | map('last') | list + registry_object_lists | to_json
+      | regex_findall(registry_image_pattern)) | unique }}
   vars:
     registry_image_pattern: '"image(?:ID)?": "([^"\s]+)"'
     registry_object_lists: "{{ registry_objects.results if registry_has_cluster else [] }}"
-    registry_specs: "{{ registry_object_lists | selectattr('item.1', 'in', registry_workloads) | map(attribute='resources') | flatten | map(attribute='spec') | list }}"
+    registry_specs: >-
+      {{ registry_object_lists | selectattr('item.1', 'in', registry_workloads) | map(attribute='resources') | flatten
+      | map(attribute='spec') | list }}
   run_once: true

@@ -17,4 +17,6 @@
   include_role:
     name: runtime
     tasks_from: registry
-  when: registry != registry_endpoint and '/etc/containerd/certs.d/' ~ registry ~ '/hosts.toml' in registry_trusted.stdout_lines | difference(registry_trust)
+  when: >-
+    registry != registry_endpoint and '/etc/containerd/certs.d/' ~ registry ~ '/hosts.toml' in registry_trusted.stdout_lines
+    | difference(registry_trust)

@@ -21,7 +21,8 @@
       { echo 'no other registry is serving: start one first, or run again without --limit' >&2; exit 1; }
   changed_when: false
   check_mode: false
-  when: registry_is_serving and registry_hosts | length > 1 and registry_new_config.checksum != registry_old_config.stat.checksum | default('')
+  when: >-
+    registry_is_serving and registry_hosts | length > 1 and registry_new_config.checksum != registry_old_config.stat.checksum | default('')
 
 - name: Write the registry's configuration
   template: *config
@@ -42,7 +43,9 @@
     component_reads: ["{{ registry_dir }}", /etc/ssl/certs]
     component_writes: "{{ [registry_sockets, registry_volume] | select | list }}"
     component_env: "{{ registry_env }}"
-    component_command: "{{ ['/bin/sh', registry_dir ~ '/serve.sh', registry_dir ~ '/kplay-registry.yml'] + ([registry_volume_mark] if registry_volume else []) }}"
+    component_command: >-
+      {{ ['/bin/sh', registry_dir ~ '/serve.sh', registry_dir ~ '/kplay-registry.yml'] + ([registry_volume_mark] if registry_volume
+      else []) }}
     component_stop_seconds: "{{ registry_drain_seconds | int + 5 }}"
     component_config: "{{ registry_new_config.checksum }}"
 

@@ -11,7 +11,13 @@
 
     - name: Delete the images that are neither recent nor in use
       command:
-        argv: [sh, -c, "{{ lookup('file', 'retain.sh') }}", retain.sh, "{{ 'look' if ansible_check_mode else 'delete' }}", "{{ registry_sockets }}/kplay-registry"]
+        argv:
+          - sh
+          - -c
+          - "{{ lookup('file', 'retain.sh') }}"
+          - retain.sh
+          - "{{ 'look' if ansible_check_mode else 'delete' }}"
+          - "{{ registry_sockets }}/kplay-registry"
         stdin: |
           {% for pattern, count in registry_keep.items() %}
           keep {{ pattern }} {{ count }}

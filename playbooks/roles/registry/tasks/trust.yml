@@ -9,7 +9,8 @@
   when: (platform_ca ~ '.crt') is file
   vars:
     registry_trusted_hosts: "{{ [registry_endpoint] + registry_mirrors | list }}"
-    registry_trust: "{{ [registry_ca_file] + registry_trusted_hosts | map('regex_replace', '^(.+)$', '/etc/containerd/certs.d/\\1/hosts.toml') | list }}"
+    registry_trust: >-
+      {{ [registry_ca_file] + registry_trusted_hosts | map('regex_replace', '^(.+)$', '/etc/containerd/certs.d/\1/hosts.toml') | list }}
   block:
     - name: Create the certs.d directories for the registry
       file:

@@ -10,7 +10,9 @@
 
     # NFS clients cache directory listings for a while.
     - name: Look for the test file on every registry host
-      shell: for _ in 1 2 3 4 5; do ls {{ registry_volume | quote }} >/dev/null; [ ! -e {{ registry_test_file.stdout | quote }} ] || exit 0; sleep 1; done; echo missed
+      shell: >-
+        for _ in 1 2 3 4 5; do ls {{ registry_volume | quote }} >/dev/null; [ ! -e {{ registry_test_file.stdout
+        | quote }} ] || exit 0; sleep 1; done; echo missed
       delegate_to: "{{ item }}"
       loop: "{{ registry_hosts }}"
       register: registry_test_file_checks
@@ -31,7 +33,8 @@
           {{ registry_unshared_hosts | join(', ') }}. Mount the same file system on all registry hosts, or use registry_s3
         quiet: true
       vars:
-        registry_unshared_hosts: "{{ registry_test_file_checks.results | selectattr('stdout', 'defined') | selectattr('stdout') | map(attribute='item') | list }}"
+        registry_unshared_hosts: >-
+          {{ registry_test_file_checks.results | selectattr('stdout', 'defined') | selectattr('stdout') | map(attribute='item') | list }}
 
 - name: Write the marker file on a new registry volume
   copy:

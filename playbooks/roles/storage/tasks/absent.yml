@@ -21,7 +21,9 @@
     kind: PersistentVolume
     name: "{{ item }}"
     state: absent
-  loop: "{{ storage_volumes.resources | selectattr('spec.hostPath', 'defined') | selectattr('spec.hostPath.path', 'match', kube_cephfs ~ '/volumes/') | map(attribute='metadata.name') | list }}"
+  loop: >-
+    {{ storage_volumes.resources | selectattr('spec.hostPath', 'defined') | selectattr('spec.hostPath.path', 'match', kube_cephfs
+    ~ '/volumes/') | map(attribute='metadata.name') | list }}
   delegate_to: "{{ cluster_master }}"
   run_once: true
 

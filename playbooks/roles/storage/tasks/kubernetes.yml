@@ -9,7 +9,8 @@
   assert:
     that: node_running_version == kube_version or storage_existing_classes != [] or not kube_storage
     fail_msg: >-
-      The kubelet on {{ inventory_hostname }} is {{ node_running_version or 'not installed' }}, but kube_version is {{ kube_version }}. Run site.yaml
+      The kubelet on {{ inventory_hostname }} is {{ node_running_version
+      or 'not installed' }}, but kube_version is {{ kube_version }}. Run site.yaml
       or upgrade.yaml first
     quiet: true
 

@@ -54,7 +54,8 @@
   loop: ["{{ inventory_hostname }}"]
   loop_control:
     loop_var: storage_remount_host
-  when: not ansible_check_mode and (storage_mounted.rc == 0 and component_run is changed or storage_cordon_owner == 'platform-storage.yaml')
+  when: >-
+    not ansible_check_mode and (storage_mounted.rc == 0 and component_run is changed or storage_cordon_owner == 'platform-storage.yaml')
   vars:
     cordon_owner: platform-storage.yaml
     storage_cordon_owner: "{{ storage_node.resources[0].metadata.annotations['kplay.dev/cordon-owner'] | default('') }}"

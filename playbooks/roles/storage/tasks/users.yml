@@ -11,8 +11,12 @@
     storage_is_fenced: "{{ storage_is_tainted }}"
     storage_login: "{{ storage_user if storage_is_ready or not storage_is_tainted else '' }}"
   vars:
-    storage_is_tainted: "{{ storage_taint.value in storage_node.resources[0].spec.taints | default([]) | selectattr('key', 'eq', storage_taint.key) | map(attribute='value', default='') }}"
-    storage_is_ready: "{{ 'True' in storage_node.resources[0].status.conditions | default([]) | selectattr('type', 'eq', 'Ready') | map(attribute='status') }}"
+    storage_is_tainted: >-
+      {{ storage_taint.value in storage_node.resources[0].spec.taints | default([]) | selectattr('key', 'eq', storage_taint.key)
+      | map(attribute='value', default='') }}
+    storage_is_ready: >-
+      {{ 'True' in storage_node.resources[0].status.conditions | default([]) | selectattr('type', 'eq', 'Ready')
+      | map(attribute='status') }}
 
 - name: Check that a Ceph host is reachable
   assert:
@@ -28,5 +32,6 @@
   vars:
     storage_logins: "{{ ansible_play_hosts | map('extract', hostvars, 'storage_login') | select('defined') | select | list }}"
     ceph_storage_pools: "{{ {storage_rbd_pool: {} } if storage_rbd_images else {} }}"
-    ceph_storage_users: "{{ dict(storage_logins | product([storage_node_caps])) | combine({'csi': storage_rbd_caps} if storage_rbd_images else {}) }}"
+    ceph_storage_users: >-
+      {{ dict(storage_logins | product([storage_node_caps])) | combine({'csi': storage_rbd_caps} if storage_rbd_images else {}) }}
   when: storage_is_managed and ceph_admin_host != ''

@@ -39,7 +39,8 @@
   vars:
     versions_component: kube-apiserver
     versions_wanted: "{{ kube_version }}"
-    versions_running: "{{ [testcluster_namespace.resources[0].metadata.labels['kplay.dev/test-cluster']] if testcluster_namespace.resources else [] }}"
+    versions_running: >-
+      {{ [testcluster_namespace.resources[0].metadata.labels['kplay.dev/test-cluster']] if testcluster_namespace.resources else [] }}
     versions_subject: "{{ cluster }} runs {{ versions_running | join }} and cannot change to {{ kube_version }}"
   when: state == 'present'
 

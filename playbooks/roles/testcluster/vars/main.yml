@@ -14,10 +14,13 @@ testcluster_leaf_certificates:
   - { file: admin, name: kubernetes-admin, organization: 'system:masters' }
   - { file: controller-manager, name: 'system:kube-controller-manager' }
   - { file: scheduler, name: 'system:kube-scheduler' }
-testcluster_files: "{{ ['ca.crt', 'sa.key', 'sa.pub'] + (testcluster_leaf_certificates | map(attribute='file') | product(['.crt', '.key']) | map('join') | list) }}"
+testcluster_files: >-
+  {{ ['ca.crt', 'sa.key', 'sa.pub'] + (testcluster_leaf_certificates | map(attribute='file') | product(['.crt', '.key']) | map('join')
+  | list) }}
 # Base64-encoded: newly issued, or read from the cluster's Secret.
 testcluster_certificates: >-
-  {{ dict(testcluster_issued.results | map(attribute='item') | zip(testcluster_issued.results | map(attribute='content'))) if testcluster_issued is defined
+  {{ dict(testcluster_issued.results | map(attribute='item') | zip(testcluster_issued.results | map(attribute='content')))
+  if testcluster_issued is defined
   else (testcluster_secret.resources | first | default({})).data | default({}) }}
 
 testcluster_objects: "{{ testcluster_run.result.results | map(attribute='result') | list }}"

@@ -8,4 +8,8 @@
   file:
     path: "{{ item }}"
     state: absent
-  loop: ["{{ traffic_dir }}", "{{ traffic_unpacked }}", "/run/kplay.haproxy-{{ traffic_name }}", "/run/kplay.keepalived-{{ traffic_name }}"]
+  loop:
+    - "{{ traffic_dir }}"
+    - "{{ traffic_unpacked }}"
+    - "/run/kplay.haproxy-{{ traffic_name }}"
+    - "/run/kplay.keepalived-{{ traffic_name }}"

@@ -4,7 +4,9 @@
   block:
     - name: Monitor {{ traffic_growing_clusters | join(', ') }} for {{ traffic_soak }} s
       guard: none
-      script: watch.sh {{ traffic_status_port }} {{ traffic_soak }} {{ traffic_errors_percent }} {{ traffic_growing_clusters | product(traffic_ports) | map('join', '-') | join(' ') }}
+      script: >-
+        watch.sh {{ traffic_status_port }} {{ traffic_soak }} {{ traffic_errors_percent }} {{ traffic_growing_clusters
+        | product(traffic_ports) | map('join', '-') | join(' ') }}
       register: traffic_watch
       failed_when: false
       changed_when: false
