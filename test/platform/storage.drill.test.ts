@@ -159,7 +159,7 @@ describe('storage', { timeout: 40 * MINUTES }, () => {
 
   test('a node that is not heard of and still writes is fenced before its pod moves', async () => {
     const lost = await writerNode();
-    expectRefusal(await kplay('fence.yaml', ...ON, '-e', `lost=${lost}`), `${lost} works`);
+    expectRefusal(await kplay('fence.yaml', ...ON, '-e', `lost=${lost}`), `${lost} is still running`);
     const writers = await writersThrough('node cut off', async () => {
       await on(lost, 'docker stop kubelet');
       expect(told(await kplay('fence.yaml', ...ON, '-e', `lost=${lost}`))).toBe('');
