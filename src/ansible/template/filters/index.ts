@@ -1,8 +1,8 @@
 import { withoutCollection } from '../../../model/builtin.ts';
 import type { Filter } from '../evaluation.ts';
-import { platformFilters } from './cluster-platform.ts';
-import { clusterRunbookFilters } from './cluster-runbooks.ts';
-import { clusterFilters } from './cluster.ts';
+import { platformFilters } from '../../../cluster/filters/platform.ts';
+import { clusterRunbookFilters } from '../../../cluster/filters/runbooks.ts';
+import { clusterFilters } from '../../../cluster/filters/index.ts';
 import { collectionFilters } from './collection.ts';
 import { communityFilters } from './community.ts';
 import { dataFilters } from './data.ts';

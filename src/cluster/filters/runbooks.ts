@@ -1,19 +1,19 @@
 import * as z from 'zod';
-import { adoptedHosts } from '../../../cluster/adopted-hosts.ts';
-import { withFlags } from '../../../cluster/component-flags.ts';
-import { dueCertificates } from '../../../cluster/due-certificates.ts';
-import { type PeerEntry, whyNotResumeBootstrap } from '../../../cluster/etcd/bootstrap.ts';
-import { unlistedMembers } from '../../../cluster/etcd/unlisted-members.ts';
-import { hostsDown, type Readiness, staleNodes, unreadyDaemonSetPods } from '../../../cluster/kubernetes/readiness.ts';
-import { removedApis, unavailableWebhooks } from '../../../cluster/preflight/upgrade-checks.ts';
-import { imageVersions, isNextMinor } from '../../../cluster/versions/running.ts';
-import { evaluationError, requireDefined } from '../../value/errors.ts';
-import { iterate } from '../../value/iterate.ts';
-import { isDict, typeName } from '../../value/kinds.ts';
-import { toPlain } from '../../value/plain.ts';
-import { str } from '../../value/repr.ts';
-import { fromPlain, type Value } from '../../value/value.ts';
-import { type Filters, defineFilter } from './define.ts';
+import { adoptedHosts } from '../adopted-hosts.ts';
+import { withFlags } from '../component-flags.ts';
+import { dueCertificates } from '../due-certificates.ts';
+import { type PeerEntry, whyNotResumeBootstrap } from '../etcd/bootstrap.ts';
+import { unlistedMembers } from '../etcd/unlisted-members.ts';
+import { hostsDown, type Readiness, staleNodes, unreadyDaemonSetPods } from '../kubernetes/readiness.ts';
+import { removedApis, unavailableWebhooks } from '../preflight/upgrade-checks.ts';
+import { imageVersions, isNextMinor } from '../versions/running.ts';
+import { evaluationError, requireDefined } from '../../ansible/value/errors.ts';
+import { iterate } from '../../ansible/value/iterate.ts';
+import { isDict, typeName } from '../../ansible/value/kinds.ts';
+import { toPlain } from '../../ansible/value/plain.ts';
+import { str } from '../../ansible/value/repr.ts';
+import { fromPlain, type Value } from '../../ansible/value/value.ts';
+import { type Filters, defineFilter } from '../../ansible/template/filters/define.ts';
 
 // Schemas are built when a filter is called, so that other playbooks do not pay for them at startup.
 const checked = <Item>(what: string, items: unknown, item: z.ZodType<Item>): readonly Item[] => {

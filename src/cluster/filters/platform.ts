@@ -1,20 +1,20 @@
 import * as z from 'zod';
-import { addonProblems } from '../../../cluster/platform/addons.ts';
-import { applicationProblems, deliveryProblems, deploymentProblems, manifestProblems } from '../../../cluster/platform/applications.ts';
-import { ingressProblems } from '../../../cluster/platform/ingress.ts';
-import { logsProblems, metricsProblems } from '../../../cluster/platform/observability.ts';
-import { platformProblems } from '../../../cluster/platform/parts.ts';
-import { imageCopyProblems, isRegistryV2, registryHostProblems, registryProblems } from '../../../cluster/platform/registry.ts';
-import { type Problems, settingProblems, type Settings } from '../../../cluster/platform/settings.ts';
-import { cephProblems, storageProblems } from '../../../cluster/platform/storage.ts';
-import { testClusterProblems } from '../../../cluster/platform/test-cluster.ts';
-import { trafficProblems } from '../../../cluster/platform/traffic.ts';
-import { fieldsOf, integerOf, isSet, textOf } from '../../../cluster/variables/loose.ts';
-import { evaluationError, requireDefined } from '../../value/errors.ts';
-import { toPlain } from '../../value/plain.ts';
-import { str } from '../../value/repr.ts';
-import type { Filter } from '../evaluation.ts';
-import { defineFilter, type Filters } from './define.ts';
+import { addonProblems } from '../platform/addons.ts';
+import { applicationProblems, deliveryProblems, deploymentProblems, manifestProblems } from '../platform/applications.ts';
+import { ingressProblems } from '../platform/ingress.ts';
+import { logsProblems, metricsProblems } from '../platform/observability.ts';
+import { platformProblems } from '../platform/parts.ts';
+import { imageCopyProblems, isRegistryV2, registryHostProblems, registryProblems } from '../platform/registry.ts';
+import { type Problems, settingProblems, type Settings } from '../platform/settings.ts';
+import { cephProblems, storageProblems } from '../platform/storage.ts';
+import { testClusterProblems } from '../platform/test-cluster.ts';
+import { trafficProblems } from '../platform/traffic.ts';
+import { fieldsOf, integerOf, isSet, textOf } from '../variables/loose.ts';
+import { evaluationError, requireDefined } from '../../ansible/value/errors.ts';
+import { toPlain } from '../../ansible/value/plain.ts';
+import { str } from '../../ansible/value/repr.ts';
+import type { Filter } from '../../ansible/template/evaluation.ts';
+import { defineFilter, type Filters } from '../../ansible/template/filters/define.ts';
 
 /** Schemas are built at each call, so that other playbooks do not pay for them. */
 const fieldTypes = () => {

@@ -1,17 +1,17 @@
-import { IMAGE_NAMES, imageOf, versionsWith } from '../../../cluster/artifacts/table.ts';
-import { quorumOf } from '../../../cluster/etcd/quorum.ts';
-import { supports } from '../../../cluster/features.ts';
-import { resolverOf } from '../../../cluster/resolver.ts';
-import { versionMismatch } from '../../../cluster/versions/mismatch.ts';
-import { checkSkew, checkUpgrade, refusalText, type Violation } from '../../../cluster/versions/upgrade-policy.ts';
-import { dictOf } from '../../value/dict.ts';
-import { evaluationError, requireDefined } from '../../value/errors.ts';
-import { iterate } from '../../value/iterate.ts';
-import { isDict, typeName } from '../../value/kinds.ts';
-import { str } from '../../value/repr.ts';
-import type { Value } from '../../value/value.ts';
-import { firewallCommandsFilter } from './cluster-firewall.ts';
-import { type Filters, defineFilter } from './define.ts';
+import { IMAGE_NAMES, imageOf, versionsWith } from '../artifacts/table.ts';
+import { quorumOf } from '../etcd/quorum.ts';
+import { supports } from '../features.ts';
+import { resolverOf } from '../resolver.ts';
+import { versionMismatch } from '../versions/mismatch.ts';
+import { checkSkew, checkUpgrade, refusalText, type Violation } from '../versions/upgrade-policy.ts';
+import { dictOf } from '../../ansible/value/dict.ts';
+import { evaluationError, requireDefined } from '../../ansible/value/errors.ts';
+import { iterate } from '../../ansible/value/iterate.ts';
+import { isDict, typeName } from '../../ansible/value/kinds.ts';
+import { str } from '../../ansible/value/repr.ts';
+import type { Value } from '../../ansible/value/value.ts';
+import { firewallCommandsFilter } from './firewall.ts';
+import { type Filters, defineFilter } from '../../ansible/template/filters/define.ts';
 
 const versionsOf = (input: Value): ReturnType<typeof versionsWith> => {
   const overrides = requireDefined(input);

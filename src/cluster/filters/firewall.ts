@@ -1,11 +1,11 @@
-import { firewallCommands } from '../../../cluster/firewall/commands.ts';
-import type { ClusterNetwork } from '../../../cluster/firewall/ports.ts';
-import { getItem } from '../../value/access.ts';
-import { evaluationError, requireDefined } from '../../value/errors.ts';
-import { isDict, typeName } from '../../value/kinds.ts';
-import { str } from '../../value/repr.ts';
-import type { Value } from '../../value/value.ts';
-import { defineFilter } from './define.ts';
+import { firewallCommands } from '../firewall/commands.ts';
+import type { ClusterNetwork } from '../firewall/ports.ts';
+import { getItem } from '../../ansible/value/access.ts';
+import { evaluationError, requireDefined } from '../../ansible/value/errors.ts';
+import { isDict, typeName } from '../../ansible/value/kinds.ts';
+import { str } from '../../ansible/value/repr.ts';
+import type { Value } from '../../ansible/value/value.ts';
+import { defineFilter } from '../../ansible/template/filters/define.ts';
 
 const networkOf = (input: Value): ClusterNetwork => {
   const field = (name: string): Value => requireDefined(getItem(input, name));
