@@ -15,11 +15,11 @@ export const LAYERS: Readonly<Record<string, Layer>> = {
   ansible: {
     summary: 'the Ansible language: YAML, Jinja, variables, playbooks, inventories',
     directories: ['ansible', 'inventory'],
-    imports: ['model', 'hosts/shell', 'cluster'],
+    imports: ['model', 'hosts/shell'],
   },
   cluster: {
     summary: 'decisions about the cluster: preflight, health, versions, guards; clients of etcd and Kubernetes',
-    imports: ['model', ...PROTOCOLS, 'ansible/value', 'ansible/yaml'],
+    imports: ['model', ...PROTOCOLS, 'ansible/value', 'ansible/yaml', 'ansible/template'],
   },
   tasks: {
     summary: 'modules: copy, apt, k8s, docker_run …',
@@ -50,8 +50,7 @@ export const importedLayers = (layer: string): readonly string[] => [
   ...new Set(LAYERS[layer]?.imports.flatMap(directory => layerOf(directory) ?? [])),
 ];
 
-const reaches = (from: string, to: string, seen = new Set([from])): boolean =>
-  importedLayers(from).some(next => next === to || (!seen.has(next) && reaches(next, to, seen.add(next))));
+const reaches = (from: string, to: string): boolean => importedLayers(from).some(next => next === to || reaches(next, to));
 
 /** For https://mermaid.js.org. An arrow that other arrows imply is left out. */
 const drawing = (): string => {

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
-import { directoriesOf, layerOf, LAYERS } from '../scripts/layers.ts';
+import { directoriesOf, importedLayers, layerOf, LAYERS } from '../scripts/layers.ts';
 
 type Edge = readonly [from: string, to: string];
 
@@ -31,6 +31,10 @@ const cyclesIn = (edges: readonly Edge[]): readonly string[] => {
 test('the search for cycles finds them', () => {
   const edges = ['ab', 'bc', 'ca', 'cd', 'ed'].map(([from = '', to = '']): Edge => [from, to]);
   expect(cyclesIn(edges)).toEqual(['a → b → c → a']);
+});
+
+test('the layers import each other one way', () => {
+  expect(cyclesIn(Object.keys(LAYERS).flatMap(from => importedLayers(from).map((to): Edge => [from, to])))).toEqual([]);
 });
 
 test('each file is in a layer, and imports only what that layer may', () => {

@@ -14,6 +14,7 @@ import { decodeTemplate } from '../../model/text/decode-text.ts';
 import { resultDifference, type OnDifference, conditionDifference } from './difference.ts';
 import type { Template } from './evaluation.ts';
 import { FilterPlugins } from './plugins/filter-plugins.ts';
+import type { Filters } from './filters/define.ts';
 import { filterNames, findFilter } from './filters/index.ts';
 import { makeGlobal } from './globals.ts';
 import type { TemplateIo } from './io.ts';
@@ -34,6 +35,8 @@ import { findTest, testNames } from './tests.ts';
 export interface TemplarOptions {
   /** Directories for `{% include %}` and relative lookups in playbook strings: in Ansible, the playbook's directory. */
   readonly searchPath?: readonly string[];
+  /** Built-in filters beside Ansible's, by their full names. */
+  readonly filters?: Filters;
   /** The user's own filters. A built-in one of the same name wins. */
   readonly plugins?: FilterPlugins;
   /** What kplay has not got itself; the user's own files among it come before what is built in. */
@@ -89,6 +92,7 @@ export class Templar {
     io: TemplateIo,
     {
       searchPath = [],
+      filters = {},
       plugins = new FilterPlugins(),
       python,
       semantics = '2.18',
@@ -101,11 +105,12 @@ export class Templar {
     this.version = semantics;
     this.#python = python;
     this.#semantics = chooseSemantics(semantics, keepsTypes);
+    const own = new Map(Object.entries(filters));
     this.#services = {
       semantics: this.#semantics,
       io,
       onExternalCall: () => this.onExternalCall(),
-      filter: name => python?.filter(name, true) ?? findFilter(name) ?? plugins.find(name) ?? python?.filter(name),
+      filter: name => python?.filter(name, true) ?? findFilter(name) ?? own.get(name) ?? plugins.find(name) ?? python?.filter(name),
       test: name => python?.test(name, true) ?? findTest(name) ?? python?.test(name),
       lookup: name => python?.lookup(name, true) ?? findLookup(name) ?? python?.lookup(name),
       missingLookup: name => {
@@ -124,7 +129,7 @@ export class Templar {
       filter: name => filter(name) !== undefined,
       test: name => test(name) !== undefined,
       hint: (kind, name) =>
-        [didYouMean(name, kind === 'test' ? testNames() : [...filterNames(), ...plugins.names]), python?.hintFor(name)]
+        [didYouMean(name, kind === 'test' ? testNames() : [...filterNames(), ...own.keys(), ...plugins.names]), python?.hintFor(name)]
           .filter(hint => hint !== undefined)
           .join('; '),
     });

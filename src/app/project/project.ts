@@ -34,6 +34,7 @@ import type { InventorySettings } from '../settings/settings.ts';
 import { realClock } from '../clock.ts';
 import { withoutRejectedModules } from './rejected-modules.ts';
 import { varsPlugins } from './vars-plugins.ts';
+import { clusterFilters } from '../../cluster/filters/index.ts';
 
 /** For inventories, which are read before there is a play. */
 const NO_MAGIC_VARIABLES: NamedValues = { lookup: () => undefined, names: () => [] };
@@ -98,6 +99,7 @@ export class Project {
         hostNames: pattern => this.inventory.match(pattern).hosts.map(({ name }) => name),
       }),
       {
+        filters: clusterFilters,
         plugins: this.#plugins,
         python: new PythonPlugins(this.#ansibleCore),
         semantics,

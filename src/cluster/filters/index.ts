@@ -11,7 +11,9 @@ import { isDict, typeName } from '../../ansible/value/kinds.ts';
 import { str } from '../../ansible/value/repr.ts';
 import type { Value } from '../../ansible/value/value.ts';
 import { firewallCommandsFilter } from './firewall.ts';
-import { type Filters, defineFilter } from '../../ansible/template/filters/define.ts';
+import { type Filters, defineFilter, withCollection } from '../../ansible/template/filters/define.ts';
+import { platformFilters } from './platform.ts';
+import { clusterRunbookFilters } from './runbooks.ts';
 
 const versionsOf = (input: Value): ReturnType<typeof versionsWith> => {
   const overrides = requireDefined(input);
@@ -30,7 +32,9 @@ const votersOf = (input: Value): number => {
 const refusalOf = (violation: Violation | undefined): string => (violation === undefined ? '' : refusalText(violation));
 
 /** How the runbooks call the decisions in src/cluster, as `kplay.cluster.NAME`. */
-export const clusterFilters: Filters = {
+export const clusterFilters: Filters = withCollection('kplay.cluster', {
+  ...clusterRunbookFilters,
+  ...platformFilters,
   firewall_commands: firewallCommandsFilter,
   quorum: defineFilter([], input => quorumOf(votersOf(input))),
   supports: defineFilter(['feature'], (input, [feature = '']) => supports(str(requireDefined(input)), str(requireDefined(feature))), 1),
@@ -63,4 +67,4 @@ export const clusterFilters: Filters = {
     const versions = versionsOf(input);
     return dictOf(IMAGE_NAMES.map(name => [name, imageOf(name, versions)]));
   }),
-};
+});

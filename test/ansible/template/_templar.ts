@@ -8,6 +8,7 @@ import { fromJson } from '../../../src/ansible/value/json.ts';
 import { fromPlain, Undefined, type Value } from '../../../src/ansible/value/value.ts';
 import type { Plain } from '../../../src/model/module.ts';
 import { type Scope, TaintTracker } from '../../../src/ansible/value/scope.ts';
+import { clusterFilters } from '../../../src/cluster/filters/index.ts';
 
 /** The real host with a still clock and JSON for YAML; override what a test needs. */
 export const testHost = (overrides: Partial<TemplateIo> = {}): TemplateIo => ({
@@ -22,7 +23,7 @@ export const testHost = (overrides: Partial<TemplateIo> = {}): TemplateIo => ({
   ...overrides,
 });
 export const templar = (overrides: Partial<TemplateIo> = {}, semantics: SemanticsVersion = '2.18', options: TemplarOptions = {}): Templar =>
-  new Templar(testHost(overrides), { semantics, ...options });
+  new Templar(testHost(overrides), { semantics, filters: clusterFilters, ...options });
 
 /** Plain values; a name whose text holds a template is evaluated on the way, as the vars room does. */
 export const scopeOf = (values: ReadonlyMap<string, Value>, engine: Templar): Scope => {

@@ -1,8 +1,5 @@
 import { withoutCollection } from '../../../model/builtin.ts';
 import type { Filter } from '../evaluation.ts';
-import { platformFilters } from '../../../cluster/filters/platform.ts';
-import { clusterRunbookFilters } from '../../../cluster/filters/runbooks.ts';
-import { clusterFilters } from '../../../cluster/filters/index.ts';
 import { collectionFilters } from './collection.ts';
 import { communityFilters } from './community.ts';
 import { dataFilters } from './data.ts';
@@ -43,7 +40,6 @@ const filters: ReadonlyMap<string, Filter> = new Map(
     ...withCollection('ansible.utils', ipFilters),
     ...pick('json_query random_mac', communityFilters),
     ...withCollection('community.general', communityFilters),
-    ...withCollection('kplay.cluster', { ...clusterFilters, ...clusterRunbookFilters, ...platformFilters }),
     // Where they were before.
     ...withCollection('ansible.netcommon', ipFilters),
   }),
