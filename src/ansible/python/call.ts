@@ -55,7 +55,7 @@ if [ -z "$kplay_server" ]; then
     (umask 077; mkdir "$kplay_server") 2>/dev/null && break
     kplay_server=
   done
-  [ -n "$kplay_server" ] || { echo 'no folder for temporary files can be written' >&2; exit 1; }
+  [ -n "$kplay_server" ] || { echo 'no writable directory for temporary files' >&2; exit 1; }
   kplay_why=
   for kplay_name; do
     command -v "\${kplay_name%% *}" >/dev/null || continue

@@ -74,7 +74,7 @@ export const etcdQuorum: Guard = {
     if (memberHost.view?.processes.some(({ hasLostData }) => hasLostData))
       return {
         healthy: false,
-        why: `the data directory of etcd on ${host} was deleted: the member loses its data when it stops (run etcd-replace.yaml)`,
+        why: `the data directory of etcd on ${host} was deleted: the member loses its data once it is stopped (run etcd-replace.yaml)`,
       };
     const { ownState, down } = await observeCluster(memberHost, registered, group, ask, new Set());
     if (ownState !== 'healthy') return { healthy: false, why: `etcd on ${host} is not healthy` };

@@ -48,7 +48,7 @@ const upload = (file: string): string => `kplay_place() {
     if : >"$kplay_file" && chmod 700 "$kplay_file" && "$kplay_file"; then return 0; fi
     rm -rf "$kplay_home"; kplay_home=
   done
-  kplay_refuse 1 'No folder on the host can hold the script'
+  kplay_refuse 1 'No writable directory on the host for the script'
 }
 kplay_place 2>/dev/null
 cat >"$kplay_file" || kplay_refuse 1 'The script could not be written on the host'

@@ -61,16 +61,16 @@ ${raw(START)}
 ${raw(SETTLED)}
 stop() { ${raw(stopOf(stopTimeoutSeconds))} "$1" >/dev/null; }
 back() {
-  case $1 in *'is already in use by container'*) die "$1; somebody else made one of this name meanwhile, which is left alone" ;; esac
+  case $1 in *'is already in use by container'*) die "$1; another process has created a container of this name, which kplay left in place" ;; esac
   said=
   if new=$(id_of "$name"); then
     said=$(docker logs --tail 20 -- "$new" 2>&1)
     docker rm -f -- "$new" >/dev/null 2>&1
   fi
   [ -n "$aside" ] || die "$1; there was no container of this name before. $said"
-  docker rename "$aside" "$name" >&2 || die "$1; the container of before waits as $old, renaming it failed"
-  [ -z "$was" ] || docker start "$aside" >/dev/null || die "$1; the container of before is back and does not start"
-  die "$1; the container of before is back. $said"
+  docker rename "$aside" "$name" >&2 || die "$1; the previous container is still named $old: renaming it back failed"
+  [ -z "$was" ] || docker start "$aside" >/dev/null || die "$1; the previous container was restored, but does not start"
+  die "$1; the previous container was restored. $said"
 }
 ${raw(mistakable.container.map(other => sh`id_of ${other} >/dev/null || die ${`there is no container ${other}`}`).join('\n'))}
 ${raw(mistakable.network.map(other => sh`[ "$(docker network inspect --format '{{.Name}}' -- ${other} 2>/dev/null)" = ${other} ] || die ${`there is no network ${other}`}`).join('\n'))}

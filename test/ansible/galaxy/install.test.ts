@@ -40,7 +40,7 @@ describe('a role that is there', () => {
     expect(await install(dir, [...FILE, '--force'])).toMatchObject({ code: 0, stderr: '' });
     expect(told(dir, 'roles/web/tasks/main.yml')).toBe('# one\n');
   });
-  test('goes to another version, unless somebody changed it', async () => {
+  test('goes to another version, unless it was modified', async () => {
     const { dir, repo } = await start();
     write(dir, { 'requirements.yml': `[{src: "git+file://${repo}", name: web, version: v2}]\n` });
     appendFileSync(join(dir, 'roles/web/tasks/main.yml'), '# mine\n');

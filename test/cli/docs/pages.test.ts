@@ -18,7 +18,7 @@ test('the steps of docs/contributing/architecture.md are there: each function in
   const steps = [...read('docs/contributing/architecture.md').matchAll(/^\| \d+ \| \[[^\]]+\]\(([^)]+)\) \|(.*)\|$/gm)];
   expect(steps.length).toBeGreaterThan(8);
   for (const [, file = '', text = ''] of steps) {
-    const code = readFileSync(join(HOME, 'docs', file), 'utf8');
+    const code = readFileSync(join(HOME, 'docs/contributing', file), 'utf8');
     const [, name = ''] = /`(\w+)`/.exec(text) ?? [];
     expect(code, `${file}: ${name}`).toMatch(new RegExp(`\\b${name}\\b`));
   }

@@ -106,9 +106,9 @@ describe('with a real Docker', () => {
   test('a line that docker cannot run leaves the old container running', async () => {
     await run(line('--restart=always'));
     const before = id();
-    await expect(run(line('--restart=always -v no/abs:/x'))).rejects.toThrow(/the container of before is back/);
+    await expect(run(line('--restart=always -v no/abs:/x'))).rejects.toThrow(/the previous container was restored/);
     expect([id(), on(`docker container inspect --format '{{.State.Running}}' ${NAME}`)]).toEqual([before, 'true']);
-    await expect(run(line('--restart=always', `${IMAGE} no-such-program`))).rejects.toThrow(/the container of before is back/);
+    await expect(run(line('--restart=always', `${IMAGE} no-such-program`))).rejects.toThrow(/the previous container was restored/);
     await expect(run(line('--restart=always', `${IMAGE} sh -c "echo bad flag; exit 1"`))).rejects.toThrow(
       /does not keep running.*bad flag/s,
     );
@@ -164,7 +164,7 @@ docker push -q ${tag} >/dev/null`);
     await run(line('-e A=1'));
     const before = id();
     on(`docker stop -t 0 ${NAME} >/dev/null; docker rename ${NAME} ${NAME}.kplay-old`);
-    await expect(run(line('-e A=2 -v bad/path:/x'))).rejects.toThrow(/the container of before is back/);
+    await expect(run(line('-e A=2 -v bad/path:/x'))).rejects.toThrow(/the previous container was restored/);
     expect(id()).toBe(before);
     on(`docker stop -t 0 ${NAME} >/dev/null; docker rename ${NAME} ${NAME}.kplay-old`);
     await run(line('-e A=2'));

@@ -13,7 +13,7 @@ if [ -e $dir/served ]; then
   [ -z "$volume" ] || timeout 20 ls "$volume/.kplay-registry" >/dev/null || echo 'lacks its volume'
 fi
 [ ! -s $dir/refused ] || echo closed
-[ -z "$(ip -4 -o address show to "$1/32")" ] || echo 'holds the address'
+[ -z "$(ip -4 -o address show to "$1/32")" ] || echo 'has-vip'
 for socket in /var/lib/kplay-registry/sockets/*; do
   ! ask --fail --output /dev/null --unix-socket "$socket" http://registry/ || echo "works ${socket##*/}"
 done

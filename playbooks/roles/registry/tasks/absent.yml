@@ -48,8 +48,8 @@
 
     - name: Delete the registry volume's directories if they are empty
       shell: >-
-        cd / && for folder in {{ registry_volume | quote }}/docker {{ registry_volume
-        | quote }}; do [ ! -d "$folder" ] || mountpoint -q "$folder" || rmdir --ignore-fail-on-non-empty "$folder"; done
+        cd / && for dir in {{ registry_volume | quote }}/docker {{ registry_volume | quote }};
+        do [ ! -d "$dir" ] || mountpoint -q "$dir" || rmdir --ignore-fail-on-non-empty "$dir"; done
       when: registry_volume != ''
 
     - name: Delete the images from the S3 bucket

@@ -61,7 +61,7 @@
 - name: Record whether this registry is serving
   set_fact:
     registry_is_serving: "{{ ['works kplay-registry', 'works haproxy-registry'] is subset(registry_facts) }}"
-    registry_shares_address: "{{ 'holds the address' in registry_facts and registry_facts_all.count('holds the address') > 1 }}"
+    registry_shares_address: "{{ 'has-vip' in registry_facts and registry_facts_all.count('has-vip') > 1 }}"
 
 - name: Start the registry if it is not serving
   include_tasks: instance.yml
