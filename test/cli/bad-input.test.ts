@@ -260,7 +260,7 @@ describe('a config file', () => {
       ANSIBLE_CONFIG: 'no.cfg',
     });
     expect(code).toBe(0);
-    expect(stderr).toContain('ignoring ANSIBLE_CONFIG: ./no.cfg does not exist');
+    expect(stderr).toContain('./no.cfg does not exist');
   });
 });
 

@@ -137,7 +137,7 @@ const findAnsibleCfg = (cwd: string, env: Env, warnings: string[]): string | und
     const path = resolve(cwd, named);
     const file = existsSync(path) && statSync(path).isDirectory() ? join(path, 'ansible.cfg') : path;
     if (existsSync(file)) return file;
-    warnings.push(`ignoring ANSIBLE_CONFIG: ${file} does not exist`);
+    warnings.push(`${file} does not exist, so ANSIBLE_CONFIG is ignored`);
   }
   const near = findUp(cwd, 'ansible.cfg');
   // As in Ansible: another user who can write here must not choose this user's inventory and keys.
