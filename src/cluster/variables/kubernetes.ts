@@ -93,6 +93,17 @@ export const nodeVariables = (type: VariableTypes): Variables => ({
   }),
   node_kubelet_url: variable(type.url, 'Where an adopted host without a kubelet package downloads the kubelet.', { default: 'dl.k8s.io' }),
   node_kubelet_checksum: variable(type.text, 'The checksum of that download, as `get_url` takes it.', { default: 'the published SHA-256' }),
+  loadbalancer_hosts: variable(type.list('hosts', type.text), 'The hosts that can have the VIP, highest priority first.', {
+    default: 'the hosts in `masters`',
+  }),
+  kube_local_server: variable(type.text, 'The API URL that the controller manager and the scheduler use.', {
+    default: 'the API server on the same host',
+  }),
+  etcdctl: variable(type.text, 'The command line that runs etcdctl on a member.', { default: 'depends on the deployment mode' }),
+  etcd_credentials: variable(type.text, 'The TLS options of `etcdctl`.', { default: 'the health check client certificate' }),
+  etcd_tool: variable(type.text, 'The command line of the program that inspects and restores snapshots.', {
+    default: 'etcdutl, or etcdctl before etcd 3.6',
+  }),
   masters_etcd_servers: variable(type.text, "The API servers' etcd endpoints, separated by commas.", { default: 'the hosts in `etcds`' }),
   masters_stop_seconds: variable(type.count, 'Seconds that a stopping API server has to finish its requests.'),
 });

@@ -69,3 +69,5 @@ registry_address: ''
 registry_name: "{{ registry_address }}"
 registry_port: 10500
 registry_endpoint: "{{ registry_name }}:{{ registry_port }}"
+# The controller manager and the scheduler use the local API server, which is never older than they are.
+kube_local_server: "https://127.0.0.1:{{ kube_api_port }}"

@@ -110,14 +110,12 @@ cluster_master: "{{ (groups['masters'] | intersect(ansible_play_hosts) + groups[
 # The version that components are started with. A rollback sets this variable because it cannot override a kube_version from -e.
 kube_release: "{{ kube_version }}"
 
-# The controller manager and the scheduler use the local API server, which is never older than they are.
-kube_local_server: "https://127.0.0.1:{{ kube_api_port }}"
 
 # The hosts that remain once scale-in.yaml has removed those in `leaving`.
 kube_masters: "{{ groups['masters'] | difference((leaving | default('')).split(',')) }}"
 kube_etcds: "{{ groups['etcds'] | difference((leaving | default('')).split(',')) }}"
 
-kube_service_address: "{{ kube_service_start }}{{ kube_service_offset | int + 1 }}"
 
 # The URL scheme of etcd clients. Set etcd_tls in the inventory, where guards can read it.
+kube_service_address: "{{ kube_service_start }}{{ kube_service_offset | int + 1 }}"
 kube_etcd_scheme: "{{ 'https' if etcd_tls | default(kube_upstream) | bool else 'http' }}"

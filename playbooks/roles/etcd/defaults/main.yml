@@ -37,3 +37,7 @@ etcd_backup_dir: /var/etcd/backup
 etcd_shown: 5
 # The name must be unique across concurrent runs.
 etcd_snapshot_name: "etcd-{{ now(utc=true, fmt='%Y%m%dT%H%M%S.%f') }}-{{ inventory_hostname }}.db"
+etcd_credentials: --cacert {{ etcd_pki }}/ca.crt --cert {{ etcd_pki }}/healthcheck-client.crt --key {{ etcd_pki }}/healthcheck-client.key
+etcdctl: "{{ etcd_programs }}etcdctl --endpoints {{ etcd_scheme }}://127.0.0.1:2379{{ ' ' ~ etcd_credentials if etcd_tls | bool else '' }}"
+# The program for snapshot files, which also works without a running member. etcd 3.6 moved these commands from etcdctl to etcdutl.
+etcd_tool: "{{ etcd_tools }}{{ 'etcdutl' if etcd_wanted | kplay.cluster.supports('etcdutl') else 'etcdctl' }}"

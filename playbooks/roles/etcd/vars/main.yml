@@ -21,13 +21,9 @@ etcd_is_stale: "{{ etcd_member_data.stat.exists and inventory_hostname not in et
 etcd_excluded_hosts: []
 etcd_cluster_name: "{{ cluster_pki_name | default(kube_cluster) | default(inventory_file | default('etcd') | basename) }}"
 etcd_scheme: "{{ 'https' if etcd_tls | bool else 'http' }}"
-etcd_credentials: --cacert {{ etcd_pki }}/ca.crt --cert {{ etcd_pki }}/healthcheck-client.crt --key {{ etcd_pki }}/healthcheck-client.key
 # An etcd in a user's pod is in another network namespace, and is skipped.
 etcd_pod_programs: >-
   sh -c 'for pid in $(pidof etcd); do [ ! /proc/$pid/ns/net -ef /proc/self/ns/net ] || exec /proc/$pid/root/usr/local/bin/$0 "$@"; done; exit 1'{{ ' ' }}
-etcdctl: "{{ etcd_programs }}etcdctl --endpoints {{ etcd_scheme }}://127.0.0.1:2379{{ ' ' ~ etcd_credentials if etcd_tls | bool else '' }}"
-# The program for snapshot files, which also works without a running member. etcd 3.6 moved these commands from etcdctl to etcdutl.
-etcd_tool: "{{ etcd_tools }}{{ 'etcdutl' if etcd_wanted | kplay.cluster.supports('etcdutl') else 'etcdctl' }}"
 etcd_tools: >-
   {{ '/opt/kplay/' ~ etcd_image | basename ~ '/usr/local/bin/' if etcd_is_upstream and etcd_variant == 'binary'
   else {'adopted': etcd_tool_pod, 'foreign': etcd_programs}[etcd_variant] | default(etcd_tool_docker) }}

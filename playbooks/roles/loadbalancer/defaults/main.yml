@@ -14,3 +14,4 @@ loadbalancer_check: >-
 # The timeout of the health check, and the interval of VRRP advertisements.
 loadbalancer_check_seconds: 1
 loadbalancer_advert_seconds: 0.5
+loadbalancer_hosts: "{{ groups['masters'] }}"

@@ -7,7 +7,6 @@ loadbalancer_has_duplicate_vip: "{{ 'inet' in component_probe_result.stderr and 
 # The keepalived instance, its VIP, and the hosts that can hold the VIP, in order of priority. Other roles pass their own.
 loadbalancer_keepalived_name: keepalived
 loadbalancer_address: "{{ kube_vip }}"
-loadbalancer_hosts: "{{ groups['masters'] }}"
 # A restarted container reuses its PID, and keepalived would mistake the stale PID file for another instance. So the PID files are in /run,
 # which is emptied at each start. Without an image, all instances on a host share /run and need distinct file names.
 loadbalancer_pid_files: >-
