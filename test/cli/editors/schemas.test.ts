@@ -144,6 +144,6 @@ test.for([[[]], [['tasks', '--settings']]])('kplay schema %j says what it wants'
   expect(await kplayHere('/', ['schema', ...more!], {})).toMatchObject({
     code: 5,
     stdout: '',
-    stderr: expect.stringContaining('say which'),
+    stderr: expect.stringContaining('specify either a schema'),
   });
 });

@@ -66,7 +66,7 @@ const killed = async (site: Site, args: readonly string[], bytes: number): Promi
 
 /** Looks at the hosts as a user would. `again` gets `host command` for what has run and is to run again. */
 const answersTo = (site: Site, { stdout }: Ran, again: string[]): readonly string[] =>
-  [...stdout.matchAll(/^ +([\w, ]+): "(\w+)" \((\S+)\) was sent/gm)].flatMap(([, hosts = '', name = '', place]) =>
+  [...stdout.matchAll(/^ +([\w, ]+): "(\w+)" \((\S+)\) was interrupted/gm)].flatMap(([, hosts = '', name = '', place]) =>
     hosts.split(', ').flatMap(host => {
       const hasRun = site.log(host).some(line => line.split(' ')[0] === name);
       if (hasRun && !NEEDED.includes(name)) return ['--take-as-done', `${place}@${host}`];
