@@ -2,7 +2,7 @@
 - hosts: all
   gather_facts: false
   vars:
-    kube_needed_images: "{{ wanted }}"
+    artifacts_images: "{{ wanted }}"
     artifacts_files: [containerd, runc, crictl]
   tasks:
     - name: Check the sources

@@ -110,12 +110,11 @@ cluster_master: "{{ (groups['masters'] | intersect(ansible_play_hosts) + groups[
 # The version that components are started with. A rollback sets this variable because it cannot override a kube_version from -e.
 kube_release: "{{ kube_version }}"
 
-
 # The hosts that remain once scale-in.yaml has removed those in `leaving`.
 kube_masters: "{{ groups['masters'] | difference((leaving | default('')).split(',')) }}"
 kube_etcds: "{{ groups['etcds'] | difference((leaving | default('')).split(',')) }}"
 
+kube_service_address: "{{ kube_service_start }}{{ kube_service_offset | int + 1 }}"
 
 # The URL scheme of etcd clients. Set etcd_tls in the inventory, where guards can read it.
-kube_service_address: "{{ kube_service_start }}{{ kube_service_offset | int + 1 }}"
 kube_etcd_scheme: "{{ 'https' if etcd_tls | default(kube_upstream) | bool else 'http' }}"

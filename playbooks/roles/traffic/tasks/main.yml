@@ -7,7 +7,7 @@
 - name: Write the load balancer's HAProxy configuration
   copy:
     content: "{{ traffic_config }}  http-request return status 200 content-type text/plain string {{ traffic_config_hash }}
-    if { path /read }\n"
+      if { path /read }\n"
     dest: "{{ traffic_dir }}/haproxy.cfg"
     mode: '0644'
 
