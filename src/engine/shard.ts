@@ -16,7 +16,7 @@ export interface Shard {
 }
 
 export const unsupportedInShards = (what: string, at?: Source): KplayError =>
-  new KplayError('E_USAGE', `${what} cannot be done in shards`, { at, hint: 'run that part without --shards' });
+  new KplayError('E_USAGE', `${what} is not supported with --shards`, { at, hint: 'run this part of the playbook without --shards' });
 
 export const controllerTaskInShards = (at?: Source): KplayError => unsupportedInShards('a task on the controller', at);
 
@@ -58,7 +58,7 @@ export const shardErrorOfTask = (task: Task, catalog: Catalog): KplayError | und
     {
       [String(name)]: FOR_ALL_HOSTS.has(name),
       [`meta: ${verb}`]: action === 'meta' && META_OF_ALL.test(verb),
-      'a pause for an answer': name === 'pause' && !args.has('seconds') && !args.has('minutes'),
+      'pause with a prompt': name === 'pause' && !args.has('seconds') && !args.has('minutes'),
       throttle: isSet(throttle),
       delegate_facts: isSet(delegateFacts),
     },

@@ -1,41 +1,36 @@
 import type { Fields } from './json.ts';
 import type { Source } from './source.ts';
 
-/**
- * What went wrong, by kind. `retryable` says whether the same attempt may succeed later without anyone changing anything.
- * Tests and callers match codes, never prose.
- */
-const ERROR_CODES = {
-  E_USAGE: { retryable: false, why: 'the command line or a setting is wrong' },
-  E_YAML: { retryable: false, why: 'the text is not the YAML that Ansible reads' },
-  E_SYNTAX: { retryable: false, why: 'a playbook, inventory or template does not parse' },
-  E_INVENTORY: { retryable: false, why: 'the inventory is missing or contradicts itself' },
-  E_TEMPLATE: { retryable: false, why: 'a template failed while it was evaluated' },
-  E_UNDEFINED: { retryable: false, why: 'a variable is not defined' },
-  E_ARGS: { retryable: false, why: 'a module was given arguments it does not take' },
-  E_FILE: { retryable: false, why: 'a file on the controller cannot be read' },
-  E_VAULT: { retryable: false, why: 'what Ansible Vault encrypted cannot be decrypted with the passwords that were given' },
-  E_STATE: { retryable: false, why: 'the host is in a state the module will not touch' },
-  E_ACT: { retryable: false, why: 'an act ran on the host and failed' },
-  E_CONFLICT: { retryable: true, why: 'another process changed a file between reading and writing it' },
-  E_PROBE: { retryable: false, why: 'the host could not be looked at' },
-  E_TIMEOUT: { retryable: false, why: 'it took longer than allowed and was ended' },
-  E_LIMIT: { retryable: false, why: 'an input or an output is past one of the limits' },
-  E_CONNECT: { retryable: true, why: 'the host did not answer' },
-  E_LINK_LOST: { retryable: true, why: 'the connection broke; what was running has an unknown outcome' },
-  E_ROUTE: { retryable: false, why: "ssh's settings do not say clearly how to reach the host" },
-  E_AUTH: { retryable: false, why: 'the host refused every way to log in' },
-  E_HOST_KEY: { retryable: false, why: 'the host key is unknown, revoked or not the one on record' },
-  E_BECOME: { retryable: false, why: 'becoming another user failed' },
-  E_GUARD: { retryable: false, why: 'a disruption permit was refused' },
-  E_PLAN: { retryable: false, why: 'things are not as a plan has them' },
-  E_ROLLING: { retryable: false, why: 'a rolling play must not go on' },
-  E_GALAXY: { retryable: false, why: 'a role or a collection cannot be installed' },
-  E_LAB: { retryable: false, why: 'the lab cannot be built on this machine' },
-  E_BUSY: { retryable: true, why: 'somebody else is at work on the same inventory' },
-  E_INTERRUPTED: { retryable: true, why: 'the user stopped the run' },
-} as const;
-export type ErrorCode = keyof typeof ERROR_CODES;
+/** Callers and tests match these codes, never the message. */
+export type ErrorCode =
+  | 'E_USAGE' // invalid command line or setting
+  | 'E_YAML' // invalid YAML
+  | 'E_SYNTAX' // a playbook, inventory or template does not parse
+  | 'E_INVENTORY' // the inventory is missing or inconsistent
+  | 'E_TEMPLATE' // a template failed during evaluation
+  | 'E_UNDEFINED' // undefined variable
+  | 'E_ARGS' // invalid module arguments
+  | 'E_FILE' // a file on the controller cannot be read or written
+  | 'E_VAULT' // none of the given passwords decrypts Ansible Vault data
+  | 'E_STATE' // the host is in a state that the module refuses to change
+  | 'E_ACT' // a change failed on the host
+  | 'E_CONFLICT' // another process changed a file between the read and the write
+  | 'E_PROBE' // a probe failed
+  | 'E_TIMEOUT' // a time limit was exceeded
+  | 'E_LIMIT' // an input or output exceeds one of kplay's limits
+  | 'E_CONNECT' // the host is unreachable
+  | 'E_LINK_LOST' // the connection broke; the outcome of the running command is unknown
+  | 'E_ROUTE' // the SSH configuration for the host is invalid or ambiguous
+  | 'E_AUTH' // authentication failed
+  | 'E_HOST_KEY' // the host key is unknown, revoked or has changed
+  | 'E_BECOME' // privilege escalation failed
+  | 'E_GUARD' // a guard refused a permit
+  | 'E_PLAN' // the hosts or the inputs no longer match the plan
+  | 'E_ROLLING' // a rolling update stopped
+  | 'E_GALAXY' // a role or collection cannot be installed
+  | 'E_LAB' // the lab cannot be built on this machine
+  | 'E_BUSY' // another run holds the lock
+  | 'E_INTERRUPTED'; // the user interrupted the run
 
 export interface ErrorFacts {
   /** Where in the user's own files. */

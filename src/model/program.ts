@@ -27,8 +27,8 @@ export const startFailure = (file: string, error: NodeJS.ErrnoException): string
   const interpreter = error.code === 'ENOENT' ? /^#![ \t]*([^ \t\n]+)/.exec(beginning(file) ?? '')?.[1] : undefined;
   if (interpreter === undefined) return error.message;
   return interpreter.endsWith('\r')
-    ? 'its first line ends as on Windows: save it with the line ends of Unix'
-    : `its first line names ${interpreter}, which is not here`;
+    ? 'its shebang line ends with CRLF: convert the file to Unix line endings'
+    : `its interpreter ${interpreter} does not exist`;
 };
 
 /** Undefined where it cannot be read: then no shell can read it either. */

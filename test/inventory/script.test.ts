@@ -36,7 +36,7 @@ describe('inventory scripts', () => {
     [
       'its interpreter is missing',
       '#!/nonexistent/python\nimport json\n',
-      /--list cannot be run: its first line names \/nonexistent\/python/,
+      /--list cannot be run: its interpreter \/nonexistent\/python does not exist/,
       undefined,
     ],
     ['it comes from Windows', '#!/bin/sh\r\necho {}\r\n', /--list cannot be run: .* line ends of Unix/, undefined],

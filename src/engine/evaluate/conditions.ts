@@ -75,7 +75,7 @@ export const applyResultConditions = (task: Task, scope: LayeredScope, result: R
   return {
     ...rest,
     fields,
-    message: refused?.message ?? message ?? String(fields['msg'] ?? 'failed_when holds'),
+    message: refused?.message ?? message ?? String(fields['msg'] ?? 'the failed_when condition is true'),
     ...(hint !== undefined && { hint }),
   };
 };

@@ -47,7 +47,7 @@ export const controllerFor = (
     const msg = `Could not find or access '${name}'${searched} on the Ansible Controller.\nIf you are using a module and expect the file to exist on the remote, see the remote_src option`;
     throw new KplayError('E_FILE', `Could not find or access '${name}' on the controller`, {
       at: task.at,
-      hint: `put it into one of the folders that were searched, or give an absolute path`,
+      hint: `put the file in one of the searched directories, or use an absolute path`,
       fields: { msg },
     });
   },

@@ -96,7 +96,7 @@ export class Keywords {
     const value = this.#unlessOmitted(keyword);
     if (value === undefined) return undefined;
     const resolved = Number(toPlain(value));
-    if (Number.isNaN(resolved)) throw new KplayError('E_ARGS', 'a number is wanted here', { at: keyword!.at });
+    if (Number.isNaN(resolved)) throw new KplayError('E_ARGS', `expected a number, got '${str(value)}'`, { at: keyword!.at });
     return resolved;
   }
 
@@ -110,7 +110,7 @@ export class Keywords {
           this.#templar.warn?.(`could not parse environment value, skipping: ${str(given)}`);
         for (const [name, item] of variables instanceof Map ? variables : []) {
           if (!/^[A-Za-z_]\w*$/.test(String(name)))
-            throw new KplayError('E_ARGS', `'${String(name)}' cannot be the name of an environment variable`, { at });
+            throw new KplayError('E_ARGS', `'${String(name)}' is not a valid environment variable name`, { at });
           merged.set(String(name), item);
         }
       }

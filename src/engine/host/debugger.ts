@@ -92,7 +92,10 @@ const debuggerScope = (scope: Scope, task: Task, host: string, fields: Result['f
 const assigned = (task: Task, line: string, evaluate: (text: string) => Value): Task => {
   const [, what, key = '', text = ''] = /^(task\.args|task_vars)\[(.+?)\]\s*=\s*(.+)$/s.exec(line) ?? [];
   if (what === undefined && !['', 'u', 'update_task'].includes(line))
-    throw new KplayError('E_SYNTAX', "p EXPRESSION, task.args['name'] = …, task_vars['name'] = …, (r)edo, (c)ontinue or (q)uit");
+    throw new KplayError(
+      'E_SYNTAX',
+      "unknown command; use p EXPRESSION, task.args['name'] = …, task_vars['name'] = …, (r)edo, (c)ontinue or (q)uit",
+    );
   if (what === undefined) return task;
   const [name, value] = [String(evaluate(key)), evaluate(text)];
   if (what === 'task.args') return { ...task, args: new Map([...task.args, [name, { value, at: task.at }]]) };

@@ -187,7 +187,7 @@ export class HostRunner implements HostRun {
   async together<T>(position: Position, step: (round: Round) => Promise<T>): Promise<T> {
     const { batch, host } = this;
     const failWithOthers = (): void => {
-      if (batch.failsWithOthers(host)) throw new HostFailed('another host failed under any_errors_fatal');
+      if (batch.failsWithOthers(host)) throw new HostFailed('another host failed and any_errors_fatal is set');
     };
     const round = await batch.arrive(host.name, position);
     this.#resumeTracker.beginTask();

@@ -128,7 +128,7 @@ class SharedRound extends Round {
     this.asked.resolve();
     return (await this.#answer.promise)();
   }
-  answer(result: Result | undefined, error: Error = unsupportedInShards('run_once for some hosts only')): void {
+  answer(result: Result | undefined, error: Error = unsupportedInShards('run_once on a subset of the hosts')): void {
     this.#answer.resolve(() => {
       if (result === undefined) throw error;
       return result;
@@ -147,12 +147,14 @@ export const assertTaskSupportsShards = (batch: Batch, task: Task, round: Round,
   const refusal = round.shared('unfit', () => {
     if (!isSet(task.runOnce)) return shardErrorOfTask(task, catalog);
     // Each shard has only those that its own hosts have included, so they do not meet at one.
-    if (isHandler && !batch.play.handlers.flat().includes(task)) return unsupportedInShards('run_once of an included handler', task.at);
+    if (isHandler && !batch.play.handlers.flat().includes(task)) return unsupportedInShards('run_once in an included handler', task.at);
     const module = moduleOf(task, catalog);
     const stores = task.register !== undefined || (module?.kind === 'action' && module.facts !== undefined);
     const there = new Set(round.hosts);
     const isMissed = stores && batch.hosts.some(({ name, out }) => !out && !there.has(name));
-    return isMissed ? unsupportedInShards('run_once with a result for hosts that are elsewhere', task.at) : shardErrorOfTask(task, catalog);
+    return isMissed
+      ? unsupportedInShards('run_once with a result for hosts that do not reach the task', task.at)
+      : shardErrorOfTask(task, catalog);
   });
   if (refusal) throw refusal;
 };

@@ -69,23 +69,26 @@ export const storedOptions = (given: object): PlanFile['options'] => options.par
 
 /** E_FILE for what is no plan of this version. */
 export const readPlan = (path: string): PlanFile => {
-  if (fileAt(path)?.isFile() === false) throw new KplayError('E_FILE', `the plan ${path} is no file`);
+  if (fileAt(path)?.isFile() === false) throw new KplayError('E_FILE', `the plan ${path} is not a regular file`);
   const found = parseJson(readText(path)) as { format?: unknown; version?: unknown } | null | undefined;
-  const refuse = (why: string, hint = 'make one with: kplay plan PLAYBOOK -o FILE'): never => {
+  const refuse = (why: string, hint = 'create a plan with: kplay plan PLAYBOOK -o FILE'): never => {
     throw new KplayError('E_FILE', `${path} ${why}`, { hint });
   };
-  if (found === undefined) return refuse('is no plan, or not all of one: it is not JSON');
-  if (found?.format !== FORMAT) return refuse('is no plan of kplay');
+  if (found === undefined) return refuse('is not a kplay plan, or is truncated: invalid JSON');
+  if (found?.format !== FORMAT) return refuse('is not a kplay plan');
   if (typeof found.version === 'number' && found.version > VERSION)
-    return refuse(`is a plan of version ${found.version}, and this kplay reads version ${VERSION}`, 'run it with the kplay that made it');
+    return refuse(
+      `has plan format version ${found.version}, but this kplay reads version ${VERSION}`,
+      'apply the plan with the kplay version that created it',
+    );
   const { data, error } = planFile.safeParse(found);
-  return data ?? refuse(`is damaged, at ${error.issues[0]?.path.join('.')}`);
+  return data ?? refuse(`is corrupt at ${error.issues[0]?.path.join('.')}`);
 };
 const readText = (path: string): string => {
   try {
     return readFileSync(path, 'utf8');
   } catch (cause) {
-    throw new KplayError('E_FILE', `the plan ${path} cannot be read`, { cause });
+    throw new KplayError('E_FILE', `cannot read the plan ${path}`, { cause });
   }
 };
 
@@ -93,8 +96,9 @@ const readText = (path: string): string => {
 export const assertPlanWritable = (path: string): void => {
   const found = fileAt(path);
   if (found && !(found.isFile() && (found.size === 0 || readText(path).includes(`"${FORMAT}"`))))
-    throw new KplayError('E_FILE', `${path} is there, and is no plan`, { hint: 'give -o another name' });
-  if (!isFolder(dirname(path))) throw new KplayError('E_FILE', `the plan ${path} cannot be written: there is no folder ${dirname(path)}`);
+    throw new KplayError('E_FILE', `${path} already exists and is not a kplay plan`, { hint: 'choose another file name with -o' });
+  if (!isFolder(dirname(path)))
+    throw new KplayError('E_FILE', `cannot write the plan ${path}: the directory ${dirname(path)} does not exist`);
 };
 
 /** What its file holds: no diffs and messages, which may quote anything. */

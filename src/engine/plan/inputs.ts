@@ -71,7 +71,7 @@ export class Inputs {
       const found = attempt(() => statSync(path));
       if (typeof found !== 'string' && found.isFile() && found.ctimeMs > fromMs && found.ctimeMs < toMs)
         throw new KplayError('E_PLAN', `not as planned: ${path} has changed since the plan was made`, {
-          hint: 'this was not done: see what is left with kplay plan',
+          hint: 'the task was not run; run kplay plan again to see the remaining changes',
         });
     };
   }

@@ -9,7 +9,7 @@ import type { Forecast } from './forecast.ts';
 export class PendingValueError extends UnknownValueError {
   readonly until: Until;
   constructor(until: Until) {
-    super('task' in until ? `the result of '${until.task}' is not known yet` : `${until.because} differs each time`);
+    super('task' in until ? `the result of '${until.task}' is not known yet` : `${until.because} changes on every evaluation`);
     this.until = until;
   }
 }

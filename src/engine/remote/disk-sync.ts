@@ -70,7 +70,7 @@ export const syncDisks = async ({ targets, io: { signal, emit } }: Syncing, host
         throw error;
       },
     );
-    if (why !== undefined) emit({ type: 'warning', message: `${name}: what was changed may not be on its disk yet: ${why}` });
+    if (why !== undefined) emit({ type: 'warning', message: `${name}: changes may not be on disk yet, because sync failed: ${why}` });
   };
   const syncs = targets.unsynced(host).flatMap(({ machine, connection, address }) =>
     [...Map.groupBy(machine.unsynced.splice(0), ({ become }) => becomeKey(become)).values()].map(all => {

@@ -88,7 +88,7 @@ fi
 /** The view that the script has printed, or why it has printed none. */
 export const viewFrom = ({ rc, stdout, stderr }: Response): HostView | NoView => {
   if (rc === 0) return readHostView(stdout.toString());
-  if (rc === HIDDEN) return { cause: 'the processes of others are hidden from this user', hint: 'become root (become: true)' };
+  if (rc === HIDDEN) return { cause: 'processes of other users are hidden (hidepid)', hint: 'run as root (become: true)' };
   return noViewAfter(`exit status ${rc} ${failureReason(stderr.toString())}`.trim());
 };
 

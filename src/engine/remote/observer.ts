@@ -233,6 +233,6 @@ const run = async (
 };
 
 const done = ({ rc, stdout, stderr }: Response): Buffer => {
-  if (rc !== 0) throw new KplayError('E_PROBE', `looking at the host ended with status ${rc}`, { detail: stderr.toString() });
+  if (rc !== 0) throw new KplayError('E_PROBE', `probing the host failed with exit status ${rc}`, { detail: stderr.toString() });
   return stdout;
 };

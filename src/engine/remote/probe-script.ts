@@ -38,7 +38,7 @@ export const probeScript = (probes: readonly Probe[]): ProbeScript => {
       for (const { kind, subjects } of sections) {
         const end = stdout.indexOf(`\n${mark}`, from);
         if (end < 0)
-          throw new KplayError('E_PROBE', `the host's shell ended while it looked at ${kind.name}`, {
+          throw new KplayError('E_PROBE', `the remote shell exited during the ${kind.name} probe`, {
             ...printed(kind, stdout.subarray(from)),
           });
         const lineEnd = stdout.indexOf('\n', end + 1);
@@ -53,7 +53,7 @@ export const probeScript = (probes: readonly Probe[]): ProbeScript => {
 
 const section = (kind: ProbeKind, subjects: readonly string[], text: Buffer, rc: string): Map<string, unknown> => {
   if (rc !== '0') {
-    const error = new KplayError('E_PROBE', `looking at ${kind.name} ended with status ${rc}`, printed(kind, text));
+    const error = new KplayError('E_PROBE', `the ${kind.name} probe failed with exit status ${rc}`, printed(kind, text));
     return new Map(subjects.map(subject => [subject, error]));
   }
   const seen = kind.parse(text, subjects);

@@ -38,7 +38,7 @@ export const awaitHost = async (reconnection: Reconnection, where: ExecutionCont
   await waiter.wait(reconnection.delayMs);
   let at = where;
   for (let pauseMs = FIRST_PAUSE_MS; ; pauseMs = Math.min(2 * pauseMs, MAX_PAUSE_MS)) {
-    let detail = 'it still is as it was before';
+    let detail = 'the host is reachable but has not restarted yet';
     try {
       at = await waiter.reconnect(at, reconnection.connectTimeoutMs);
       const output = await send({ exit: 'any', ...reconnection.look }, at, waiter, undefined, () => undefined);

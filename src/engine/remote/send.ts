@@ -46,5 +46,5 @@ export const requireSuccess = (step: Step, output: Output): Output => {
   const explained = conflictIn(output) ?? step.explain?.(output);
   if (explained) throw explained;
   const detail = stderr.toString().trim() || stdout.toString().trim();
-  throw new KplayError('E_ACT', failureReason(detail) || `the act ended with status ${rc}`, { detail });
+  throw new KplayError('E_ACT', failureReason(detail) || `the remote command failed with exit status ${rc}`, { detail });
 };

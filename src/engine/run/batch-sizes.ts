@@ -22,7 +22,7 @@ export const sizeOf = (keyword: string, entry: Value, total: number): number => 
   const text = String(entry).trim();
   const percent = /^(\d+(?:\.\d+)?)%$/.exec(text);
   if (percent) return Math.trunc((Number(percent[1]) / 100) * total) || 1;
-  if (!/^-?\d+$/.test(text)) throw new KplayError('E_ARGS', `${keyword}: '${text}' is neither a number nor a percentage`);
+  if (!/^-?\d+$/.test(text)) throw new KplayError('E_ARGS', `${keyword}: '${text}' must be a number or a percentage`);
   return Number(text) > 0 ? Number(text) : total;
 };
 

@@ -84,5 +84,7 @@ const ordered = (hosts: readonly HostState[], order: string, at: Play['at']): re
   if (order === 'sorted') return hosts.toSorted(byName);
   if (order === 'reverse_sorted') return hosts.toSorted(byName).toReversed();
   if (order === 'shuffle') return hosts.toSorted(() => Math.random() - 0.5);
-  throw new KplayError('E_SYNTAX', `order: '${order}' is none of inventory, reverse_inventory, sorted, reverse_sorted, shuffle`, { at });
+  throw new KplayError('E_SYNTAX', `invalid order '${order}': use one of inventory, reverse_inventory, sorted, reverse_sorted, shuffle`, {
+    at,
+  });
 };

@@ -24,11 +24,11 @@ export interface Rollback {
 
 /** `unavailable` could not be evaluated, so no host may follow. */
 export const budgetUnknown = (at: Source, whole: OtherHosts, cause: KplayError): KplayError =>
-  new KplayError('E_ROLLING', `${whole.untouched[0]} must wait: 'unavailable' does not tell who is down: ${cause.message}`, {
+  new KplayError('E_ROLLING', `cannot update ${whole.untouched[0]}: 'unavailable' could not be evaluated: ${cause.message}`, {
     at,
     cause,
     detail: lines(wholeLines(whole)),
-    hint: cause.hint ?? 'make sure that it always gives a list, as default([]) does',
+    hint: cause.hint ?? 'make the expression always evaluate to a list, for example with default([])',
   });
 
 /** The batch was not begun. */
@@ -38,11 +38,11 @@ export const budgetSpent = (
 ): KplayError =>
   new KplayError(
     'E_ROLLING',
-    `${untouched[0]} must wait: ${down.join(', ')} ${are(down)} down already, and max_unavailable is ${mayBeDown}`,
+    `cannot update ${untouched[0]}: ${down.join(', ')} ${are(down)} already unavailable, and max_unavailable is ${mayBeDown}`,
     {
       at,
       detail: lines(wholeLines({ done, untouched })),
-      hint: `bring ${down.join(', ')} back, or allow more with max_unavailable; then run again`,
+      hint: `restore ${down.join(', ')} or raise max_unavailable, then run again`,
     },
   );
 
@@ -57,21 +57,22 @@ export const afterRollback = (
     at: [...failures.values()][0]?.task?.at ?? rolling.at,
     detail: lines([
       ...others.map(other => `also: ${other}`),
-      named('the batch', batch),
+      named('failed batch', batch),
       ...(rollback ? rollbackLines(rollback) : []),
       ...wholeLines(told),
     ]),
-    hint: 'find out why it failed, then run again: what is done already changes nothing',
+    hint: 'fix the cause, then run again; hosts that are already updated will not change',
   });
 };
 
 const outcome = ({ rollback: written }: Rolling, rollback: Rollback | undefined): string => {
-  if (!rollback) return '--check changed nothing, so nothing is rolled back';
-  if (written.length === 0) return 'no rollback is written: its batch stays as it is';
+  if (!rollback) return 'nothing to roll back in check mode';
+  if (written.length === 0) return 'the play defines no rollback, so its batch was not rolled back';
   const { failed, unhealthy, lost, back, isGated } = rollback;
   if (failed.size > 0) return 'the rollback of its batch failed';
-  if (unhealthy.size > 0) return 'its batch was rolled back, not healthy: it stays as it is';
-  if (back.length === 0) return lost.length > 0 ? 'nothing could be rolled back' : 'nothing had begun, so nothing was rolled back';
+  if (unhealthy.size > 0) return 'its batch was rolled back, not healthy: repair it manually';
+  if (back.length === 0)
+    return lost.length > 0 ? 'no host could be reached for the rollback' : 'no task had started, so there is nothing to roll back';
   return `its batch was rolled back${isGated ? ' and is healthy' : ''}`;
 };
 
@@ -81,7 +82,10 @@ const rollbackLines = ({ isGated, back, unhealthy, failed, lost }: Rollback): re
   ...failureTexts(failed).map(one => `not rolled back: ${one}`),
   named('not rolled back, unreachable', lost),
 ];
-const wholeLines = ({ done, untouched }: OtherHosts): readonly string[] => [named('done before', done), named('never touched', untouched)];
+const wholeLines = ({ done, untouched }: OtherHosts): readonly string[] => [
+  named('already updated', done),
+  named('not started', untouched),
+];
 
 const failureTexts = (failures: HostFailures): readonly string[] =>
   [...failures].map(([host, { task, result }]) => {

@@ -41,7 +41,7 @@ const sizesOf = ({ context, scope }: PlayRun, rolling: Rolling, total: number): 
   };
   const [canary = 0, batch = 1] = [size('canary', rolling.canary), size('batch', rolling.batch)];
   const soakMs = rolling.soak ? Number(str(context.templating.resolve(rolling.soak.value, scope))) * 1000 : 0;
-  if (!(soakMs >= 0)) throw new KplayError('E_ARGS', 'soak: a number of seconds is wanted', { at: rolling.soak!.at });
+  if (!(soakMs >= 0)) throw new KplayError('E_ARGS', 'soak: must be a number of seconds', { at: rolling.soak!.at });
   return { canary, batch, mayBeDown: size('max_unavailable', rolling.maxUnavailable) ?? Math.max(canary, batch), soakMs };
 };
 
@@ -65,7 +65,7 @@ const unavailable = ({ context, variables }: PlayRun, given: Located | undefined
   try {
     const names = toPlain(context.templating.resolve(given.value, variables.playScope()));
     if (Array.isArray(names) && names.every(name => typeof name === 'string')) return [...new Set(names)];
-    throw new KplayError('E_ARGS', `a list of host names is wanted, and this gives ${JSON.stringify(names)}`);
+    throw new KplayError('E_ARGS', `expected a list of host names, got ${JSON.stringify(names)}`);
   } catch (error) {
     throw error instanceof KplayError ? budgetUnknown(given.at, others, error) : error;
   }
@@ -119,7 +119,7 @@ const soak = async ({ context, number }: PlayRun, { at }: Rolling, batch: readon
   const { emit, clock, signal } = context.io;
   const task = { id: context.nextTaskId(), play: number, name: 'soak', action: 'soak', handler: false, at };
   emit({ type: 'task-start', task, hosts: namesOf(batch) });
-  for (const host of batch) emit({ type: 'host-wait', task, host: host.name, reason: `${soakMs / 1000} s of soaking` });
+  for (const host of batch) emit({ type: 'host-wait', task, host: host.name, reason: `soak period of ${soakMs / 1000} s` });
   await clock.wait(soakMs, signal);
 };
 

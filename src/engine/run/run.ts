@@ -62,8 +62,11 @@ export const run = async (options: InterceptedOptions): Promise<{ readonly exitC
 const warnOfPendingHandlers = ({ journal, io: { emit } }: RunContext): void => {
   for (const [title, pending] of Map.groupBy(journal?.resumed?.past.notifications.values() ?? [], one => one.title)) {
     const hosts = [...new Set(pending.map(({ on }) => on))].join(', ');
-    const cause = 'it is no longer in the playbook, or these hosts did not come to it';
-    emit({ type: 'warning', message: `the handler "${title}" was notified on ${hosts} and has not run: ${cause}. Run it by hand` });
+    const cause = 'it was removed from the playbook, or these hosts did not reach it';
+    emit({
+      type: 'warning',
+      message: `the handler "${title}" was notified on ${hosts} and has not run: ${cause}. Run the handler manually`,
+    });
   }
 };
 
@@ -105,7 +108,7 @@ const runPlays = async (context: RunContext, interceptor: TaskInterceptor | unde
     }
     if (exitCode(states) !== EXIT.ok) return;
   }
-  if (startAt !== undefined) io.emit({ type: 'warning', message: `no task is called '${startAt}' (--start-at-task), so nothing was run` });
+  if (startAt !== undefined) io.emit({ type: 'warning', message: `--start-at-task: no task matches '${startAt}', so nothing was run` });
 };
 
 const stoppedEvent = ({ message, detail = '', hint = '', at }: KplayError): Untimed<Event> => ({

@@ -34,7 +34,7 @@ export class VarsFiles {
       if (path !== undefined) return this.#read(path);
     }
     // Missing files without a template in their name were reported before the run.
-    if (holdsTemplate(entry)) this.#context.warnOnce(`vars file ${names.join(', ')} was not found, and is left out as Ansible does`, at);
+    if (holdsTemplate(entry)) this.#context.warnOnce(`vars file ${names.join(', ')} was not found and is skipped, as in Ansible`, at);
     return undefined;
   }
 

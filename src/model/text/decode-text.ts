@@ -15,7 +15,8 @@ const WIDE: readonly (readonly [RegExp, string])[] = [
  */
 export const decodeText = (bytes: Uint8Array, file: string): string => {
   const encoding = encodingOf(bytes);
-  if (encoding === 'utf-32') throw new KplayError('E_FILE', `${file} is in UTF-32`, { hint: 'save it as UTF-8' });
+  if (encoding === 'utf-32')
+    throw new KplayError('E_FILE', `${file} is encoded as UTF-32, which is not supported`, { hint: 'save it as UTF-8' });
   let text: string;
   try {
     text = new TextDecoder(encoding, { fatal: true }).decode(bytes);
@@ -23,7 +24,7 @@ export const decodeText = (bytes: Uint8Array, file: string): string => {
     const good = new TextDecoder(encoding).decode(bytes).split('\ufffd', 1)[0] ?? '';
     const lines = good.split(/\r\n|[\r\n]/);
     const at = { file, line: lines.length, col: (lines.at(-1)?.length ?? 0) + 1 };
-    throw new KplayError('E_FILE', `${file} is not in ${encoding.toUpperCase()}`, { at, hint: 'save it as UTF-8' });
+    throw new KplayError('E_FILE', `${file} is not valid ${encoding.toUpperCase()}`, { at, hint: 'save it as UTF-8' });
   }
   return text.includes('\n') ? text : text.replaceAll('\r', '\n');
 };

@@ -16,8 +16,8 @@ const t1 = task(1);
 
 test('a rolling play that stopped has the last word', () => {
   const at = { file: 'p.yml', line: 3, col: 5 };
-  expect(print([{ type: 'stopped', message: 'b failed', detail: 'done before: a\nnever touched: c', hint: 'look', at }])).toBe(
-    'STOPPED: b failed\n  done before: a\n  never touched: c\n  at: p.yml:3:5\n  hint: look\n\n',
+  expect(print([{ type: 'stopped', message: 'b failed', detail: 'already updated: a\nnot started: c', hint: 'look', at }])).toBe(
+    'STOPPED: b failed\n  already updated: a\n  not started: c\n  at: p.yml:3:5\n  hint: look\n\n',
   );
 });
 

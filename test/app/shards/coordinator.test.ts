@@ -95,7 +95,7 @@ test.for<[string, Data, Data?]>([
   ['a task on the controller', { block: [{ ping: {} }], delegate_to: 'localhost' }],
   ['group_by', { 'ansible.builtin.group_by': { key: 'x' } }],
   ['fetch', { fetch: { src: '/x', dest: 'y' } }],
-  ['a pause for an answer', { pause: { prompt: 'sure?' } }],
+  ['pause with a prompt', { pause: { prompt: 'sure?' } }],
   ['delegate_facts', { setup: {}, delegate_to: 'b', delegate_facts: true }],
 ])('%s is refused before anything runs', async ([what, task, more]) => {
   const run: Options['run'] = async options => (requireShardable(options), { exitCode: 0 });

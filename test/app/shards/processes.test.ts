@@ -48,7 +48,7 @@ test('shards have the variables, the environment and the vault passwords of the 
   ];
   expect(await inProcesses(tasks)).toEqual({
     exitCode: 2,
-    told: ['a hello 1.0 -', 'a undefined', 'b a task on the controller cannot be done in shards', 'b hello 1.0 hush'],
+    told: ['a hello 1.0 -', 'a undefined', 'b a task on the controller is not supported with --shards', 'b hello 1.0 hush'],
   });
 });
 

@@ -117,12 +117,12 @@ describe('while it runs', () => {
 
 describe('the file', () => {
   test.for<readonly [string, (text: string) => string, string]>([
-    ['cut off', text => text.slice(0, -50), 'not all of one'],
-    ['empty', () => '', 'not all of one'],
-    ['foreign', () => '{"format_version": "1.2"}', 'is no plan of kplay'],
-    ['null', () => 'null', 'is no plan of kplay'],
-    ['of a later version', text => text.replace('"version":1', '"version":2'), 'is a plan of version 2'],
-    ['damaged', text => text.replace('"state":"changes"', '"state":1'), 'is damaged, at tasks.0.prospects.0.state'],
+    ['cut off', text => text.slice(0, -50), 'is truncated'],
+    ['empty', () => '', 'is truncated'],
+    ['foreign', () => '{"format_version": "1.2"}', 'is not a kplay plan'],
+    ['null', () => 'null', 'is not a kplay plan'],
+    ['of a later version', text => text.replace('"version":1', '"version":2'), 'has plan format version 2'],
+    ['damaged', text => text.replace('"state":"changes"', '"state":1'), 'is corrupt at tasks.0.prospects.0.state'],
   ])('%s', async ([, spoil, said]) => {
     const site = await planned();
     writeFileSync(site.at('plan.json'), spoil(readFileSync(site.at('plan.json'), 'utf8')));
@@ -131,7 +131,10 @@ describe('the file', () => {
 
   test('replaces nothing but a plan', async () => {
     const site = await planned();
-    expect(await site.plan('-o', 'site.yml')).toMatchObject({ code: 1, stderr: expect.stringContaining('is there, and is no plan') });
+    expect(await site.plan('-o', 'site.yml')).toMatchObject({
+      code: 1,
+      stderr: expect.stringContaining('already exists and is not a kplay plan'),
+    });
     expect(await site.plan('-o', 'no/plan.json')).toMatchObject({ code: 1, stdout: '' });
   });
 

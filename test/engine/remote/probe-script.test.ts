@@ -56,7 +56,7 @@ test('each look says how it ended, and exit ends no other', () => {
     const sights = read(execFileSync('/bin/sh', ['-c', script]));
     const first = (name: string): unknown => sights.get(probes.find(({ kind: { name: is }, subject }) => is === name && subject === '0')!);
     expect([first('ends'), first('prints')]).toEqual(['one\n', 'three\n']);
-    expect(first('fails')).toMatchObject({ code: 'E_PROBE', message: 'looking at fails ended with status 3' });
+    expect(first('fails')).toMatchObject({ code: 'E_PROBE', message: 'the fails probe failed with exit status 3' });
   }
 });
 
@@ -76,7 +76,7 @@ test('what is cut off is not taken for whole', async () => {
   process.kill(Number(pid.toString()));
   shell.stdio[3]!.destroy();
   const [seen] = read(Buffer.from(await printed)).values();
-  expect(seen).toMatchObject({ message: 'looking at waits ended with status 143' });
+  expect(seen).toMatchObject({ message: 'the waits probe failed with exit status 143' });
 });
 
 test.for(shells)('kinds that share a shell see what each sees alone, in $name', shell => {

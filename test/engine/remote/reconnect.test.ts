@@ -52,7 +52,7 @@ test('a host that does not come back', async () => {
   expect(output).toMatchObject({ code: 'E_TIMEOUT', detail: 'E_CONNECT' });
 });
 test('a host that does not go', async () => {
-  expect((await visit([])).output).toMatchObject({ code: 'E_TIMEOUT', detail: 'it still is as it was before' });
+  expect((await visit([])).output).toMatchObject({ code: 'E_TIMEOUT', detail: 'the host is reachable but has not restarted yet' });
 });
 test('another host in its place', async () => {
   expect((await visit(['E_CONNECT', 'E_HOST_KEY'])).output).toMatchObject({ code: 'E_HOST_KEY' });

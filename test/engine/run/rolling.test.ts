@@ -82,8 +82,8 @@ test('a gate that fails on the canary rolls back the canary only, and no other h
   expect(acted(ran.world, 'back')).toEqual(['h1']);
   expect(ran.outcomes.find(line => line.startsWith('h1 rollback: say'))).toContain('break: broken');
   expect(stopOf(ran)).toMatchObject({
-    message: 'h1 failed at [gate: break]: broken; its batch was rolled back, not healthy: it stays as it is',
-    detail: expect.stringContaining('never touched: h2, h3, h4, h5, h6'),
+    message: 'h1 failed at [gate: break]: broken; its batch was rolled back, not healthy: repair it manually',
+    detail: expect.stringContaining('not started: h2, h3, h4, h5, h6'),
     at: { line: 1 },
   });
 });
@@ -98,7 +98,7 @@ test('a failure in the second batch rolls back that batch, on those that did not
   expect(ran.outcomes.find(line => line.startsWith('h2 rollback: say'))).toContain('break: broken');
   expect(stopOf(ran)).toMatchObject({
     message: 'h3 failed at [break]: broken; its batch was rolled back and is healthy',
-    detail: 'the batch: h2, h3\nrolled back and healthy: h2, h3\ndone before: h1\nnever touched: h4, h5, h6',
+    detail: 'failed batch: h2, h3\nrolled back and healthy: h2, h3\nalready updated: h1\nnot started: h4, h5, h6',
   });
   const recap = JSON.parse(ran.outcomes.at(-1)!) as Record<string, { failed: number }>;
   expect([recap['h2']?.failed, recap['h3']?.failed, recap['h4']]).toEqual([0, 1, undefined]);
@@ -145,7 +145,7 @@ test('the gate must hold once more after the soak', async () => {
   expect(stopOf(ran)?.message).toContain('h1 failed at [gate: fresh]: died');
   expect(acted(ran.world, 'back')).toEqual(['h1', 'h2']);
   const waits = ran.events.flatMap(event => (event.type === 'host-wait' ? [`${event.host}: ${event.reason}`] : []));
-  expect(waits).toEqual(['h1: 10 s of soaking', 'h2: 10 s of soaking']);
+  expect(waits).toEqual(['h1: soak period of 10 s', 'h2: soak period of 10 s']);
   expect((await rolled({ batch: 2, gate, soak: 0 }, { tasks: [setCell('x')] })).exitCode).toBe(0);
 });
 
@@ -166,15 +166,15 @@ test('hosts that are down use up the budget: the run stops before the batch', as
   const ran = await rolled(rolling, { tasks: [setCell('x'), tell] });
   expect([ran.exitCode, acted(ran.world, 'x'), acted(ran.world, 'back')]).toEqual([2, ['h1', 'h2'], []]);
   expect(stopOf(ran)).toMatchObject({
-    message: 'h3 must wait: h6, other are down already, and max_unavailable is 2',
-    detail: 'done before: h1, h2\nnever touched: h3, h4, h5, h6',
+    message: 'cannot update h3: h6, other are already unavailable, and max_unavailable is 2',
+    detail: 'already updated: h1, h2\nnot started: h3, h4, h5, h6',
     hint: expect.stringContaining('bring h6, other back'),
   });
 });
 
 test.for(["{{ 'h1' }}", '{{ nobody_says }}', '{{ [1] }}'])('who is down must be told: %s', async unavailable => {
   const ran = await rolled({ unavailable }, { tasks: [setCell('x')] });
-  expect([ran.exitCode, acted(ran.world, 'x'), stopOf(ran)?.message]).toEqual([2, [], expect.stringContaining('h1 must wait')]);
+  expect([ran.exitCode, acted(ran.world, 'x'), stopOf(ran)?.message]).toEqual([2, [], expect.stringContaining('cannot update h1')]);
 });
 
 test('in check mode batches run, but nothing is gated, soaked or rolled back', async () => {
@@ -200,7 +200,7 @@ test('a rollback that fails on one host goes on on the others, and is told', asy
 
 test('without a rollback the batch stays as it is', async () => {
   const ran = await rolled({ batch: 3 }, { tasks: [setCell('x'), fail('h1')] });
-  expect(stopOf(ran)?.message).toBe('h1 failed at [break]: broken; no rollback is written: its batch stays as it is');
+  expect(stopOf(ran)?.message).toBe('h1 failed at [break]: broken; the play defines no rollback, so its batch was not rolled back');
 });
 
 test('an error that is no task’s rolls back as well', async () => {

@@ -26,7 +26,7 @@ test.for([
   expect(() => decodeText(Buffer.from(text, 'latin1'), 'f.yml')).toThrow(
     expect.objectContaining({
       code: 'E_FILE',
-      message: 'f.yml is not in UTF-8',
+      message: 'f.yml is not valid UTF-8',
       at: { file: 'f.yml', line, col },
       hint: 'save it as UTF-8',
     }),
@@ -34,7 +34,7 @@ test.for([
 });
 
 test('UTF-32 is named', () => {
-  expect(() => decodeText(Buffer.from('a\0\0\0b\0\0\0'), 'f')).toThrow('f is in UTF-32');
+  expect(() => decodeText(Buffer.from('a\0\0\0b\0\0\0'), 'f')).toThrow('f is encoded as UTF-32, which is not supported');
 });
 
 test('a template in an older encoding keeps its bytes', () => {
@@ -44,5 +44,5 @@ test('a template in an older encoding keeps its bytes', () => {
 
 test('the comments of an INI file may be in another encoding, and nothing else', () => {
   expect(decodeIni(Buffer.from('# Gr\xfc\xdfe\na=1\n', 'latin1'), 'f')).toBe('# Gr??e\na=1\n');
-  expect(() => decodeIni(Buffer.from('a=Gr\xfc\xdfe\n', 'latin1'), 'f')).toThrow('f is not in UTF-8');
+  expect(() => decodeIni(Buffer.from('a=Gr\xfc\xdfe\n', 'latin1'), 'f')).toThrow('f is not valid UTF-8');
 });

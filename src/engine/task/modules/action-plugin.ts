@@ -47,7 +47,7 @@ export const runActionPlugin = async (execution: ModuleExecution, action: Action
   const interrupt = (): void => limit.abort(signal.reason);
   signal.addEventListener('abort', interrupt, { once: true });
   const timer = new AbortController();
-  const expire = (): void => limit.abort(new KplayError('E_TIMEOUT', `${action.name} took too long`));
+  const expire = (): void => limit.abort(new KplayError('E_TIMEOUT', `${action.name} timed out`));
   if (timeoutSeconds > 0) clock.wait(timeoutSeconds * 1000, timer.signal).then(expire, () => undefined);
   try {
     const done = await permitted(action, modeOf(execution), runtime, run);

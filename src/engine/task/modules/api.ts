@@ -25,7 +25,7 @@ const withApiTunnel = async <T>(
   const [finished, timeout] = [new AbortController(), new AbortController()];
   if (timeoutMs !== undefined)
     clock.wait(timeoutMs, finished.signal).then(
-      () => timeout.abort(new KplayError('E_TIMEOUT', `The task took longer than ${timeoutMs / 1000} s`, { at: task.at })),
+      () => timeout.abort(new KplayError('E_TIMEOUT', `The task timed out after ${timeoutMs / 1000} s`, { at: task.at })),
       () => undefined,
     );
   const { address, connection } = where.target;

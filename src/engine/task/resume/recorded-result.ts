@@ -39,5 +39,8 @@ const bareResult = ({ changed, failed, skipped }: StepResult): Result => {
 export const assumedResult = ({ changedWhen }: Task, ending: StepResult | undefined): Result => {
   const changed = ending ? ending.changed === true : changedWhen?.some(({ value }) => value === false) !== true;
   const output = { stdout: '', stdout_lines: [], stderr: '', stderr_lines: [] };
-  return { fields: { changed, failed: false, rc: 0, ...output, msg: 'taken as done: its output is not known' }, changes: [] };
+  return {
+    fields: { changed, failed: false, rc: 0, ...output, msg: 'treated as completed (--take-as-done); its output is unknown' },
+    changes: [],
+  };
 };
