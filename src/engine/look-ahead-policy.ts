@@ -1,19 +1,19 @@
 /**
- * The rules of looking ahead that are kept here and not by what is around it (docs/concepts/look-ahead.md, by its numbers). A run keeps all of them; a test takes one
- * away to see the proof fail.
+ * The look-ahead rules that the engine can switch off, numbered as in docs/concepts/look-ahead.md. A run follows all of them; a test
+ * switches one off to show that the property test then fails.
  */
 export interface LookAheadPolicy {
-  /** 2: an act makes what was seen of its target void. */
+  /** 2: a change invalidates the observations of its machine. */
   readonly actsVoidTheirTarget: boolean;
-  /** 3: an act that may reach further makes everything void. */
+  /** 3: a change that other hosts may notice invalidates all observations. */
   readonly actsMayVoidAll: boolean;
-  /** 4: only what a host itself shows is looked at early. */
+  /** 4: only probes of the host's own state are prefetched. */
   readonly onlyLocal: boolean;
-  /** 5: what was seen ages, and is void once somebody has waited. */
+  /** 5: observations expire with time and after any wait. */
   readonly ages: boolean;
-  /** 7: looking early has a budget, becomes nobody new, and fails in silence. */
+  /** 7: prefetching has a budget, does not become a new user, and fails silently. */
   readonly withoutEffects: boolean;
-  /** 8: nothing is looked at across a flush of handlers. */
+  /** 8: nothing is prefetched across a handler flush. */
   readonly stopsAtFlush: boolean;
 }
 export const LOOK_AHEAD_POLICY: LookAheadPolicy = {

@@ -1,12 +1,12 @@
 import type { Clock } from '../model/clock.ts';
 import type { Emit, ProfilingSpan } from '../model/event.ts';
 
-/** Does a part of a host's work, starting at once; with --profile, how long it took is told. */
+/** Starts `work` at once. With --profile, reports how long it took. */
 export type Measure = <T>(span: ProfilingSpan, work: () => Promise<T>) => Promise<T>;
 
 export const unmeasured: Measure = (_expense, work) => work();
 
-/** Failures take time, too. */
+/** Failed work is reported too. */
 export const measureFor =
   (host: string, { clock, emit }: { readonly clock: Clock; readonly emit: Emit }): Measure =>
   async (span, work) => {

@@ -8,10 +8,10 @@ import type { Value } from '../ansible/value/value.ts';
 
 /** One of several processes that run the same playbooks, each on its own hosts (docs/guides/shards.md). */
 export interface Shard {
-  /** Its place among those that have met. */
+  /** This shard's position in the result of `meet`. */
   readonly index: number;
   owns(host: string): boolean;
-  /** Resolves once every shard has come to its next meeting, with what each has said there, this one included. What is said is JSON. */
+  /** A barrier: resolves when every shard has called it, with the JSON message of each shard, this one included. */
   meet<Said extends object>(said: Said): Promise<readonly Said[]>;
 }
 
@@ -20,7 +20,9 @@ export const unsupportedInShards = (what: string, at?: Source): KplayError =>
 
 export const controllerTaskInShards = (at?: Source): KplayError => unsupportedInShards('a task on the controller', at);
 
-/** The facts and registers of other shards' hosts. Only their names are known, so to read one is an error, and never something undefined. */
+/**
+ * The facts and registered variables of other shards' hosts. Only their names are known, so reading one is an error instead of undefined.
+ */
 export class OtherShardVariables extends Map<string, Value> {
   override get(name: string): undefined {
     if (this.has(name)) throw unsupportedInShards(`reading ${name} of another host`);
@@ -33,7 +35,7 @@ const firstOf = (reasons: Readonly<Record<string, boolean>>, at: Source): KplayE
   return what === undefined ? undefined : unsupportedInShards(what, at);
 };
 
-/** What shards could not do as one process does, of the play itself. */
+/** The error for a play keyword that shards do not support. */
 export const shardErrorOfPlay = ({ rolling, strategy, order, varsPrompt, at }: Play): KplayError | undefined =>
   firstOf(
     {
@@ -45,11 +47,11 @@ export const shardErrorOfPlay = ({ rolling, strategy, order, varsPrompt, at }: P
     at,
   );
 
-/** They change the inventory, or write on the controller. */
+/** Modules that change the inventory or write on the controller. */
 const FOR_ALL_HOSTS: ReadonlySet<string | undefined> = new Set(['add_host', 'group_by', 'fetch']);
 const META_OF_ALL = /end_play|end_batch|clear_host_errors|clear_facts|refresh_inventory/;
 
-/** The same of a task. */
+/** The error for a module or task keyword that shards do not support. */
 export const shardErrorOfTask = (task: Task, catalog: Catalog): KplayError | undefined => {
   const { action, args, throttle, delegateFacts, at } = task;
   const name = moduleOf(task, catalog)?.name;

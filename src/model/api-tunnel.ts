@@ -2,7 +2,7 @@ import type { Duplex } from 'node:stream';
 import type { Clock } from './clock.ts';
 import type { Probes } from './probe.ts';
 
-/** The way from a task to an API: over the connection to the task's host, as the task's user, for as long as the task takes. */
+/** A task's access to an API: through the connection to its host, as its user, for the duration of the task. */
 export interface ApiTunnel {
   /** The run's id. */
   readonly run: string;
@@ -13,8 +13,8 @@ export interface ApiTunnel {
   readonly signal: AbortSignal;
   /** A TCP stream opened from the host. */
   connect(host: string, port: number): Promise<Duplex>;
-  /** Looks at the host, now. */
+  /** Runs probes on the host now. */
   observe<Seen>(probes: Probes<Seen>): Promise<Seen>;
-  /** Tells whoever watches what the task waits for. */
+  /** Reports what the task is waiting for. */
   waiting(reason: string): void;
 }

@@ -35,16 +35,16 @@ export type ErrorCode =
 export interface ErrorFacts {
   /** Where in the user's own files. */
   readonly at?: Source | undefined;
-  /** Everything the host or the program said, unabridged; shown beside the short message. */
+  /** The full output of the host or program, shown beside the short message. */
   readonly detail?: string | undefined;
   /** What to do next. */
   readonly hint?: string | undefined;
-  /** What the failed result holds beside its message: Ansible's return values. */
+  /** Additional fields for the failed result: Ansible's return values. */
   readonly fields?: Fields | undefined;
   readonly cause?: unknown;
 }
 
-/** An error kplay knows: short text and an exit code. Anything else is a bug and keeps its stack. */
+/** An expected error, shown as a short message with an exit code. Any other error is a bug and keeps its stack trace. */
 export class KplayError extends Error {
   override readonly name = 'KplayError';
   readonly code: ErrorCode;
@@ -62,7 +62,7 @@ export class KplayError extends Error {
   }
 }
 
-/** The same error with something added or said otherwise; what is not given stays, and the error itself is the cause. */
+/** A copy of the error with the given fields replaced, and the original as its cause. */
 export const extendError = (
   error: KplayError,
   { code = error.code, message = error.message, ...facts }: ErrorFacts & { readonly code?: ErrorCode; readonly message?: string },

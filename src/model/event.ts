@@ -28,9 +28,9 @@ export interface TaskInfo {
   readonly handler: boolean;
   /** Its own, and those of its blocks, roles and play. */
   readonly tags?: readonly string[];
-  /** A module does it that others wrote, as it is. */
+  /** The task uses a third-party module. */
   readonly foreign?: boolean;
-  /** It only checks, whatever the run does. */
+  /** The task runs in check mode. */
   readonly check?: boolean;
   readonly at: Source;
 }
@@ -44,9 +44,9 @@ export interface Outcome {
   /** Ansible's result fields, censored under no_log. */
   readonly result: Fields;
   readonly changes: Changes;
-  /** The task's own keyword `diff`, which beats the run's. */
+  /** The task's `diff` keyword, which overrides the run's. */
   readonly diff?: boolean;
-  /** A resumed run tells it from its journal, and did nothing for it. */
+  /** A resumed run replayed the result from its journal. */
   readonly replayed?: boolean;
   /** Short failure text; full stderr is in `result`. */
   readonly message?: string;
@@ -61,15 +61,15 @@ export interface Origin {
   readonly controller: string;
   readonly user: string;
   readonly node: string;
-  /** The settings that choose hosts and tasks and say how hosts are reached; never a secret. */
+  /** The settings that select hosts and tasks and configure connections. Never a secret. */
   readonly arguments: Fields;
 }
 
-/** What a host's time goes to. */
+/** What a host's time was spent on. */
 export interface ProfilingSpan {
-  /** `wait`: for a permit, a retry, a pause. `ahead`: for looks that later tasks will probably want; nobody waits for them. */
+  /** `look`: probes. `wait`: a permit, a retry or a pause. `ahead`: prefetched probes, which no task waits for. */
   readonly on: 'connect' | 'look' | 'act' | 'wait' | 'ahead';
-  /** Another task had begun it: a connection that was being opened, looks sent ahead. Nothing was sent for it. */
+  /** The task waited for work that another had started, such as a connection or a prefetch, and sent nothing itself. */
   readonly joined?: true;
 }
 
@@ -79,7 +79,7 @@ export type Event = { readonly time: string } & (
       readonly type: 'run-start';
       readonly run: string;
       readonly playbooks: readonly string[];
-      /** How many each of them has. */
+      /** The number of plays in each playbook. */
       readonly plays: readonly number[];
       readonly check: boolean;
       readonly diff: boolean;
@@ -91,7 +91,7 @@ export type Event = { readonly time: string } & (
       readonly play: number;
       readonly name: string;
       readonly hosts: readonly string[];
-      /** Its tasks only check unless they say otherwise. */
+      /** The play's tasks run in check mode by default. */
       readonly check?: boolean;
       /** Its hosts do not wait for each other. */
       readonly free?: boolean;
@@ -100,7 +100,7 @@ export type Event = { readonly time: string } & (
   | { readonly type: 'no-hosts'; readonly play: number; readonly name: string; readonly why: 'no match' | 'none left' }
   | { readonly type: 'task-start'; readonly task: TaskInfo; readonly hosts: readonly string[] }
   | { readonly type: 'host-start'; readonly task: TaskInfo; readonly host: string }
-  /** A shell was begun on a host: by ssh, or by what makes it another user's. Passwords are not in it. */
+  /** A shell was started on a host, through ssh or become. The command contains no passwords. */
   | { readonly type: 'session'; readonly host: string; readonly command: string }
   /** What a host is waiting for: a permit, a retry, a pause. */
   | {
@@ -121,17 +121,17 @@ export type Event = { readonly time: string } & (
     }
   | { readonly type: 'item'; readonly outcome: Outcome; readonly item: string }
   | { readonly type: 'outcome'; readonly outcome: Outcome }
-  /** In a profile only: something has ended, well or not, that the host's task of that moment waited for. */
+  /** Only with --profile: something that the host's current task waited for has ended, successfully or not. */
   | ({ readonly type: 'spent'; readonly host: string; readonly durationMs: number } & ProfilingSpan)
   | {
       readonly type: 'included';
       readonly task: TaskInfo;
       readonly file: string;
       readonly hosts: readonly string[];
-      /** In a loop: what is shown for the item. */
+      /** The item's label, in a loop. */
       readonly item?: string;
     }
-  /** A change that a handler is told of; once for each host, until the handler has run. */
+  /** A handler was notified. Emitted once per host until the handler has run. */
   | { readonly type: 'notified'; readonly task: TaskInfo; readonly host: string; readonly handler: string }
   /** A `meta` task, which has no outcome; one that the play's author wrote. */
   | { readonly type: 'meta'; readonly task: TaskInfo; readonly host: string; readonly message: string; readonly skipReason?: string }
@@ -141,12 +141,12 @@ export type Event = { readonly time: string } & (
   | {
       readonly type: 'recap';
       readonly hosts: Readonly<Record<string, Counts>>;
-      /** What set_stats said, by host; `_run` is about the whole run. */
+      /** The values from set_stats, by host. `_run` holds those for the whole run. */
       readonly custom?: Readonly<Record<string, Fields>>;
     }
-  /** After an interruption: acts whose outcome nobody saw. */
+  /** After an interruption: a change that was sent and whose outcome is unknown. */
   | { readonly type: 'unknown-outcome'; readonly task: TaskInfo; readonly host: string }
-  /** A rolling play ended before its last batch, and the run with it; or a resumed run has a question that nobody answered. */
+  /** A rolling play stopped the run, or a resumed run needs a confirmation that was not given. */
   | { readonly type: 'stopped'; readonly message: string; readonly detail: string; readonly hint: string; readonly at?: Source }
   | { readonly type: 'run-end'; readonly exitCode: number; readonly durationMs: number }
 );

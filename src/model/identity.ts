@@ -1,6 +1,6 @@
 import { hostname, userInfo } from 'node:os';
 
-/* Who runs kplay, and where. A shard is told both, as templates and logins have to come out as on the controller. */
+/* The user and host that run kplay. A shard is given both, so that templates and logins behave as on the controller. */
 
 export const controllerUser = (): string => {
   try {
@@ -13,7 +13,7 @@ export const controllerUser = (): string => {
 
 export const controllerHost = (): string => process.env['KPLAY_CONTROLLER_HOST'] ?? hostname();
 
-/** The environment by which another process has the same. */
+/** The environment variables that give another process the same identity. */
 export const identityVariables = (): Readonly<Record<string, string>> => ({
   KPLAY_CONTROLLER_USER: controllerUser(),
   KPLAY_CONTROLLER_HOST: controllerHost(),

@@ -4,7 +4,7 @@ import { ExactNumber } from './exact-number.ts';
 export type Plain = null | boolean | number | ExactNumber | string | readonly Plain[] | { readonly [key: string]: Plain };
 export type Fields = { readonly [key: string]: Plain };
 
-/** What a text says as JSON; undefined where it is none. */
+/** Undefined if the text is not JSON. */
 export const parseJson = (text: string, parse: (text: string) => unknown = JSON.parse): unknown => {
   try {
     return parse(text);
@@ -13,7 +13,7 @@ export const parseJson = (text: string, parse: (text: string) => unknown = JSON.
   }
 };
 
-/** JSON.parse tells the text of each number, which TypeScript does not know yet. */
+/** JSON.parse passes each number's source text to the reviver, which TypeScript's types lack. */
 const exact = JSON as unknown as {
   parse(text: string, revive: (key: string, value: Plain, context: { readonly source?: string }) => Plain): Plain;
 };
@@ -31,7 +31,7 @@ const exactly = (value: Plain, source: string): Plain => {
 export const isFields = (value: Plain | undefined): value is Fields =>
   typeof value === 'object' && value !== null && !Array.isArray(value) && !(value instanceof ExactNumber);
 
-/** Two dicts become one, at any depth; of all else the higher one counts. */
+/** Merges two dicts recursively. For other values, `high` wins. */
 export const mergedFields = (low: Fields, high: Fields): Fields => ({
   ...low,
   ...Object.fromEntries(

@@ -21,7 +21,10 @@ export type Changes = readonly Change[];
 export type AnyPlan = Changes | { readonly changes: Changes };
 export const changesOf = (plan: AnyPlan): Changes => ('changes' in plan ? plan.changes : plan);
 
-/** Bytes for a step: in memory, or a stream from the controller that can start at any byte. A chunk is only valid until the next one is requested. */
+/**
+ * Bytes for a step: in memory, or a stream from the controller that can start at any byte. A chunk is only valid until the next one is
+ * requested.
+ */
 export type Input = Uint8Array | { readonly sizeBytes: number; readonly open: (fromByte?: number) => AsyncIterable<Uint8Array> };
 
 /** Runs in its own subshell on the host. Secrets travel in `script` (it is sent on stdin, never in argv) or `stdin`. */
@@ -62,15 +65,17 @@ export interface Reconnection {
 export interface Controller {
   readonly check: boolean;
   readonly diff: boolean;
-  /** Absolute path of a file that a task names: in the role's `folder` (files, templates …), in the play's, then as given. E_FILE lists the paths tried. */
-  find(name: string, folder: 'files' | 'templates' | 'vars' | 'tasks'): string;
+  /**
+   * The absolute path of a file that a task names: in the role's subdirectory, in the play's, then as given. E_FILE lists the paths tried.
+   */
+  find(name: string, subdirectory: 'files' | 'templates' | 'vars' | 'tasks'): string;
   /** Renders a template file with the task's variables. */
   render(path: string, options: TemplateOptions): Promise<string>;
   /** Decrypts Ansible Vault's format with the run's passwords; `path` is for the message of E_VAULT. */
   decrypt(encrypted: Uint8Array, path: string): Uint8Array;
   /** Caches something expensive for all hosts of the run. The key must contain everything it depends on. Failures are not cached. */
   once<T>(key: string, make: () => Promise<T>): Promise<T>;
-  /** `make(bytes)`, or what that same function gave a moment ago for equal ones. */
+  /** `make(bytes)`, cached for equal bytes. */
   shared<T>(bytes: Uint8Array, make: (bytes: Uint8Array) => T): T;
 }
 export interface TemplateOptions {
@@ -105,41 +110,45 @@ export interface ModuleInfo {
   readonly aliases?: Readonly<Record<string, string>>;
   /** The argument that takes free-form text (`command: ls -l`). Unset: free-form text is `k=v` pairs. */
   readonly freeForm?: string;
-  /** What Ansible says where a required argument is missing, if it does not name it as for most modules. */
+  /** Ansible's message for a missing required argument, if it is not the usual one. */
   readonly missingMessage?: string;
-  /** It may take a service down: on hosts of a guarded group each change needs a permit, whatever it is about. */
+  /** The module may take a service down: on hosts of a guarded group, every change needs a permit. */
   readonly disruptive?: boolean;
-  /** The paths that it writes, where it does nothing else on its host: none for a read. Without that proof it is paced on hosts of a guarded group. */
+  /**
+   * The paths that it writes, if it does nothing else on its host; empty for a read. Without this, it is paced on hosts of a guarded group.
+   */
   readonly writes?: (args: Readonly<Record<string, unknown>>) => readonly string[] | undefined;
   /** No probe of a later task is fetched before this one has ended: time passes in it, or it sets variables. */
   readonly endsPrefetch?: boolean;
   /** Accepts any further argument, as set_fact and add_host do. */
   readonly open?: boolean;
   /**
-   * The module that does its work, unless the host or a setting has another one do it. Which arguments it takes is known when it runs; the other's
-   * `module_defaults` count, too.
+   * The module that this one normally delegates to, unless the host or a setting selects another. Its arguments are only known at run time,
+   * and that module's `module_defaults` apply too.
    */
   readonly standsFor?: string;
 }
 
-/** What a probe would see after `act`, so that it need not run again. `read` finds it in the output of `act`; undefined if it is not there. */
+/**
+ * What a probe would see after `act`, so that it need not run again. `read` finds it in the output of `act`; undefined if it is not there.
+ */
 export interface PredictedState<Seen = unknown> {
   readonly probe: Probe<Seen>;
   read(outputs: readonly Output[]): { readonly seen: Seen } | undefined;
 }
 
-/** What probes see after an act. */
+/** The simulated state after a change, for the later links of a chain. */
 export interface SimulatedState {
-  /** Made of what the probe saw before. */
+  /** The probe's result after the change, derived from its result before. */
   guess(probe: Probe, before: unknown): unknown;
-  /** Whether an act that has succeeded leaves no doubt of it. */
+  /** Whether a successful change guarantees that result, so that the host need not confirm it. */
   isCertain?(probe: Probe): boolean;
 }
 
 /**
- * Observe → analyze → act. All functions are pure, except that `prepare` reads the controller's files; none of them has a connection. A thrown KplayError
- * fails this task on this host. `Ready` is what `prepare` returns, `Seen` what the probes of `observe` have seen, under the same names, and `Plan` what
- * `analyze` returns.
+ * Observe → analyze → act. All functions are pure, except that `prepare` reads the controller's files; none of them has a connection. A
+ * thrown KplayError fails this task on this host. `Ready` is what `prepare` returns, `Seen` what the probes of `observe` have seen, under
+ * the same names, and `Plan` what `analyze` returns.
  */
 export interface Module<Args extends z.ZodObject, Seen, Ready = z.output<Args>, Plan extends AnyPlan = Changes> extends ModuleInfo {
   readonly kind: 'module';
@@ -148,7 +157,7 @@ export interface Module<Args extends z.ZodObject, Seen, Ready = z.output<Args>, 
   readonly contents?: readonly string[];
   /** Whether other hosts can notice a change: `world`, unless it is sure that they cannot. */
   readonly reach: 'host' | 'world';
-  /** It takes as long as what it starts or waits for: hosts that come to one machine do not wait for each other. */
+  /** The module may run for long, so hosts that share a machine do not wait for each other. */
   readonly aside?: boolean;
   /** Keys of changes that are always made and take nothing down: alone they do not count as a difference, and need no permit. */
   readonly nonDisruptive?: readonly string[];
@@ -166,19 +175,22 @@ export interface Module<Args extends z.ZodObject, Seen, Ready = z.output<Args>, 
   /** What probes would see after a successful `act`, exactly as the same user would see it. Those probes are not run again. */
   predict?(ready: Ready, seen: Seen, plan: Plan): readonly PredictedState[];
   /**
-   * Lets the act travel in a chain (docs/concepts/look-ahead.md). Undefined for one that starts a program of the user's, or that depends on more than its probes
-   * confirm: of a file that is its type, permissions, owner and content.
+   * Lets the change run in a chain (docs/concepts/look-ahead.md). Returns undefined for a change that starts a user's program, or that
+   * depends on more than its probes can confirm: for a file, its type, permissions, owner and content.
    */
   simulate?(ready: Ready, seen: Seen, plan: Plan): SimulatedState | undefined;
-  /** Defined where `act` takes the host down: the connection may break, and the task ends when the host is back. Not called after a failed `act`. */
+  /**
+   * Defined where `act` takes the host down: the connection may break, and the task ends when the host is back. Not called after a failed
+   * `act`.
+   */
   reconnection?(ready: Ready, seen: Seen): Reconnection;
   /** Ansible's return values. `outputs` is undefined if `act` did not run. May set `changed`, `failed`, `msg` and `skipped` itself. */
   result(ready: Ready, seen: Seen, plan: Plan, outputs: readonly Output[] | undefined): Fields;
 }
 
 /**
- * Like Module, but for objects behind an API, which the controller calls through the task's host. It is never observed ahead of its turn, as any task on any
- * host may change what the API says, and its own changes have the reach `world`.
+ * Like Module, but for objects behind an API, which the controller calls through the task's host. It is never observed ahead of its turn,
+ * as any task on any host may change what the API says, and its own changes have the reach `world`.
  */
 export interface ApiModule<Args extends z.ZodObject, Api extends Disposable, Seen, Done, Ready = z.output<Args>> extends ModuleInfo {
   readonly kind: 'api';
@@ -197,7 +209,7 @@ export interface ApiModule<Args extends z.ZodObject, Api extends Disposable, See
 
 /** State of an `async` job. `unknown`: there is no such job. `done` has the task's result; a failed job throws instead. */
 export type JobState = { readonly is: 'unknown' | 'running' } | { readonly is: 'done'; readonly changes: Changes; readonly result: Fields };
-/** `name` and `port` are told apart; `changed`: something of it was new. */
+/** `name` without its port. `changed`: the host, a group or a variable was new. */
 export interface AddedHost {
   readonly name: string;
   readonly port?: number | undefined;
@@ -211,7 +223,7 @@ export interface ActionContext extends Controller {
   viaSftp(): boolean;
   /** Runs the probes now. */
   observe<Seen>(probes: Probes<Seen>): Promise<Seen>;
-  /** Whether a text stays text that says yes or no. */
+  /** Whether a string such as `yes` stays a string instead of becoming a boolean. */
   readonly keepsTypes: boolean;
   /** Evaluates a condition as `when` does. */
   condition(expression: string): boolean;
@@ -231,18 +243,21 @@ export interface ActionContext extends Controller {
     /** Adds the task's host to a group, and the group to its parents. Returns whether something was new. */
     groupBy(group: string, parents: readonly string[]): boolean;
   };
-  /** Tries a new connection and a shell on it. Returns undefined on success, else why it is not possible yet; throws if waiting cannot help. */
+  /**
+   * Tries a new connection and a shell on it. Returns undefined on success, else why it is not possible yet; throws if waiting cannot help.
+   */
   reach(connectTimeoutMs?: number): Promise<string | undefined>;
   now(): Date;
   /** Waits on the injected clock; rejects with E_INTERRUPTED on abort. */
   wait(durationMs: number): Promise<void>;
-  /** What headings call the task. */
+  /** The task's name in headings. */
   readonly title: string;
   /** What the user types; undefined where there is no terminal, with a warning if there is no limit. */
   ask(question: string, isShown: boolean, end?: PromptOptions): Promise<string | undefined>;
 }
 /**
- * A module that runs on the controller (debug, set_fact, assert, fetch …). It sets facts by `ansible_facts` in its result, with the precedence of `facts`.
+ * A module that runs on the controller (debug, set_fact, assert, fetch …). It sets facts by `ansible_facts` in its result, with the
+ * precedence of `facts`.
  */
 export interface Action<Args extends z.ZodObject = z.ZodObject> extends ModuleInfo {
   readonly kind: 'action';
@@ -251,11 +266,11 @@ export interface Action<Args extends z.ZodObject = z.ZodObject> extends ModuleIn
   readonly raw?: readonly string[];
   /** Arguments passed as template values (src/ansible/value) and not as JSON, where 1.0 is 1. */
   readonly values?: readonly string[];
-  /** What becomes of `ansible_facts` in its result: facts of the host unless it says so; `none`: it only shows them. */
+  /** How `ansible_facts` in its result are stored. Unset: as host facts. `none`: they are only shown. */
   readonly facts?: 'set_fact' | 'include_vars' | 'none';
   /** Runs once for all hosts of a batch, as if run_once were set (pause). */
   readonly bypassHostLoop?: boolean;
-  /** It asks the host. */
+  /** The action connects to the host. */
   readonly usesHost?: boolean;
   run(args: z.output<Args>, context: ActionContext): Fields | Promise<Fields>;
 }

@@ -17,14 +17,16 @@ export interface PlannedTask {
   readonly at: Source;
   /** A digest of the task as it is written. */
   readonly written: string;
-  /** Hosts with equal prospects share one. */
+  /** Hosts with the same prediction share one entry. */
   readonly prospects: readonly Prediction[];
 }
 
-/** What a task comes to on some hosts. */
+/** The expected outcome of a task on some hosts. */
 export interface Prediction {
   readonly state: 'changes' | 'nothing' | 'unknown' | 'fails' | 'unreachable';
-  /** Of `unknown`: what would change as the hosts are now. Of `nothing`: commands that run, and change nothing by their own word. */
+  /**
+   * For `unknown`: what would change in the hosts' current state. For `nothing`: commands that run and are declared not to change anything.
+   */
   readonly changes: readonly PlannedChange[];
   readonly until?: Until | undefined;
   /** Tasks may follow that the plan does not know, on these hosts or on all. */
@@ -43,17 +45,17 @@ export interface PlannedChange {
   readonly key: string;
   readonly before?: Plain | undefined;
   readonly after?: Plain | undefined;
-  /** With --diff, and never in a file: the values as they are. */
+  /** The actual values. Only with --diff, and never stored in a file. */
   readonly diff?: { readonly before: Plain; readonly after: Plain } | undefined;
 }
 
 /** Unknown until a task has run; or until the run itself, `because` of a value that differs each time. */
 export type Until = { readonly task: string; readonly at: Source } | { readonly because: string };
 
-/** Digests for one execution of a task: of what it wants, and of what is there. `item`: its number in a loop, else 0. */
+/** Digests of one execution's desired and current state. `item`: its number in a loop, else 0. */
 export type Fingerprint = readonly [item: number, wanted: string, there: string];
 
-/** Where things are not as a plan has them. `planned` and `found` are of the first host; left out: it has no such task. */
+/** A difference from the plan. `planned` and `found` are those of the first host, and unset if it has no such task. */
 export interface Deviation {
   readonly task: Pick<PlannedTask, 'name' | 'at'>;
   readonly hosts: readonly string[];

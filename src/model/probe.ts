@@ -1,7 +1,9 @@
-/** A read-only POSIX sh program that looks at many subjects, and a pure function that parses what it prints. */
+/** A read-only POSIX sh script that inspects many subjects, and a pure function that parses its output. */
 export interface ProbeKind<Seen = unknown> {
   readonly name: string;
-  /** `outside`: something that the host's own tasks do not decide (an API, another host, time passing). Such a probe is never fetched ahead. */
+  /**
+   * `outside`: something that the host's own tasks do not decide (an API, another host, time passing). Such a probe is never fetched ahead.
+   */
   readonly looksAt: 'host' | 'outside';
   /** Its output is never quoted in an error. */
   readonly secret?: boolean;
@@ -9,9 +11,9 @@ export interface ProbeKind<Seen = unknown> {
   readonly sharesShell?: true;
   /** Must exit 0 whatever it finds, run in dash and busybox, write nothing to the host and read nothing from stdin. */
   script(subjects: readonly string[]): string;
-  /** One entry for each subject, in order: an Error for one that could not be looked at. */
+  /** One entry for each subject, in order; an Error for one that could not be inspected. */
   parse(stdout: Buffer, subjects: readonly string[]): readonly (Seen | Error)[];
-  /** How a host can tell by itself whether it would answer as guessed; undefined where it cannot. */
+  /** A test by which the host can confirm a predicted result. Undefined if there is none. */
   confirm?(subject: string, guess: Seen): Confirmation<Seen> | undefined;
 }
 
@@ -25,16 +27,13 @@ export interface Confirmation<Seen = unknown> {
   readonly complete?: (line: string) => Seen;
 }
 
-/** What to look at. It is data, not a call, so that the engine can merge, dedupe and prefetch probes. */
+/** What to inspect. It is data, not a call, so that the engine can merge, deduplicate and prefetch probes. */
 export interface Probe<Seen = unknown> {
   readonly kind: ProbeKind<Seen>;
   readonly subject: string;
 }
 
-/**
- * One probe, or a record or list of them, nested as you like. What was seen comes back in the same shape. A probe may be undefined where `Seen` allows it;
- * nothing is looked at then.
- */
+/** One probe, or nested records and lists of probes. Results come back in the same shape. A probe may be undefined if `Seen` allows it. */
 export type Probes<Seen> = Probe<Seen> | (Seen extends undefined ? undefined : Seen extends object ? Several<Seen> : never);
 /** A record with arbitrary keys (JSON) is what one probe saw, not several probes. */
 type Several<Seen> = string extends keyof Seen ? never : { readonly [Name in keyof Seen]: Probes<Seen[Name]> };

@@ -1,6 +1,6 @@
 import { accessSync, closeSync, constants, openSync, readSync } from 'node:fs';
 
-/** How what a kernel runs begins: a script that names its interpreter, ELF, Mach-O for one processor or several, and Windows' programs, which WSL runs. */
+/** The first bytes of an executable: a shebang line, ELF, Mach-O (thin or universal), and Windows programs, which WSL runs. */
 const BEGINNINGS = /^(?:#![ \t]*[^ \t\n\0]|\x7fELF|[\xce\xcf]\xfa\xed\xfe|\xca\xfe\xba\xbe|MZ\x90\0)/;
 
 /** May this user run it? */
@@ -14,15 +14,15 @@ export const isExecutable = (file: string): boolean => {
 };
 
 /**
- * Is an executable file a program, or only a text on a file system where everything is executable? execvp(3), and with it Node.js, hands such a text to the
- * shell, which takes it for commands.
+ * Whether an executable file is a program, and not just text on a file system where everything is executable. execvp(3), and so Node.js,
+ * would run such text as shell commands.
  */
 export const isProgram = (file: string): boolean => {
   const start = beginning(file);
   return start === undefined || BEGINNINGS.test(start);
 };
 
-/** Why a program that is there did not start. Of a missing interpreter the system only says that something is not there. */
+/** Why an existing program did not start. For a missing interpreter, the system only reports ENOENT. */
 export const startFailure = (file: string, error: NodeJS.ErrnoException): string => {
   const interpreter = error.code === 'ENOENT' ? /^#![ \t]*([^ \t\n]+)/.exec(beginning(file) ?? '')?.[1] : undefined;
   if (interpreter === undefined) return error.message;

@@ -1,8 +1,8 @@
-/** How an answer ends that is not simply a line. Ctrl-C does not end the run then, but is an answer: `CTRL_C`. */
+/** For a prompt that does not simply read a line. Ctrl-C is then returned as `CTRL_C` instead of interrupting the run. */
 export interface PromptOptions {
-  /** It ends after so long, with no answer, and Enter does not end it. */
+  /** The prompt ends after this time without an answer, and Enter does not end it. */
   readonly limitMs?: number;
-  /** It is one of these keys, in lower case. */
+  /** The prompt ends at one of these keys, in lower case. */
   readonly keys?: string;
 }
 export const CTRL_C = '\u0003';

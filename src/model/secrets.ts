@@ -48,8 +48,8 @@ export interface AddedSecret {
 }
 
 /**
- * The registry of a command's secrets, in all their encodings (docs/concepts/secrets.md). Reports, logs and plans redact them. A journal has `‹name›` in the
- * place of each, and a resumed run that knows the name again restores the secret.
+ * The registry of a command's secrets, in all their encodings (docs/concepts/secrets.md). Reports, logs and plans redact them. A journal
+ * has `‹name›` in the place of each, and a resumed run that knows the name again restores the secret.
  */
 export class Secrets {
   readonly #index = new TextIndex();

@@ -1,4 +1,4 @@
-/** Whose semantics are followed: those of ansible-core 2.18, or of 2.19 and later. */
+/** The supported semantics: those of ansible-core 2.18, or of 2.19 and later. */
 export const SEMANTICS = ['2.18', '2.19'] as const;
 export type SemanticsVersion = (typeof SEMANTICS)[number];
 

@@ -4,7 +4,7 @@ import type { Input } from './module.ts';
 export interface Address {
   /** inventory_hostname: what messages call it. */
   readonly name: string;
-  /** `plugin`: kplay has none of this kind, but Ansible may have the connection plugin. */
+  /** `plugin`: kplay has no such connection type, but Ansible may have a connection plugin for it. */
   readonly connection: 'ssh' | 'local' | 'openssh' | 'plugin';
   readonly plugin?: string;
   readonly host: string;
@@ -17,7 +17,7 @@ export interface Address {
   readonly timeoutMs: number;
 }
 
-/** Words of ssh's command line. Of several that say the same the first counts: those `before` beat what the address says, those `after` do not. */
+/** Arguments for ssh. The first occurrence of an option wins, so those in `before` override the address and those in `after` do not. */
 export interface SshArgs {
   readonly before: readonly string[];
   readonly after: readonly string[];
@@ -31,18 +31,24 @@ export interface Become {
   readonly flags?: string;
 }
 
-/** One program for a shell: read on stdin, answered with stdout, stderr and status apart. `$$` is not its own process but the shell's that runs them all. */
+/**
+ * One program for a shell: read on stdin, answered with stdout, stderr and status apart. `$$` is not its own process but the shell's that
+ * runs them all.
+ */
 export type Request = Script & (Fed | Quiet);
 interface Script {
   readonly script: string;
   readonly become?: Become;
-  /** The program changes this account, which can only be done while nothing runs as that user: shells that `become` has opened for it end first. */
+  /**
+   * The program changes this account, which can only be done while nothing runs as that user: shells that `become` has opened for it end
+   * first.
+   */
   readonly account?: string;
-  /** At the limit it is killed on the host, with all that it began, and the request fails with E_TIMEOUT. */
+  /** At the limit the program and its children are killed, and the request fails with E_TIMEOUT. */
   readonly timeoutMs?: number;
-  /** On abort it is killed on the host, with all that it began, and the request fails with E_INTERRUPTED. */
+  /** On abort the program and its children are killed, and the request fails with E_INTERRUPTED. */
   readonly signal?: AbortSignal;
-  /** It runs beside all others and not in turn: in a shell that nobody uses at the time. */
+  /** Runs concurrently with other requests, in an idle shell. */
   readonly aside?: boolean;
 }
 interface Fed {
@@ -51,7 +57,7 @@ interface Fed {
   readonly gzipped?: () => Uint8Array | undefined;
   readonly quiet?: false;
 }
-/** Nobody wants its stderr, which is dropped on the host; it has no stdin. */
+/** A request without stdin, whose stderr is discarded on the host. */
 interface Quiet {
   readonly stdin?: never;
   readonly gzipped?: never;
@@ -68,12 +74,12 @@ export interface Response {
  * other identities open when first needed. Fails with E_LINK_LOST (outcome unknown), E_BECOME, E_TIMEOUT, E_LIMIT, E_INTERRUPTED.
  */
 export interface Connection {
-  /** The machine at the other end, whatever name leads there: machine-id, boot id, and which file system is its root. */
+  /** Identifies the machine, whatever name leads to it: machine-id, boot id and root file system. */
   readonly target: string;
   run(request: Request): Promise<Response>;
   /** A TCP stream opened from the target (ssh's direct-tcpip). */
   forward(host: string, port: number): Promise<NodeJS.ReadWriteStream>;
-  /** With `keep` the next run may go on with it, where the user wants connections kept; else the next connect is a new login. */
+  /** With `keep`, the connection daemon may keep the connection for the next run. Otherwise the next connect logs in again. */
   close(keep?: boolean): Promise<void>;
 }
 

@@ -1,25 +1,25 @@
 import type { Changes, Fields, Mode, ModuleInfo, Output, Step } from './module.ts';
 
-/** What a foreign module's run may use. */
+/** What a third-party module may use while it runs. */
 export interface ThirdPartyContext extends Mode {
-  /** The task is asynchronous: its result then tells what the program printed beside that. */
+  /** The task has `async`, so its result includes what the program printed besides its JSON. */
   readonly isAsync?: boolean;
   /** Runs a step on the task's host, as the task's user. */
   send(step: Step): Promise<Output>;
   /** A variable of the host it runs on. */
   variable(name: string): unknown;
-  /** Tells environments apart: the same text, the same environment. `send` sets it. */
+  /** Equal for equal environments. `send` applies the environment. */
   readonly environment: string;
 }
 /**
- * A module that others wrote for Ansible: a program that looks, decides and acts on the host in one go. Nothing is known before it has run, in check mode too,
- * where it changes nothing itself. Its changes have the reach `world`.
+ * A module written for Ansible: a program that inspects, decides and changes the host in one step. Nothing is known before it has run, even
+ * in check mode. Its changes have the reach `world`.
  */
 export interface ThirdPartyModule extends ModuleInfo {
   readonly kind: 'third-party';
   /** `args` is a JSON object, as Python writes it. */
   run(args: string, context: ThirdPartyContext): Promise<ThirdPartyResult>;
-  /** Sends what the module needs, and tells how to run it without kplay. */
+  /** Uploads what the module needs, and returns the step that runs it in the background. */
   job(args: string, context: ThirdPartyContext): Promise<ThirdPartyJob>;
 }
 export interface ThirdPartyJob {
@@ -29,48 +29,48 @@ export interface ThirdPartyJob {
 export interface ThirdPartyResult {
   readonly changes: Changes;
   readonly result: Fields;
-  /** One that is `final` is not judged by `failed_when` and its like; `raised` ends the loop around it, too. */
+  /** `final`: `failed_when` and `changed_when` do not apply. `raised`: it also ends the task's loop. */
   readonly how?: 'returned' | 'final' | 'raised';
 }
 
-/** As the user who logged in, or as the one that the task becomes, and with this environment (src/ansible/value). */
+/** Whether a step runs as the become user instead of the login user, and its environment (src/ansible/value). */
 export interface SendOptions {
   readonly becomes: boolean;
   readonly environment?: unknown;
 }
-/** What an action plugin that others wrote may use. What it gets is values as templates have them (src/ansible/value). */
+/** What an action plugin may use. Values are template values (src/ansible/value). */
 export interface ActionPluginTask extends Mode {
-  /** Arguments and keywords by the names that Ansible gives them, and whether a host had a part in an argument. */
+  /** Arguments and keywords under Ansible's names, and whether an argument contains data from a host. */
   readonly args: unknown;
   readonly isTainted: boolean;
   readonly keywords: unknown;
-  /** The variables of the task, as they are written (a scope); of one that is delegated also those of that host. */
+  /** The task's variables as written (a scope), and those of the delegate if there is one. */
   readonly variables: unknown;
   readonly delegated?: unknown;
   readonly host: string;
   /** The name of Ansible's connection plugin, and whether kplay's own connection does its work. */
   readonly connection: string;
   readonly isOurs: boolean;
-  /** What the command line says of connections, by the names of Ansible's options. */
+  /** The command line's connection settings, under the names of Ansible's options. */
   readonly settings: Fields;
   readonly passwords: Fields;
-  /** The folders of the playbook, and of the task's files. */
+  /** The playbook's directory, and the task's search path. */
   readonly folder: string;
   readonly search: readonly string[];
   readonly role?: { readonly name: string; readonly path: string };
   readonly signal: AbortSignal;
-  /** Of one item of a loop: aborted after the last. Until then the plugin's process and connection are for the next ones, too. */
+  /** In a loop: aborted after the last item. Until then, the plugin's process and connection are reused. */
   readonly loopEnds?: AbortSignal;
   /** Runs a step on the task's host. */
   send(step: Step, as: SendOptions): Promise<Output>;
-  /** Leaves a module to go on by itself; what it returns meanwhile. Absent where the task waits for its end. */
+  /** Starts a module in the background, and returns the job's initial result. Unset if the task waits for the job. */
   readonly leave?: (job: ThirdPartyJob, as: SendOptions) => Promise<Fields | undefined>;
   /** A variable of the host it runs on. */
   variable(name: string): unknown;
-  /** Gives the connection up: the next step opens a new one. */
+  /** Closes the connection. The next step opens a new one. */
   reset(): Promise<void>;
 }
-/** An action plugin that others wrote for Ansible: it runs on the controller, and does on the host what it likes. */
+/** An action plugin written for Ansible. It runs on the controller and may do anything on the host. */
 export interface ActionPlugin extends ModuleInfo {
   readonly kind: 'action-plugin';
   readonly bypassHostLoop?: boolean;

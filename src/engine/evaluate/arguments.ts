@@ -10,7 +10,7 @@ import { toPlain } from '../../ansible/value/plain.ts';
 import { str } from '../../ansible/value/repr.ts';
 import type { Value } from '../../ansible/value/value.ts';
 
-/** A value the user left out with `omit` disappears, at any depth. */
+/** Removes `omit` values, at any depth. */
 const withoutOmitted = (value: Value, omit: Value | undefined): Value | undefined => {
   if (omit !== undefined && value === omit) return undefined;
   if (Array.isArray(value)) {
@@ -26,7 +26,7 @@ const withoutOmitted = (value: Value, omit: Value | undefined): Value | undefine
   return kept;
 };
 
-/** module_defaults for this action, lowest first: those of the module that it stands for, then its own. */
+/** The task's module_defaults, lowest precedence first: those of the module that it stands for, then its own. */
 const defaultsFor = (
   task: Task,
   definition: Definition,
@@ -36,7 +36,7 @@ const defaultsFor = (
     ? []
     : [definition.standsFor, task.action].flatMap(action => (action === undefined ? [] : defaultsOf(action, task, definition, ...rest)));
 
-/** Those of its groups, then its own. Of two for the same name the inner one counts. */
+/** The defaults of the module's action groups, then its own. The innermost definition of a name wins. */
 const defaultsOf = (
   action: string,
   task: Task,
@@ -47,7 +47,7 @@ const defaultsOf = (
 ): readonly (readonly [string, Value])[] => {
   const name = action.slice(action.lastIndexOf('.') + 1);
   const { collections = [] } = definition;
-  // A module of the project may be called like one of ansible.builtin, and has neither its defaults nor its groups.
+  // A project's module may have the name of one in ansible.builtin, but gets neither its defaults nor its groups.
   const isProjects = isThirdParty(definition) && collections.length === 0;
   const places = [...(isProjects ? [] : ['ansible.builtin']), 'ansible.legacy', ...collections];
   const names = new Set([name, action, ...places.map(of => `${of}.${name}`), ...collections.map(of => `${of}.${definition.name}`)]);
@@ -70,8 +70,8 @@ const defaultsOf = (
 export type Arguments = Record<string, unknown>;
 
 /** Enough for a loop. Arguments that differ from host to host must not fill the memory. */
-const MOST_CHECKED = 64;
-const MOST_KEY_CHARS = 4096;
+const MAX_CHECKED = 64;
+const MAX_KEY_CHARS = 4096;
 
 /** Validated arguments by task. Most hosts have the same ones, and each set is needed for prefetching and for running. */
 export class ArgumentCache {
@@ -85,16 +85,16 @@ export class ArgumentCache {
   }
 
   of(task: Task, definition: Definition, given: Record<string, unknown>): Arguments {
-    // Arguments may be values that JSON cannot tell apart.
+    // These modules take template values, which may differ even if their JSON is equal.
     if (definition.kind === 'action' || isThirdParty(definition)) return checked(task, definition, given);
     const key = JSON.stringify(given);
-    // JSON makes null of NaN, too.
-    if (key.length > MOST_KEY_CHARS || key.includes('null')) return checked(task, definition, given);
+    // JSON also turns NaN into null.
+    if (key.length > MAX_KEY_CHARS || key.includes('null')) return checked(task, definition, given);
     let known = this.#checked.get(task);
     if (!known) this.#checked.set(task, (known = new Map()));
     let args = known.get(key);
     if (!args) {
-      if (known.size === MOST_CHECKED) known.clear();
+      if (known.size === MAX_CHECKED) known.clear();
       known.set(key, (args = checked(task, definition, given)));
     }
     return args;
@@ -107,8 +107,8 @@ const checked = (task: Task, definition: Definition, given: Record<string, unkno
 };
 
 /**
- * A task's arguments, templated and checked by the module's own schema; those in `without` are empty text. Throws E_ARGS, E_UNDEFINED or
- * E_TEMPLATE.
+ * A task's arguments, templated and validated against the module's schema. Those in `without` become empty strings. Throws E_ARGS,
+ * E_UNDEFINED or E_TEMPLATE.
  */
 export const argumentsOf = (
   task: Task,
@@ -126,7 +126,7 @@ export const argumentsOf = (
   const put = (name: string, value: Value, at: Source): void => {
     const kept = withoutOmitted(value, omit);
     const canonical = name === '_raw_params' && definition.freeForm ? definition.freeForm : nameOf(name);
-    // It leaves out a default of module_defaults, too.
+    // `omit` also removes a value from module_defaults.
     if (kept === undefined) return void delete given[canonical];
     if (!definition.args.shape[canonical] && definition.open !== true) throw unsupported(name, definition, at);
     given[canonical] = staysValue(canonical) ? kept : toPlain(kept);
@@ -143,7 +143,7 @@ export const argumentsOf = (
   return argumentCache.of(task, definition, given);
 };
 
-/** What the task's `environment` says of a variable that Ansible's modules read an argument from. */
+/** A variable from the task's `environment`. Ansible's modules read some arguments from there. */
 const fromEnvironment = (name: string, { environment }: Task, templar: Templating, scope: Scope): Value | undefined =>
   environment
     .flatMap(({ value }) => (value instanceof Map ? [value] : templar.resolve(value, scope)))
@@ -152,7 +152,7 @@ const fromEnvironment = (name: string, { environment }: Task, templar: Templatin
     .map(value => templar.resolve(value, scope))
     .at(-1);
 
-/** The same, with E_ARGS returned and not thrown: then the module has failed, while the task itself could be evaluated. */
+/** Like `argumentsOf`, but returns E_ARGS instead of throwing it: invalid arguments fail the module, not the evaluation of the task. */
 export const argumentsOrError = (...of: Parameters<typeof argumentsOf>): Arguments | KplayError => {
   try {
     return argumentsOf(...of);
@@ -162,13 +162,13 @@ export const argumentsOrError = (...of: Parameters<typeof argumentsOf>): Argumen
   }
 };
 
-/** set_fact's arguments as template values: floats, and text that to_json made, stay what they are. */
+/** set_fact's arguments as template values, which preserves floats and the output of to_json. */
 export const factsOf = (task: Task, templar: Templating, scope: Scope): ReadonlyMap<string, WithTaint<Value>> =>
   new Map(
     [...expanded(task, templar, scope)].map(([name, { value, at }]) => [name, withTaint(scope, () => templar.fact(value, scope, at))]),
   );
 
-/** Adds the argument's place to errors that have none, and to undefined variables Ansible's words, which playbooks look for. */
+/** Adds the argument's position to an error without one, and Ansible's wording for undefined variables, which playbooks match on. */
 const located = <T>(work: () => T, at: Source): T => {
   try {
     return work();
@@ -212,7 +212,7 @@ interface Issue {
   readonly message: string;
   readonly code?: string;
 }
-/** In Ansible's words: the first argument that is wrong, or all that are missing. */
+/** Ansible's message: all missing arguments, or else the invalid ones. */
 const refused = (
   issues: readonly Issue[],
   given: Readonly<Record<string, unknown>>,

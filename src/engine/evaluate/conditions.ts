@@ -10,7 +10,7 @@ import type { Templating } from './templating.ts';
 /** A condition as written. */
 export type Condition = string | boolean;
 
-/** The first condition that does not hold; undefined when all hold. A list is AND. */
+/** Undefined if all conditions are true. */
 export const firstFalseCondition = (conditions: readonly Located[], scope: Scope, templar: Templating): Condition | undefined => {
   for (const { value, at } of conditions) {
     try {
@@ -27,8 +27,8 @@ export const firstFalseCondition = (conditions: readonly Located[], scope: Scope
 const asWritten = (value: Value): string => (value === true ? 'True' : value === false ? 'False' : String(value));
 
 /**
- * The variables that a task's results have set so far: the registered name, and facts. One layer for all, so a loop's lookups do not slow
- * down item by item.
+ * The variables that a task's results have set so far: the registered name and facts. They share one layer, so that lookups in a loop do
+ * not get slower with each item.
  */
 export class ResultVariables {
   readonly #values = new Map<string, Value>();
@@ -52,7 +52,7 @@ export class ResultVariables {
 export const withResult = (task: Task, scope: LayeredScope, result: Result): LayeredScope =>
   new ResultVariables().add(task, result).over(scope);
 
-/** changed_when and failed_when over what the module said, unless it skipped. One that cannot be evaluated fails the task. */
+/** Applies changed_when and failed_when, unless the module skipped. A condition that cannot be evaluated fails the task. */
 export const applyResultConditions = (task: Task, scope: LayeredScope, result: Result, templar: Templating): Result => {
   if (isUnreachable(result) || isSkipped(result)) return result;
   const fields: Record<string, Fields[string]> = { failed: false, ...result.fields };

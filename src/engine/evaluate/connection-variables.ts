@@ -21,8 +21,8 @@ export const fixedConnectionVariables = ({ connection = 'ssh', timeoutMs }: Conn
   ]);
 
 /**
- * Connection variables that Ansible adds to a task's own, with the lowest precedence (PlayContext.update_vars). Where only one of two spellings is
- * given, the other has its value.
+ * Connection variables that Ansible adds to a task's own, with the lowest precedence (PlayContext.update_vars). Where only one of two
+ * spellings is given, the other has its value.
  */
 export const connectionVariables = (
   host: string,

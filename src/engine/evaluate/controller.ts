@@ -13,21 +13,21 @@ export interface ControllerServices {
   readonly templar: Templating;
   readonly files: Files;
   readonly vault: Vault;
-  /** The play's folder. */
+  /** The play's directory. */
   readonly folder: string;
-  /** What modules make once for all hosts. */
+  /** The cache behind `Controller.once`. */
   readonly madeOnce: Map<string, Promise<unknown>>;
   readonly contents: ContentCache;
 }
 
-/** The same error with a result as Ansible's template module has it: `msg` begins with the name of what Python raised. */
+/** Adds the `msg` of Ansible's template module, which starts with the name of the Python exception. */
 const asException = (error: unknown): unknown => {
   if (!(error instanceof KplayError)) return error;
   const { code, message, fields } = error;
   const [uncaught] = /[^\n]*$/.exec(String(fields?.['exception'] ?? '')) ?? [];
   const lead = code === 'E_UNDEFINED' ? 'AnsibleUndefinedVariable: ' : 'AnsibleError: ';
-  const said = code === 'E_SYNTAX' ? `template error while templating string: ${message}` : message;
-  return extendError(error, { fields: { ...fields, msg: uncaught || lead + said } });
+  const text = code === 'E_SYNTAX' ? `template error while templating string: ${message}` : message;
+  return extendError(error, { fields: { ...fields, msg: uncaught || lead + text } });
 };
 
 /** What a module may use on the controller, for one task and one scope. */

@@ -29,7 +29,7 @@ export class Keywords {
     return value === undefined ? otherwise : truthy(value);
   }
 
-  /** Throws E_ARGS for a keyword that cannot be what it has to be, and E_UNDEFINED for a delegate that cannot be named. */
+  /** Throws E_ARGS for a keyword of the wrong type, and E_UNDEFINED for an undefined delegate. */
   check(): void {
     this.delegate();
     const omit = (value: Value): Value | undefined => (value === this.#scope().lookup('omit') ? undefined : value);
@@ -66,7 +66,7 @@ export class Keywords {
     }
   }
 
-  /** The scope of a name without a template is not made. */
+  /** Builds the scope only if the text is a template. */
   text({ value }: Located<string>): string {
     return isTemplate(value) ? str(this.#templar.resolve(value, this.#scope()) ?? '') : value;
   }
@@ -100,7 +100,7 @@ export class Keywords {
     return resolved;
   }
 
-  /** `environment`, merged from the outermost in. What needs the host's own environment is left out until facts are gathered. */
+  /** `environment`, merged from the outermost level inward. Entries that need `ansible_env` are skipped until facts are gathered. */
   environment(): ReadonlyMap<string, Value> {
     const merged = new Map<string, Value>();
     for (const { value, at } of this.#task.environment)

@@ -9,7 +9,7 @@ import { type Condition, firstFalseCondition } from './conditions.ts';
 import type { Templating } from './templating.ts';
 
 const LISTS_ONLY: ReadonlySet<string> = new Set(['list', 'indexed_items']);
-/** To other lookups a dict is the list of its keys. */
+/** Other lookups treat a dict as the list of its keys. */
 const TAKE_DICTS: ReadonlySet<string> = new Set(['dict', 'first_found']);
 /** The items of `loop:` or `with_*`. A `loop` must be a list; `with_items` flattens one level; other styles are lookups. */
 export const itemsOf = (loop: Loop, action: string, scope: Scope, templar: Templating): readonly Value[] => {
@@ -18,7 +18,7 @@ export const itemsOf = (loop: Loop, action: string, scope: Scope, templar: Templ
   const terms =
     loop.style === 'first_found'
       ? resolveWhereDefined(loop.items.value, scope, (value, inner) => templar.resolve(value, inner))
-      : // Items are variables.
+      : // Items are evaluated like stored variables.
         templar.fact(loop.items.value, scope, at);
   if (terms instanceof Undefined) throw new KplayError('E_UNDEFINED', terms.message, { at });
   if (loop.style === 'loop') {
@@ -34,10 +34,15 @@ export const itemsOf = (loop: Loop, action: string, scope: Scope, templar: Templ
   if (terms instanceof Map && LISTS_ONLY.has(loop.style)) throw new KplayError('E_ARGS', `with_${loop.style} expects a list`, { at });
   const list = Array.isArray(terms) ? terms : terms instanceof Map && !TAKE_DICTS.has(loop.style) ? [...terms.keys()] : [terms];
   if (loop.style === 'items' || loop.style === 'list') return loop.style === 'items' ? list.flat(1) : list;
-  return templar.lookup(loop.style, list, scope, loop.style === 'first_found' ? new Map([['_subdir', folderFor(action)]]) : undefined);
+  return templar.lookup(
+    loop.style,
+    list,
+    scope,
+    loop.style === 'first_found' ? new Map([['_subdir', subdirectoryFor(action)]]) : undefined,
+  );
 };
-/** Where first_found looks beside the task: as Ansible, it goes by the module's name. */
-const folderFor = (action: string): string => (action.includes('template') ? 'templates' : action.includes('var') ? 'vars' : 'files');
+/** The subdirectory that first_found searches. As in Ansible, the module's name decides. */
+const subdirectoryFor = (action: string): string => (action.includes('template') ? 'templates' : action.includes('var') ? 'vars' : 'files');
 
 /** A loop's items. If they cannot be evaluated but `when` is false without them, the condition that is false. */
 export const itemsOrFalseCondition = (task: Task, scope: Scope, templar: Templating): readonly Value[] | Condition => {
@@ -57,10 +62,10 @@ export const withNames = (loop: Loop, scope: Scope, templar: Templating): Loop =
   ...(loop.indexVar !== undefined && { indexVar: String(templar.resolve(loop.indexVar, scope)) }),
 });
 
-/** What is shown for an item of a task with no_log: Ansible's words (CallbackBase._get_item_label). */
+/** Ansible's labels for items under no_log (CallbackBase._get_item_label). */
 export const HIDDEN_ITEM = 'None';
 export const HIDDEN_INCLUDED_ITEM = '(censored due to no_log)';
-/** What is shown for an item. */
+/** An item's label in reports. */
 export const labelOf = (loop: Loop, item: Value, scope: Scope, templar: Templating): string =>
   str(loop.label ? templar.resolve(loop.label.value, scope) : (scope.lookup(loop.loopVar) ?? item));
 

@@ -8,8 +8,8 @@ import type { Templating } from './templating.ts';
 const NAMES: readonly string[] = ['package', 'ansible.builtin.package', 'ansible.legacy.package'];
 
 /**
- * `package` stands for the module of a package manager: the one that the task or the variable `ansible_package_use` names, else that of the host's facts.
- * Where no facts are known the module itself looks.
+ * Replaces `package` with the module of the package manager named by `use`, by `ansible_package_use` or by the host's facts, in that order.
+ * Without facts, the `package` module detects the manager itself.
  */
 export const withPackageManager = (task: Task, scope: Scope, templar: Templating, catalog: Catalog): Task => {
   if (!NAMES.includes(task.action)) return task;

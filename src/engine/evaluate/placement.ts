@@ -6,17 +6,17 @@ import type { Keywords } from './keywords.ts';
 import { becomeKey, loginOf, type ExecutionContext, type Target } from '../remote/targets.ts';
 import type { Measure } from '../profiling.ts';
 
-/** Where a task wants to run, before a connection is there. */
+/** Where and as which user a task will run, known before connecting. */
 export interface Placement {
   readonly address: Address;
-  /** Over ssh, and without `become`, even to the same user. */
+  /** The connection is SSH and `become` is off, even to the same user. */
   readonly viaSftp: boolean;
   /** A variable of the host it runs on, which may be a delegate. */
   variable(name: string): Value | undefined;
   on(target: Target, measure: Measure): ExecutionContext;
 }
 
-/** From the task's own scope, or for a delegated task from the delegate's variables. */
+/** Uses the task's scope, or the delegate's variables for a delegated task. */
 export const resolvePlacement = (
   host: string,
   scope: Scope,

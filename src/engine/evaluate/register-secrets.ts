@@ -8,10 +8,12 @@ import type { Secrets } from '../../model/secrets.ts';
 import { namedValuesIn } from '../../model/secrets/patterns.ts';
 import { factsIn } from '../result/result.ts';
 
-/** Fields that say what was done and where, not what came of it. */
+/** Fields that describe the action instead of its output. */
 const DESCRIPTIVE = /^(?:cmd|invocation|msg|path|dest|src|source|state|owner|group|mode|encoding|start|end|delta|stat|\w+_lines)$/;
 
-/** Learns the secrets of a result, which later tasks may pass on. Under no_log all that a playbook can read of it is one. */
+/**
+ * Registers the secrets in a result, as later tasks may pass them on. Under no_log, everything that a playbook can read from it is secret.
+ */
 export const registerResultSecrets = (secrets: Secrets, host: string, task: Task, fields: Fields, isHidden: boolean): void => {
   if (!isHidden) return secrets.addLikely(host, fields);
   secrets.add(`no_log of ${host}`, factsIn(fields) ?? null, 'met');
@@ -23,19 +25,19 @@ export const registerResultSecrets = (secrets: Secrets, host: string, task: Task
   const text = encoding === 'base64' ? Buffer.from(String(content), 'base64').toString() : (stdout ?? content);
   if (typeof text !== 'string') return;
   if (encoding === 'base64') secrets.add(name, text, 'met');
-  // Playbooks take them out with from_json or regex_search.
+  // Playbooks extract such values with from_json or regex_search.
   secrets.add(`${name} value`, namedValuesIn(text), 'met');
   secrets.addLikely(`${name} text`, text);
 };
 
-/** Under no_log all of an item is a secret, otherwise what looks like one. */
+/** Under no_log the whole item is secret; otherwise only what looks like a secret. */
 export const registerItemSecrets = (secrets: Secrets, host: string, task: Task, item: Value, isHidden: boolean): void => {
   const [name, plain] = [`item of ${host} ${placeOf(task)}`, newTextsIn(secrets, item, false)];
   if (isHidden) secrets.add(name, plain, 'guessed');
   secrets.addLikely(name, plain, 'met');
 };
 
-/** Variables as they are written. Those with templates are learned when they are read. */
+/** Scans variables as written. Templated ones are scanned when they are read. */
 export const registerDefinedSecrets = (secrets: Secrets, host: string, vars: Vars): void =>
   secrets.addLikely(`variable of ${host}`, newTextsIn(secrets, vars as Value, true), 'met');
 
@@ -49,7 +51,7 @@ export const placeOf = ({ at }: Task): string => `${at.file.slice(at.file.lastIn
 const newTextsIn = (secrets: Secrets, value: Value, skipsTemplates: boolean): Plain => {
   if (Array.isArray(value)) return Array.from(value, item => newTextsIn(secrets, item, skipsTemplates));
   if (value instanceof Map) {
-    // Not by the map's own iterator: a plan has maps that refuse to be read as a whole.
+    // Bypasses the map's own iterator, which throws for the partly unknown maps of a plan.
     const entries: Iterable<[Value, Value]> = Map.prototype.entries.call(value);
     return Object.fromEntries(Array.from(entries, ([key, item]) => [String(key), newTextsIn(secrets, item, skipsTemplates)]));
   }

@@ -7,9 +7,9 @@ import type { Scope } from '../../ansible/value/scope.ts';
 import type { Value } from '../../ansible/value/value.ts';
 import { type Resolve, resolveWhereDefined } from '../../ansible/vars/layered.ts';
 
-/** The templar as the engine uses it, for running tasks or for prefetching. `at`: where the text is written. */
+/** The templar as the engine uses it, for running tasks or for look-ahead. `at` is the position of the template in the playbook. */
 export interface Templating {
-  /** Gets Ansible's warnings about what playbooks hold. */
+  /** Receives Ansible's warnings about the playbook. */
   readonly warn: ((message: string) => void) | undefined;
   resolve(value: Value, scope: Scope, at?: Source): Value;
   /** The value of a variable, for other templates to use. */
@@ -26,14 +26,14 @@ interface TemplatingOptions {
   readonly speculative: boolean;
   /** Text that needs an undefined variable stays as it is written, and is no error. */
   readonly keepsUndefined: boolean;
-  /** Gets Ansible's warnings about what playbooks hold. */
+  /** Receives Ansible's warnings about the playbook. */
   readonly warn?: (message: string) => void;
-  /** Gets each result that the other version of Ansible's semantics would give differently. */
+  /** Receives each result that the other version of Ansible's semantics would evaluate differently. */
   readonly differ?: (difference: Difference) => void;
 }
 
 export const templating = (templar: Templar, { speculative, keepsUndefined, differ, warn }: TemplatingOptions): Templating => {
-  // A variable is evaluated for some text in the playbook: that is the place to name.
+  // A variable is evaluated on behalf of a template in the playbook, so warnings name that template's position.
   let place: Source | undefined;
   const onDifference = differ && ((difference: Difference): void => differ(place ? { at: place, ...difference } : difference));
   const options = { speculative, onDifference, onWarning: warn };

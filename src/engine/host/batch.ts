@@ -26,27 +26,27 @@ export interface BatchParts {
   readonly forceHandlers: boolean;
   readonly maxFailPercentage: number | undefined;
   readonly limit: LimitFunction;
-  /** Prefix for the names of its tasks. */
+  /** Prefix for task names. */
   readonly label: string;
   /** Once a host has failed, the others stop at their next task. */
   readonly together: boolean;
-  /** Whether --tags and --skip-tags choose among the tasks of includes; otherwise all of them run. */
+  /** Whether --tags and --skip-tags apply to included tasks. */
   readonly isSelectedByTags: boolean;
 }
 
-/** Why a host failed; without a task where no single one was the cause. */
+/** Why a host failed. `task` is undefined if no single task was the cause. */
 export interface HostFailure {
   readonly task: TaskInfo | undefined;
   readonly result: Result;
 }
 
-/** The hosts of one play that go through it together, and what they share on the way. */
+/** The hosts that go through a play together (`serial`), and the state that they share. */
 export class Batch {
   readonly play: Play;
-  /** The play's. */
+  /** The play's number. */
   readonly number: number;
   readonly hosts: readonly HostState[];
-  /** Those that this process takes through it: all, unless it is a shard. */
+  /** The hosts that this process runs: all of them, unless it is a shard. */
   readonly ownHosts: readonly HostState[];
   readonly gather: Task | undefined;
   /** In the order they run; includes may add to the end. */
@@ -65,14 +65,14 @@ export class Batch {
   readonly prefetchedIncludes = new Map<Task, Map<string, readonly Node[]>>();
   /** Hosts that any_errors_fatal is about to fail. */
   readonly failing = new Set<string>();
-  /** By any_errors_fatal: no later batch or play may start. */
+  /** Set by any_errors_fatal: no later batch or play may start. */
   broken = false;
-  /** Hosts that began a task, facts apart. */
+  /** Hosts that started a task other than fact gathering. */
   readonly begun = new Set<string>();
-  /** Hosts that failed for good, in the order in which they did. */
+  /** Hosts that failed and were not rescued, in order of failure. */
   readonly failures = new Map<string, HostFailure>();
   readonly context: RunContext;
-  /** One question at a time. */
+  /** One debugger prompt at a time. */
   readonly inDebugger = pLimit(1);
   readonly #throttles = new Map<Task, LimitFunction>();
   readonly #parts: BatchParts;
@@ -97,7 +97,7 @@ export class Batch {
     this.lockstep = new Lockstep(this.ownHosts.map(({ name }) => name));
   }
 
-  /** Waits for the others, unless the strategy lets every host run on. Where too many have failed by then, the play ends. */
+  /** Waits for the other hosts under the linear strategy. Ends the play if max_fail_percentage is exceeded. */
   async arrive(host: string, position: Position): Promise<Round> {
     this.context.io.signal.throwIfAborted();
     const round = this.play.strategy === 'linear' ? await this.lockstep.arrive(host, position) : new Round([host]);
@@ -108,7 +108,7 @@ export class Batch {
     throw reason;
   }
 
-  /** With --step, whether the user wants the task to run: asked once for hosts in step with each other. */
+  /** With --step, asks whether to run the task: once for all hosts under the linear strategy. */
   async confirms(task: Task, { name }: HostState, handler: boolean): Promise<boolean> {
     const one = this.play.strategy === 'linear' ? '' : ` on ${name}`;
     return (await this.context.io.confirm?.(`${handler ? 'HANDLER' : 'TASK'}: ${taskName(task)}${one}`)) ?? true;
@@ -123,13 +123,15 @@ export class Batch {
     return info;
   }
 
-  /** The wait for health at the end of a guard, as reports show it. */
+  /** The health check at the end of a guarded section, as a task for reports. */
   guardInfo(scope: Located<string> | 'play'): TaskInfo {
     const [name, at] = scope === 'play' ? ['guard', this.play.at] : [`guard: ${scope.value}`, scope.at];
     return { id: this.context.nextTaskId(), play: this.number, name, action: 'guard', handler: false, at };
   }
 
-  /** Respects --forks and the task's `throttle`. A host that holds a permit does not wait: hosts that wait for its permit may take up all places. */
+  /**
+   * Applies --forks and `throttle`. A host that holds a permit bypasses both, as the hosts waiting for that permit may occupy every slot.
+   */
   limited<T>(host: HostState, task: Task, work: () => Promise<T>): Promise<T> {
     if (this.permits.isAlone(host.name) || this.context.journal?.owed(host.name).length) return work();
     const most = this.variables.keywords(host, task).number(task.throttle) ?? 0;
@@ -139,20 +141,20 @@ export class Batch {
     return throttle(() => this.#parts.limit(work));
   }
 
-  /** Records why a host failed for good: the first reason counts. */
+  /** Records why a host failed. The first cause is kept. */
   fail(host: HostState, task: TaskInfo | undefined, result: Result): void {
     if (!this.failures.has(host.name)) this.failures.set(host.name, { task, result });
   }
-  /** Must this host stop because another one failed? One that failed itself still runs its `always`. */
+  /** Whether the host must stop because another one failed. A host that failed itself still runs its `always`. */
   stops(host: HostState): boolean {
     return this.#parts.together && this.failures.size > 0 && !this.failures.has(host.name);
   }
 
-  /** Makes all but these hosts fail where they are (any_errors_fatal). */
+  /** Marks all other hosts to fail at their current task (any_errors_fatal). */
   failOthers(failed: ReadonlySet<string>, among: (host: string) => boolean = () => true): void {
     for (const { name, out } of this.hosts) if (!out && !failed.has(name) && among(name)) this.failing.add(name);
   }
-  /** Does this host fail now because another one did? */
+  /** Whether `failOthers` has marked the host. Clears the mark. */
   failsWithOthers({ name }: HostState): boolean {
     return this.failing.delete(name);
   }

@@ -9,28 +9,28 @@ import type { Cursor } from './cursor.ts';
 import type { Round } from './lockstep.ts';
 
 /*
- * Where a host may act before the others have come that far: nobody can notice it, and nothing that happens to another host would have kept it from acting
- * (docs/concepts/look-ahead.md, "Chains").
+ * Decides when a host may make changes ahead of the other hosts: no other host can notice them, and nothing that happens to another host
+ * would have prevented them (docs/concepts/look-ahead.md, "Chains").
  */
 
-const MOST_LINKS = 200;
-/** Of all hosts together: their results wait in memory. */
-const MOST_WAITING = 40_000;
+const MAX_LINKS = 200;
+/** For all hosts together, because their results wait in memory. */
+const MAX_WAITING = 40_000;
 
 /** How many links may follow an act in this batch; 0: none. */
 export const linksAllowed = ({ context, interceptor, hosts, failureStopsOthers }: Batch): number => {
   const { io, mode, config, journal, shard } = context;
   const needsEachTurn = io.confirm !== undefined || mode.strict === true || (interceptor ?? journal?.resumed) !== undefined;
   if (failureStopsOthers || needsEachTurn || shard || config.anyErrorsFatal === true || (config.taskTimeoutSeconds ?? 0) > 0) return 0;
-  return Math.min(mode.window - 1, MOST_LINKS, Math.ceil(MOST_WAITING / hosts.length));
+  return Math.min(mode.window - 1, MAX_LINKS, Math.ceil(MAX_WAITING / hosts.length));
 };
 
-/** The tasks that may travel with this one's act; none if not even the rest of its own loop may. */
+/** The tasks that may be chained behind this one. `none` if not even the rest of its own loop may. */
 export const chainCandidatesOf = (batch: Batch, task: Task, round: Round, { handler, remaining }: Cursor): ChainCandidates => {
   if (!isPlain(batch, task) || !batch.permits.isIdle) return 'none';
   const apart = round.shared('apart', () => new DistinctMachines(batch, task, round)).verdict();
   if (apart !== 'apart') return apart;
-  // Other hosts may have other handlers in between, and behind the end of a list an include or a rescue of their own.
+  // Other hosts may run different handlers, or an include or rescue of their own after the end of this list.
   const rest = handler || remaining === undefined ? [] : remaining.nodes.slice(remaining.from);
   return takeWhile(unbroken(rest), next => next.role === task.role && isPlain(batch, next));
 };
@@ -50,7 +50,7 @@ function* takeWhile(tasks: Iterable<Task | undefined>, holds: (task: Task) => bo
   }
 }
 
-/** It runs once on its own host, sets no variable, and fails only if its act does; and then for that host alone. */
+/** The task runs once on its own host, sets no variable, and fails only that host and only if its change fails. */
 const isPlain = (batch: Batch, task: Task): boolean => {
   const { register, changedWhen = [], failedWhen = [], until = [], loop } = task;
   const { retries, async, delegateTo, runOnce, throttle, timeout, ignoreUnreachable, anyErrorsFatal } = task;
@@ -62,13 +62,13 @@ const isPlain = (batch: Batch, task: Task): boolean => {
   );
 };
 
-/** To notify one that is not there ends the run. */
+/** Notifying a handler that does not exist ends the run. */
 const isHandler = ({ handlers }: Batch, written: unknown): boolean =>
   typeof written === 'string' &&
   !written.includes('{') &&
   handlers.flat().some(({ name, listen }) => name?.value === written || listen.includes(written));
 
-/** Whether the hosts of a round are as many machines, none of them the one whose files playbooks read. That is known once all are connected. */
+/** Checks that the hosts of a round are distinct machines and that none is the controller. That is known once all are connected. */
 class DistinctMachines {
   readonly #unknown: HostState[];
   readonly #machines = new Set<Machine>();

@@ -32,16 +32,16 @@ export function* upcoming(remaining: Remaining | undefined): Iterable<Task> {
 export interface Cursor {
   readonly path: Position;
   readonly remaining: Remaining | undefined;
-  /** A block around it has a rescue that would catch a failure here. */
+  /** An enclosing block has a rescue that would catch a failure here. */
   readonly rescued: boolean;
   readonly handler: boolean;
-  /** How many includes are around it. */
+  /** The depth of includes. */
   readonly includes?: number;
-  /** The `guard` keyword of what is around it. */
+  /** The `guard` keyword of the enclosing block or play. */
   readonly guard: Located<string> | undefined;
 }
 
-/** What follows a task at once: the tasks it includes, the handlers that it flushes. */
+/** What a task leads to: the tasks that it includes, or the handlers that it flushes. */
 export type Next = () => Promise<void>;
 
 export interface Failure {
@@ -50,11 +50,11 @@ export interface Failure {
   readonly round: Round;
   /** The task ran for all hosts. */
   readonly once: boolean;
-  /** `ansible_failed_task` and `ansible_failed_result` tell of it. */
+  /** The failure sets `ansible_failed_task` and `ansible_failed_result`. */
   readonly rescued: boolean;
 }
 
-/** A host on its way through a batch, as includes and meta tasks use it. */
+/** What tasks, includes and `meta` need from the HostRunner. */
 export interface HostRun {
   readonly batch: Batch;
   readonly host: HostState;

@@ -9,7 +9,7 @@ import { isFailed, isSkipped, isUnreachable, outcomeOf, type Result, statusOf } 
 import type { TaskRun } from '../task/execution.ts';
 import type { Batch } from './batch.ts';
 
-/** What `debugger` may say, and of which results it then asks. Errors that are ignored do not count. */
+/** The values of `debugger`, and the results that each stops at. Ignored errors do not count. */
 const BREAKS_ON: Readonly<Record<string, (result: Result) => boolean>> = {
   always: () => true,
   on_failed: result => isFailed(result) && result.keywordValues?.ignoreErrors !== true,
@@ -18,8 +18,8 @@ const BREAKS_ON: Readonly<Record<string, (result: Result) => boolean>> = {
 };
 
 /**
- * Runs a task, and where its `debugger` keyword wants that, asks on the terminal whether to go on, or to run it once more with other arguments and variables
- * (https://docs.ansible.com/ansible/latest/playbook_guide/playbooks_debugger.html).
+ * Runs a task. If its `debugger` keyword applies, prompts on the terminal to continue or to run the task again with other arguments and
+ * variables (https://docs.ansible.com/ansible/latest/playbook_guide/playbooks_debugger.html).
  */
 export const runWithDebugger = async (batch: Batch, given: TaskRun, run: (taskRun: TaskRun) => Promise<Result>): Promise<Result> => {
   const breaksOn = BREAKS_ON[String(given.task.debugger?.value)];
@@ -33,7 +33,7 @@ export const runWithDebugger = async (batch: Batch, given: TaskRun, run: (taskRu
   }
 };
 
-/** The task to run once more; undefined to go on. */
+/** Returns the task to run again, or undefined to continue. */
 const debugSession = async (
   batch: Batch,
   { task: written, host, info }: TaskRun,
@@ -88,7 +88,7 @@ const debuggerScope = (scope: Scope, task: Task, host: string, fields: Result['f
   );
 };
 
-/** `task.args['name'] = …` and `task_vars['name'] = …`; `update_task` has nothing left to do, as each run evaluates the task anew. */
+/** `task.args['name'] = …` and `task_vars['name'] = …`. `update_task` does nothing, because every run evaluates the task again. */
 const assigned = (task: Task, line: string, evaluate: (text: string) => Value): Task => {
   const [, what, key = '', text = ''] = /^(task\.args|task_vars)\[(.+?)\]\s*=\s*(.+)$/s.exec(line) ?? [];
   if (what === undefined && !['', 'u', 'update_task'].includes(line))

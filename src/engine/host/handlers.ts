@@ -5,8 +5,8 @@ import type { Batch } from './batch.ts';
 import type { HostState } from '../state/host-state.ts';
 
 /**
- * Records what a changed task notifies. Names are matched with handlers at the flush, as includes may have added some by then; what a handler notifies is matched
- * at once.
+ * Records a changed task's notifications. They are matched with handlers at the flush, because includes may add handlers until then. A
+ * handler's own notifications are matched at once.
  */
 export const notify = (batch: Batch, host: HostState, task: Task, info: TaskInfo): void => {
   for (const name of task.notify.length > 0 ? batch.variables.keywords(host, task).notifications() : []) {
@@ -36,8 +36,8 @@ const missing = ({ context: { config, io } }: Batch, { at }: Task, name: string)
 };
 
 /**
- * Searches lists from last to first, each from its start, for one handler with that name, and for all that listen to it; of several listeners with the same name,
- * the first (ansible.plugins.strategy.StrategyBase.search_handlers_by_notification).
+ * The first handler with this name, searching the handler lists from last to first, and all handlers that listen to it. Of listeners with
+ * the same name, only the first counts (ansible.plugins.strategy.StrategyBase.search_handlers_by_notification).
  */
 export const handlersFor = (batch: Batch, host: HostState, name: string): readonly Task[] => {
   const handlers = batch.handlers.toReversed().flat();

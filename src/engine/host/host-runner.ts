@@ -42,7 +42,7 @@ export class HostRunner implements HostRun {
       if (batch.gather && !(batch.context.config.gathering === 'smart' && host.hasFact(GATHERED)))
         await this.task(batch.gather, { ...start, path: [-1], remaining: this.#afterGather() });
       for (const [index, section] of batch.play.sections.entries()) {
-        await this.#section(index, section.nodes, { ...start, path: [index, 0], remaining: this.#past(index) });
+        await this.#section(index, section.nodes, { ...start, path: [index, 0], remaining: this.#afterSection(index) });
       }
       await this.#leave(batch.play.keywords.guard ?? 'play');
       await this.#leave('play');
@@ -74,7 +74,7 @@ export class HostRunner implements HostRun {
     await this.flush([index, 1], index === this.batch.play.sections.length - 1);
   }
 
-  /** Gives permits back at the end of what they were for. A host that is not healthy by then has failed, and no other may go on. */
+  /** Releases the permits of a guarded section. If the host does not become healthy, it fails, and so do all other hosts. */
   async #leave(scope: Located<string> | 'play'): Promise<void> {
     const { batch, host } = this;
     if (!batch.permits.holdsAny(host.name)) return;
@@ -93,11 +93,11 @@ export class HostRunner implements HostRun {
     }
   }
 
-  /** Nothing is looked at across a flush of handlers, unless the policy lets it. */
-  #past(index: number): Remaining | undefined {
+  /** Nothing is prefetched across a handler flush, unless the policy allows it. */
+  #afterSection(index: number): Remaining | undefined {
     const next = this.batch.play.sections[index + 1];
     return !this.batch.context.lookAhead.stopsAtFlush && next
-      ? { nodes: next.nodes, from: 0, ...followedBy(this.#past(index + 1)) }
+      ? { nodes: next.nodes, from: 0, ...followedBy(this.#afterSection(index + 1)) }
       : undefined;
   }
   #afterGather(): Remaining | undefined {
@@ -128,7 +128,7 @@ export class HostRunner implements HostRun {
         failure = error;
         failurePoint ??= this.#resumeTracker.failurePoint(error.setback);
         ({ clearings } = this.host);
-        // Lists of the play's hosts leave it out from here on, in an `always` already.
+        // The play's host lists omit the host from here on, including in `always`.
         if (!rescued) this.host.leave();
       }
     };
@@ -145,7 +145,7 @@ export class HostRunner implements HostRun {
       this.host.failed ||= failure !== undefined;
       throw ended;
     }
-    // After `meta: clear_host_errors` in `always` the host goes on behind the block.
+    // After `meta: clear_host_errors` in `always`, the host continues after the block.
     if (failure && this.host.clearings === clearings)
       throw Object.assign(failure, { setback: this.#resumeTracker.afterBlock(failurePoint!, began) });
     if (block.guard && block.guard !== cursor.guard) await this.#leave(block.guard);
@@ -156,7 +156,7 @@ export class HostRunner implements HostRun {
     const { batch, host } = this;
     resolveNotifications(batch, host);
     this.pending?.beginFlush(isLast);
-    // A service that a handler restarts may write to disk what it has read from new files: those must not be lost in a crash when that is not.
+    // A restarted service may persist state based on the new files, so a crash must not lose those files.
     if (host.notified.size > 0) await syncDisks(batch.context, host.name);
     const handlers = batch.handlers.flat();
     for (const [index, handler] of handlers.entries()) {
@@ -181,8 +181,8 @@ export class HostRunner implements HostRun {
   }
 
   /**
-   * Takes a step in step with the other hosts. Where one of them failed for all, this one fails when all have taken it: what catches that is around the step, not
-   * around the next one.
+   * Runs `step` in lockstep with the other hosts. If another host's failure is fatal, this host fails once all have finished the step, so
+   * that the rescue around this step catches the failure and not the one around the next.
    */
   async together<T>(position: Position, step: (round: Round) => Promise<T>): Promise<T> {
     const { batch, host } = this;
@@ -199,7 +199,7 @@ export class HostRunner implements HostRun {
     } finally {
       round.settle();
     }
-    // Others may be waiting for the permit that this one has.
+    // Other hosts may be waiting for this host's permit.
     if (!batch.permits.isAlone(host.name)) await round.ended;
     failWithOthers();
     return taken;

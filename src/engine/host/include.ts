@@ -22,20 +22,20 @@ import type { Batch } from './batch.ts';
 import { type Cursor, followedBy, type HostRun, type Next } from './cursor.ts';
 import type { Round } from './lockstep.ts';
 
-/** What one host includes, for one item of a loop. */
+/** What one host includes for one loop item. */
 interface IncludeRequest {
   readonly args: ReadonlyMap<string, Value>;
   readonly vars: RawVars;
   /** include_tasks: the file; include_role: the role's name. */
   readonly what: string;
   readonly file?: string;
-  /** In a loop: what is shown for the item. */
+  /** The item's label, in a loop. */
   readonly item?: string;
 }
 
 /**
- * Runs include_tasks and include_role. Hosts that include the same go through it together, once all have said what they include; different files run one after
- * the other, in the order in which hosts asked for them.
+ * Runs include_tasks and include_role. Once all hosts have evaluated the include, those with the same target run it together. Different
+ * targets run one after another, in the order in which they were requested.
  */
 export const include = (hostRun: HostRun, task: Task, info: TaskInfo, round: Round, cursor: Cursor): Next | undefined => {
   const { batch, host } = hostRun;
@@ -58,7 +58,7 @@ export const include = (hostRun: HostRun, task: Task, info: TaskInfo, round: Rou
   return asked.length === 0 ? undefined : () => runIncluded(hostRun, task, info, round, cursor, new Set(keys));
 };
 
-/** Compiles what the hosts have asked for, and takes this one through its part. */
+/** Compiles what all hosts requested, and runs this host's part. */
 const runIncluded = async (
   hostRun: HostRun,
   task: Task,
@@ -102,7 +102,7 @@ const runIncluded = async (
   }
 };
 
-/** What hosts include at this task, each with those that do. */
+/** The distinct requests of this round, each with its hosts. */
 const requestsIn = (round: Round): Map<string, { readonly one: IncludeRequest; readonly hosts: string[] }> =>
   round.shared('wanted', () => new Map());
 
@@ -122,7 +122,7 @@ const keysOf = (asked: readonly IncludeRequest[]): readonly string[] => {
   });
 };
 
-/** Evaluates `when`, loop and arguments; a known error is a failed result. */
+/** Evaluates `when`, the loop and the arguments. A KplayError becomes a failed result. */
 const evaluateInclude = (
   { batch, host }: HostRun,
   task: Task,
@@ -163,7 +163,7 @@ const evaluateInclude = (
     return { asked, result: loop ? combine(results) : results[0]! };
   } catch (error) {
     const result = failure(error);
-    // A file that is not there fails the host in any case.
+    // A missing file fails the host even with ignore_errors.
     if (result.code === 'E_FILE') return { asked: [], result };
     const keywords = variables.keywords(host, task);
     const keywordValues = {
@@ -175,7 +175,7 @@ const evaluateInclude = (
   }
 };
 
-/** What an include is registered as: its arguments. */
+/** What `register` stores for an include: its arguments. */
 const returned = ({ action }: Task, { args, what }: IncludeRequest): Fields => {
   const { _raw_params: _, file: __, apply: ___, ...rest } = toPlain(new Map(args)) as Fields;
   return { ...(action === 'include_tasks' && { include: what }), include_args: rest };

@@ -12,18 +12,18 @@ export const comparePositions = (a: Position, b: Position): number => {
 /** The hosts that take one task together, in the play's order. */
 export class Round {
   readonly hosts: readonly string[];
-  /** Those that have failed at it. */
+  /** The hosts that failed in this round. */
   readonly failed = new Set<string>();
-  /** What they include at it, in the order in which they asked. */
+  /** The keys of the round's includes, in the order in which they were requested. */
   included = new Set<string>();
-  /** When the last host has finished. */
+  /** Resolves when the last host has finished. */
   readonly ended: Promise<void>;
   readonly end: () => void;
   readonly #shared = new Map<string, unknown>();
   #left: number;
   #onFatal: (() => void) | undefined;
 
-  /** `count`: how many of them take it in this process. */
+  /** `count`: how many of the hosts run in this process. */
   constructor(hosts: readonly string[], count = hosts.length) {
     this.hosts = hosts;
     this.#left = count;
@@ -34,7 +34,7 @@ export class Round {
     if (!this.#shared.has(key)) this.#shared.set(key, make());
     return this.#shared.get(key) as T;
   }
-  /** The same for the task itself. */
+  /** Runs the task once and shares its result. */
   once(work: () => Promise<Result>): Promise<Result> {
     return this.shared('once', work);
   }
@@ -42,7 +42,7 @@ export class Round {
   failAll(failOthers: () => void): void {
     this.#onFatal = failOthers;
   }
-  /** A host's failure at it is one of all. */
+  /** A host's failure in this round fails all hosts. */
   get isFatal(): boolean {
     return this.#onFatal !== undefined;
   }
@@ -56,7 +56,7 @@ export class Round {
   }
 }
 
-/** The hosts that wait furthest behind, and are the next to go on. */
+/** The waiting hosts at the earliest position. They continue next. */
 export interface Front {
   readonly position: Position;
   readonly hosts: readonly string[];
@@ -69,8 +69,8 @@ interface Waiting {
 }
 
 /**
- * Ansible's `linear` strategy, for hosts that go through a play independently: none passes a position before all others have reached it, or a later one. A
- * detached host (one that holds a disruption permit) goes on alone, and nobody waits for it.
+ * Ansible's `linear` strategy for hosts that run independently: no host passes a position before all others have reached it or a later one.
+ * A detached host (one that holds a permit) continues alone, and the others do not wait for it.
  */
 export class Lockstep {
   readonly #order: ReadonlyMap<string, number>;
@@ -107,7 +107,7 @@ export class Lockstep {
   attach(host: string): void {
     if (this.#detached.delete(host)) this.#live.add(host);
   }
-  /** Rejects everybody who waits, now or later. */
+  /** Rejects all waiting hosts, now and later. */
   end(reason: Error): void {
     this.#ended = reason;
     for (const { reject } of this.#waiting.values()) reject(reason);
@@ -121,12 +121,12 @@ export class Lockstep {
     return this.#live.size + this.#detached.size === 0;
   }
 
-  /** From the first call on, hosts go on only by `resume`. Resolves when all wait that others would wait for, or all have left. */
+  /** Resolves when all attached hosts are waiting, or all have left. After the first call, hosts continue only through `resume`. */
   async standstill(): Promise<void> {
     this.#changed ??= Promise.withResolvers();
     while (!this.isEmpty && !this.#allWait) await this.#changed.promise;
   }
-  /** Undefined while a host is on its way, or none is there. */
+  /** Undefined while a host is still running, or none is left. */
   front(): Front | undefined {
     if (!this.#allWait) return undefined;
     let first: Position | undefined;
@@ -137,8 +137,8 @@ export class Lockstep {
   resume(round: Round): void {
     const waiting = round.hosts.flatMap(host => this.#waiting.get(host) ?? []);
     for (const host of round.hosts) this.#waiting.delete(host);
-    // Resumed later, as the last host to arrive is not awaiting yet. Where everything is prefetched, this is also the only moment in which signals, timers and
-    // output get their turn.
+    // Deferred because the last host to arrive is not awaiting yet. If everything is prefetched, this is also the only point at which
+    // signals, timers and output are handled.
     setImmediate(() => {
       for (const { resume } of waiting) resume(round);
     });

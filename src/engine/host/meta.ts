@@ -7,13 +7,13 @@ import { HostEnded, PlayEnded } from './control-flow.ts';
 import type { Cursor, HostRun, Next } from './cursor.ts';
 import type { Round } from './lockstep.ts';
 
-/** `meta:` tasks steer the run itself and leave no result (Ansible's docs: ansible.builtin.meta). */
+/** `meta` tasks control the run itself and have no result (ansible.builtin.meta). */
 export const runMeta = async (hostRun: HostRun, task: Task, round: Round, cursor: Cursor): Promise<Next | undefined> => {
   const { batch, host } = hostRun;
   const verb = String(task.args.get('_raw_params')?.value ?? '').trim();
   const isUnmet = (): boolean =>
     !task.implicit && firstFalseCondition(task.when, batch.variables.scope(host, task), batch.context.templating) !== undefined;
-  // What concerns all hosts, the first one decides.
+  // The first host decides for actions that affect all hosts.
   const skipped = PER_HOST.includes(verb) ? isUnmet() : round.shared('skipped', isUnmet);
   if (!task.implicit) report(hostRun, task, cursor, round, verb, skipped);
   if (skipped) return undefined;
@@ -23,10 +23,10 @@ export const runMeta = async (hostRun: HostRun, task: Task, round: Round, cursor
   return (await act(hostRun, task, cursor, round)) ?? undefined;
 };
 
-/** These are done and reported for each host, the others once. */
+/** These run and are reported for each host; the others only once. */
 const PER_HOST: readonly string[] = ['noop', 'flush_handlers', 'end_host', 'end_role', 'reset_connection', 'role_complete'];
 
-/** Ansible's words for what is done, and for what goes on where a condition is not met. */
+/** Ansible's messages for each action: when it runs, and when its condition is false. */
 const MESSAGES: Readonly<Record<string, readonly [string, string?]>> = {
   flush_handlers: ['triggered running handlers for HOST', ', not running handlers for HOST'],
   refresh_inventory: ['inventory successfully refreshed'],
@@ -44,7 +44,7 @@ const report = ({ batch, host }: HostRun, task: Task, { handler }: Cursor, round
   const named = (text: string): string => text.replace('ROLE', () => task.role?.name ?? '').replace('HOST', () => host.name);
   const [done = verb, otherwise = ''] = MESSAGES[verb] ?? [];
   const reason = `${verb} conditional evaluated to False${named(otherwise)}`;
-  // Only of this one does Ansible say so in its message, too.
+  // Only for end_host does Ansible repeat the reason in the message.
   const ended = verb === 'end_host' ? reason.replace('False', 'false') : verb;
   batch.context.io.emit({
     type: 'meta',

@@ -15,22 +15,22 @@ import { handlersFor, nameOf } from './handlers.ts';
 type Written = Pick<Notification, 'id' | 'handler'>;
 
 /**
- * Keeps one host's notifications in the journal, from before the act that causes them until their handlers have run. A resumed run takes over those that are
- * left, so they do not depend on the notifying task being met again.
+ * Keeps one host's notifications in the journal, from before the change that causes them until their handlers have run. A resumed run
+ * inherits the remaining ones, even if the notifying task no longer changes anything.
  */
 export class PendingHandlers implements ActWatcher {
   notifiedAt: number | undefined;
   readonly #batch: Batch;
   readonly #host: HostState;
   readonly #journal: Journal;
-  /** Of tasks that have sent an act and not ended, by their place: a task may be copied on its way. */
+  /** The notifications of tasks that have sent a change and not ended. Keyed by position, because stages copy the task. */
   readonly #tentative = new Map<Source, { readonly written: readonly Written[]; hasChanged: boolean }>();
   #confirmed: readonly Written[] = [];
   #flushes = 0;
   #acts = 0;
-  /** What the current flush takes over. */
+  /** The inherited notifications that the current flush handles. */
   #due: ReadonlyMap<Task, readonly RecordedNotification[]> = new Map();
-  /** Handlers that ran for an earlier sitting before the replay came to their notification. */
+  /** Handlers that ran for an inherited notification before the replay reached the task that caused it. */
   readonly #ranEarly = new Set<string>();
 
   constructor(batch: Batch, host: HostState, journal: Journal) {
@@ -64,11 +64,11 @@ export class PendingHandlers implements ActWatcher {
       this.#journal.handled(written.filter(({ handler }) => known.has(handler)).map(({ id }) => id));
       this.#confirmed = [...this.#confirmed, ...written.filter(({ handler }) => !known.has(handler))];
     } else this.#withdraw(task.at);
-    // Acts that were sent ahead of a failure were not made.
+    // Changes that were chained behind a failed task were not made.
     if (status === 'failed' || status === 'rescued') for (const at of this.#tentative.keys()) this.#withdraw(at);
   }
 
-  /** Adds the handlers that earlier sittings left for this flush. The last one of a play also takes those whose own flush is gone. */
+  /** Adds the inherited handlers that belong to this flush. A play's last flush also takes those whose own flush no longer exists. */
   beginFlush(isLast: boolean): void {
     const { notified } = this.#host;
     const isDue = ({ play, flush }: Notification): boolean => isLast || (play === this.#playDigest() && flush <= this.#flushes);
@@ -92,7 +92,7 @@ export class PendingHandlers implements ActWatcher {
     } finally {
       this.notifiedAt = undefined;
     }
-    // A handler that acts now comes after everything that earlier sittings have changed.
+    // A handler that runs now covers every change made before the run was resumed.
     const inherited = this.#acts > acts ? (this.#inherited(() => true).get(handler) ?? []) : due;
     this.#journal.handled([...inherited, ...this.#confirmed.filter(one => one.handler === name)].map(({ id }) => id));
     this.#confirmed = this.#confirmed.filter(one => one.handler !== name);
@@ -120,7 +120,7 @@ export class PendingHandlers implements ActWatcher {
       return { handler, id: this.#journal.notify({ ...about, handler, action: this.#actionOf(one) }) };
     });
   }
-  /** None where they need the task's own result, or a lookup that must run only once. */
+  /** Empty if the names need the task's own result, or a lookup that must run only once. */
   #namesOf(task: Task): readonly string[] {
     const { variables, context } = this.#batch;
     try {
@@ -132,7 +132,7 @@ export class PendingHandlers implements ActWatcher {
     }
   }
 
-  /** By handler, the notifications of earlier sittings that are for this play, or for one that is not to come. */
+  /** The inherited notifications by handler, except those that belong to a later play. */
   #inherited(isWanted: (notification: Notification) => boolean): ReadonlyMap<Task, readonly RecordedNotification[]> {
     const all = [...(this.#journal.resumed?.past.notifications.values() ?? [])].filter(one => one.on === this.#host.name && isWanted(one));
     // Gates and rollbacks have a label.
@@ -149,7 +149,7 @@ export class PendingHandlers implements ActWatcher {
   #plays(): readonly Play[] {
     return this.#batch.context.project.playbooks.flatMap(({ plays }) => plays);
   }
-  /** It stays the same when other plays are added or removed. */
+  /** Stays the same when other plays are added or removed. */
   #playDigest(index = this.#batch.number - 1): string {
     const plays = this.#plays();
     const sameName = plays.slice(0, index).filter(({ name }) => name === plays[index]?.name);

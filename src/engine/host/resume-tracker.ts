@@ -8,7 +8,7 @@ export interface FailurePoint {
   readonly changes: number;
 }
 
-/** Counts the steps of one host, to tell the journal where a resumed run is to go on when the host fails. */
+/** Counts one host's steps, to record in the journal where a resumed run continues if the host fails. */
 export class ResumeTracker {
   readonly #journal: Journal | undefined;
   readonly #host: HostState;
@@ -25,11 +25,11 @@ export class ResumeTracker {
   beginTask(): void {
     this.#taskBegan = this.steps;
   }
-  /** At the task that the host has come to, unless an inner block knows better. */
+  /** The current task, unless an inner block has already set the failure's span. */
   failurePoint(inner?: FailureSpan): FailurePoint {
     return { setback: inner ?? { from: this.#taskBegan, to: this.steps }, changes: this.#host.counts.changed };
   }
-  /** A rescue or an `always` that has changed something may have undone all of its block. */
+  /** A rescue or `always` that changed something may have undone the whole block. */
   afterBlock({ setback, changes }: FailurePoint, blockBegan: number): FailureSpan {
     return this.#host.counts.changed > changes ? { ...setback, undone: blockBegan } : setback;
   }

@@ -9,13 +9,13 @@ import { PlayEnded } from './control-flow.ts';
 import { comparePositions, type Front, Round } from './lockstep.ts';
 import { ShardStateSync, type ShardUpdate } from './shard-state.ts';
 
-/** Before a task: where the shard's foremost hosts wait; nowhere if all have left the batch. */
+/** Sent before a task: where the shard's hosts at the earliest position wait. Undefined if all have left the batch. */
 interface Before {
   readonly front: Front | undefined;
 }
-/** After it. */
+/** Sent after a task. */
 interface After {
-  /** Its hosts have yet to get the result of a task that runs once. */
+  /** The shard's hosts are waiting for the result of a run_once task. */
   readonly waits: boolean;
   readonly once: Result | undefined;
   readonly failed: readonly string[];
@@ -23,14 +23,17 @@ interface After {
   readonly included: readonly string[];
 }
 
-/** Keeps a shard's hosts in step with those of all others: shards meet before each task, to see whose turn it is, and after it. */
+/**
+ * Keeps a shard's hosts in lockstep with those of the other shards. Shards synchronize before each task, to agree on which hosts run it,
+ * and after it.
+ */
 export class ShardBarrier {
   readonly #batch: Batch;
   readonly #shard: Shard;
   readonly #state: ShardStateSync;
   readonly #order: ReadonlyMap<string, number>;
 
-  /** Throws E_USAGE for a localhost that no inventory names, and so no shard has. */
+  /** Throws E_USAGE for the implicit localhost, which belongs to no shard. */
   constructor(batch: Batch, shard: Shard) {
     if (batch.hosts.some(({ name }) => batch.context.project.inventory.host(name)?.implicit)) throw controllerTaskInShards(batch.play.at);
     this.#batch = batch;
@@ -39,7 +42,7 @@ export class ShardBarrier {
     this.#order = new Map(batch.hosts.map(({ name }, index) => [name, index]));
   }
 
-  /** Until all hosts of all shards have left the batch. An error of the run ends it at once; the others learn of that from the shard's end. */
+  /** Runs until all hosts of all shards have left the batch. An error ends it at once; the other shards notice when this one exits. */
   async run(): Promise<void> {
     const { lockstep } = this.#batch;
     try {
@@ -101,14 +104,14 @@ export class ShardBarrier {
   }
 }
 
-/** The facts of set_fact are among its fields, too. */
+/** Drops `facts`: set_fact's fields contain them too. */
 const asJson = ({ facts: _facts, items, ...result }: Result): Result => ({ ...result, ...(items && { items: items.map(asJson) }) });
 
-/** A round of which only some hosts are this shard's. It ends when the shards have met. */
+/** A round whose hosts are spread over shards. It ends when the shards have synchronized. */
 class SharedRound extends Round {
-  /** This shard's hosts have taken the task. */
+  /** Resolves when this shard's hosts have finished the task. */
   readonly finished: Promise<void>;
-  /** One of them waits for the result of another shard's host. */
+  /** Resolves when one of them needs the result of a host in another shard. */
   readonly asked = Promise.withResolvers<void>();
   result: Result | undefined;
   readonly #finish: () => void;
@@ -139,14 +142,14 @@ class SharedRound extends Round {
   }
 }
 
-/** Throws E_USAGE for a task that an include has brought, or that only some hosts take, and that shards cannot do. */
+/** Throws E_USAGE for an unsupported task that could not be detected before the run: an included one, or one that only some hosts reach. */
 export const assertTaskSupportsShards = (batch: Batch, task: Task, round: Round, isHandler: boolean): void => {
   const { shard, project } = batch.context;
   const { catalog } = project;
   if (shard === undefined || task.implicit) return;
   const refusal = round.shared('unfit', () => {
     if (!isSet(task.runOnce)) return shardErrorOfTask(task, catalog);
-    // Each shard has only those that its own hosts have included, so they do not meet at one.
+    // A shard has only the handlers that its own hosts included, so shards cannot synchronize on one.
     if (isHandler && !batch.play.handlers.flat().includes(task)) return unsupportedInShards('run_once in an included handler', task.at);
     const module = moduleOf(task, catalog);
     const stores = task.register !== undefined || (module?.kind === 'action' && module.facts !== undefined);

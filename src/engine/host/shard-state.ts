@@ -3,22 +3,22 @@ import type { Shard } from '../shard.ts';
 import type { HostState } from '../state/host-state.ts';
 import type { Batch } from './batch.ts';
 
-/** What has become of one shard's hosts since the last meeting. */
+/** What changed for one shard's hosts since the last barrier. */
 export interface ShardUpdate {
   readonly left: readonly Pick<HostState, 'name' | 'failed' | 'unreachable' | 'left'>[];
-  /** Other shards' hosts that are to fail because one of these did. */
+  /** Hosts of other shards that must fail because one of this shard's did. */
   readonly failing: readonly string[];
   readonly isBroken: boolean;
-  /** Of facts and registers. */
+  /** The names of facts and registered variables. */
   readonly names: readonly string[];
   readonly invalidation: Invalidation;
 }
 
-/** Keeps up what a shard knows of the others' hosts, so that all decide alike which hosts a batch has and when a play ends. */
+/** Replicates host state between shards, so that all agree on which hosts are in a batch and when a play ends. */
 export class ShardStateSync {
   readonly #batch: Batch;
   readonly #shard: Shard;
-  /** Of each own host, as it was last told. */
+  /** The state last sent for each of this shard's hosts. */
   readonly #sent: Map<HostState, { version: number; state: string }>;
 
   constructor(batch: Batch, shard: Shard) {

@@ -9,10 +9,10 @@ import { executeModule } from '../task/modules/execute.ts';
 import type { DryRun, ProbeResult } from './dry-run-result.ts';
 import { writesFiles } from './effects.ts';
 
-/** Puts what earlier tasks will have left in the place of what is there now. */
+/** Replaces the current state with what earlier tasks will have left. */
 export type Amend = (probeResults: readonly ProbeResult[], where: ExecutionContext) => readonly ProbeResult[];
 
-/** Runs an execution in check mode, whatever its `check_mode` says. Known errors become its result. */
+/** Runs an execution in check mode, regardless of its `check_mode`. A KplayError becomes its result. */
 export const dryRun = async (execution: ModuleExecution, diff: boolean, amend?: Amend): Promise<DryRun> => {
   const { module } = execution;
   const trial: DryRun = { result: NO_RESULT, changes: [], probeResults: [], sources: [] };
@@ -31,7 +31,7 @@ export const dryRun = async (execution: ModuleExecution, diff: boolean, amend?: 
 };
 const NO_RESULT: Result = { fields: {}, changes: [] };
 
-/** Makes a look fail where the act would. */
+/** Fails a dry run if the real change would fail. */
 export const failStrictly = ({ module }: ModuleExecution, trial: DryRun): void => {
   try {
     if (writesFiles(module)) trial.strictly?.();
@@ -90,7 +90,7 @@ const noting =
     return path;
   };
 
-/** Each probe with what it has seen; `seen` has the shape of `probes`. */
+/** Pairs each probe with its result. `seen` has the shape of `probes`. */
 export const probeResultsIn = (probes: ProbeTree, seen: unknown): readonly ProbeResult[] => {
   if (probes === undefined) return [];
   if (isProbe(probes)) return [{ kind: probes.kind, subject: probes.subject, seen }];

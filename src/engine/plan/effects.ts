@@ -5,14 +5,14 @@ import type { ModuleDefinition } from '../../model/catalog.ts';
 import type { Arguments } from '../evaluate/arguments.ts';
 import type { DryRun, ProbeResult } from './dry-run-result.ts';
 
-/** What tasks read and write, as paths. What is not known here reads and writes `/`: all of its machine. */
+/** The paths that tasks read and write. A module that is not listed here reads and writes `/`, its whole machine. */
 
-/** `deep`: what is below it counts, too. */
+/** `deep`: everything below the path is read too. */
 export interface Read {
   readonly path: string;
   readonly deep: boolean;
 }
-/** `leaves`: a `folder` in which nothing changes, or a file that differs only by this text. Left out: anything, there and below. */
+/** `leaves`: a directory whose contents do not change, or the new content of a file. Unset: anything at or below the path may change. */
 export interface Write {
   readonly path: string;
   readonly leaves?: 'folder' | Buffer | undefined;
@@ -33,7 +33,7 @@ const OTHER_PATHS: Readonly<Record<string, (args: Arguments) => readonly unknown
 };
 const READ_ONLY = /^(find|getent|ping|setup|slurp|stat|wait_for|\w+_facts|\w+_info)$/;
 
-/** What probes read that have no path for a subject, by the name of their kind. */
+/** The paths read by probes whose subject is not a path, by the name of their kind. */
 const KINDS: readonly (readonly [RegExp, readonly string[]])[] = [
   [/^(clock|epoch|ping|http|registry digest)$/, []],
   [/^(passwd id|group id|groups)$/, ACCOUNTS],
@@ -45,16 +45,16 @@ const KINDS: readonly (readonly [RegExp, readonly string[]])[] = [
   [/^crontab$/, ['/var/spool/cron', '/etc/crontabs']],
   [/^facts$/, ['/etc/hostname', '/etc/hosts', '/etc/resolv.conf']],
 ];
-/** Kinds that are asked beside a `stat` of the same path. */
+/** Probe kinds that accompany a `stat` of the same path. */
 const WITH_STAT = /^(content|secret|old text|sha\d+|md5|mime type|file flags)$/;
 
 export const writesFiles = ({ kind, name }: ModuleDefinition): boolean => kind === 'module' && ONE_PATH.has(name);
-/** Whether conditions are just `true` or `false`, and which. */
+/** The value of a condition that is a literal `true` or `false`. */
 export const literal = (conditions: readonly Located[] | undefined): boolean | undefined => {
   const value = conditions?.length === 1 ? conditions[0]!.value : undefined;
   return typeof value === 'boolean' ? value : undefined;
 };
-/** A command with `changed_when: false` is taken at its word. */
+/** A command with `changed_when: false` is trusted to be read-only. */
 export const isReadOnly = (module: ModuleDefinition, task: Task, args?: Arguments): boolean => {
   if (module.kind === 'action') return !['fetch', 'age'].includes(module.name);
   if (module.name === 'uri' && args && args['dest'] === undefined && /^(GET|HEAD)$/i.test(String(args['method']))) return true;
@@ -64,12 +64,12 @@ export const isCommand = (module: ModuleDefinition): boolean =>
   module.kind === 'module' && module.checkMode === 'skip' && module.reach === 'world';
 
 const plain = (subject: string): string => posix.normalize(subject.replaceAll('\0', '')).replace(/(?<=.)\/$/, '');
-/** Where a relative path or one with `~` or `$` leads is known on the host alone. */
+/** A relative path, or one with `~` or `$`, can only be resolved on the host. */
 const absolute = (subject: string): string => (/^\/[^$]*$/.test(plain(subject)) ? plain(subject) : EVERYTHING);
 export const statOf = ({ kind, seen }: ProbeResult): Stat | undefined => (kind === stat ? (seen as Stat | undefined) : undefined);
 export const pathsOf = ({ path, realPath = path }: Stat): readonly string[] => [...new Set([absolute(path), absolute(realPath)])];
 
-/** The path that a module is about, as the task has it. */
+/** The path that a module manages, as given in the task. */
 export const destinationOf = ({ dest, path = dest }: Arguments, { name }: ModuleDefinition): string | undefined => {
   const named = name === 'archive' ? dest : path;
   return typeof named === 'string' ? plain(named) : undefined;
@@ -84,14 +84,14 @@ export const destinationsIn = (probeResults: readonly ProbeResult[], destination
 export const readsOf = (module: ModuleDefinition, args: Arguments, { probeResults, result }: DryRun): readonly Read[] => {
   if (module.kind !== 'module' && module.kind !== 'action') return module.kind === 'api' ? [] : [{ path: EVERYTHING, deep: true }];
   const deep = module.name === 'stat' || args['state'] === 'absent';
-  // Check mode tries a command's folder. That it is there decides nothing.
+  // Check mode probes a command's working directory, but its existence decides nothing.
   const deciding =
     isCommand(module) && result.code === undefined ? probeResults.filter(({ subject }) => !subject.endsWith('/.')) : probeResults;
   const hasStat = probeResults.some(({ kind }) => kind === stat);
   return deciding.flatMap((probeResult): readonly Read[] => {
     const { kind, subject } = probeResult;
     const seen = statOf(probeResult);
-    // A folder comes to be with what is put into it.
+    // A missing directory may be created by a write below it.
     if (seen) return pathsOf(seen).map(path => ({ path, deep: deep || seen.target === undefined || path === EVERYTHING }));
     if (WITH_STAT.test(kind.name) && hasStat) return [];
     return pathsRead(kind.name, subject).map(path => ({ path: absolute(path), deep: true }));
@@ -107,7 +107,7 @@ const pathsRead = (kind: string, subject: string): readonly string[] => {
 const onlyFetchesLists = ({ state, upgrade = 'no' }: Arguments, { changes }: DryRun): boolean =>
   changes.length === 1 && changes[0]!.key === 'update_cache' && state !== 'latest' && upgrade === 'no';
 
-/** What an execution writes if it acts. Without a look, `args` need hold no more than the destination. */
+/** What an execution writes if it changes something. Without a dry run, `args` only needs the destination. */
 export const writesOf = (module: ModuleDefinition, args: Arguments, trial?: DryRun): readonly Write[] => {
   const destination = destinationOf(args, module);
   if (trial && onlyFetchesLists(args, trial)) return [{ path: '/var/lib/apt' }];

@@ -22,13 +22,13 @@ import { TaskIds } from './task-ids.ts';
 export interface EnforcerOptions {
   readonly salt: string;
   readonly inputs: Inputs;
-  /** As the plan was made: modules tell their changes otherwise with it. */
+  /** As when the plan was made: modules report changes differently in diff mode. */
   readonly diff: boolean;
   /** The error with which a host stops. */
   readonly explain: (deviation: Deviation) => KplayError;
 }
 
-/** No KplayError, so that `failed_when`, `until` and further items do not pass over it. */
+/** Not a KplayError, so that `failed_when`, `until` and later loop items cannot ignore it. */
 class DeviationError extends Error {
   readonly how: Pick<Deviation, 'of' | 'found'>;
   constructor(how: DeviationError['how']) {
@@ -38,14 +38,14 @@ class DeviationError extends Error {
 }
 const NOTHING: Prediction = { state: 'nothing', changes: [], hosts: [] };
 
-/** Holds a run to a plan: a task that the plan knows is looked at first, and runs only if it would do just what is planned. */
+/** Enforces a plan: each planned task first gets a dry run, and runs only if it would make exactly the planned changes. */
 export class PlanEnforcer implements TaskInterceptor {
   readonly #ids = new TaskIds();
   readonly #prospects: ReadonlyMap<string, ReadonlyMap<string, Prediction>>;
   readonly #fingerprints: Fingerprints;
   readonly #options: EnforcerOptions;
   readonly #current = new Map<HostState, { readonly planned: Prediction | undefined; acts: number }>();
-  /** Those that may come to tasks which the plan does not have. */
+  /** Hosts that may reach tasks that are not in the plan. */
   readonly #open = new Set<HostState | 'all'>();
   readonly #stopped = new Set<HostState>();
 
@@ -55,7 +55,7 @@ export class PlanEnforcer implements TaskInterceptor {
     this.#options = options;
   }
 
-  /** After a failure come rescues and rollbacks that nobody could plan, and other hosts take the tasks that run once. */
+  /** A failure leads to rescues and rollbacks that are not in the plan, and moves run_once tasks to other hosts. */
   readonly notice: Emit = event => {
     if (event.type === 'outcome' && ['failed', 'rescued', 'unreachable'].includes(event.outcome.status)) this.#open.add('all');
   };
@@ -74,7 +74,7 @@ export class PlanEnforcer implements TaskInterceptor {
     const current = this.#current.get(host)!;
     const { planned } = current;
     try {
-      // A check has no gates.
+      // Check mode runs no gates, so they are not in the plan.
       const isFree = this.#open.has(host) || this.#open.has('all') || variables.play.rolling !== undefined;
       if (!planned && (!isFree || this.#stopped.has(host))) throw new DeviationError({ of: 'hosts' });
       const result = await runTask(taskRun);
@@ -113,7 +113,7 @@ export class PlanEnforcer implements TaskInterceptor {
   }
 }
 
-/** The module looks again before it acts, after a guard perhaps much later: it must find what was found before. */
+/** The module observes again before it acts, perhaps long after the dry run if it waits for a permit. It must find the same state. */
 const enforcing = (trial: DryRun, module: AnyModule, execution: ModuleExecution): AnyModule => {
   const files = filesIn(execution, trial.probeResults);
   let probes: ProbeTree;

@@ -69,7 +69,7 @@ export const stringsIn = (value: unknown): readonly string[] => {
 
 export interface Matches {
   readonly certain: readonly string[];
-  /** Files right beside a playbook, of whose name nothing is known. Unrelated ones come and go there. */
+  /** Files directly beside a playbook that match only because the whole name is unknown. Unrelated files come and go there. */
   readonly loose: readonly string[];
 }
 

@@ -21,7 +21,7 @@ const prediction = z.object({
   hosts: texts,
   proofs: z.record(text, z.array(z.tuple([z.number(), text, text]))).optional(),
 });
-/** The options that a plan keeps, by their names in the table of options. None holds a secret. */
+/** The options that a plan stores, by their names in the settings table. None holds a secret. */
 const options = z
   .object({
     inventory: texts,
@@ -48,7 +48,7 @@ const planFile = z.object({
   appliedAt: text.optional(),
   playbooks: texts.min(1),
   options,
-  /** How many `-e` had values, which are not kept. */
+  /** The number of `-e` options with inline values, which are not stored. */
   givenVars: z.number(),
   diff: z.boolean(),
   runsReadOnly: z.boolean(),
@@ -61,13 +61,13 @@ const planFile = z.object({
   ),
 });
 
-/** A plan with how it was made. */
+/** A plan, and the options that it was made with. */
 export interface PlanFile extends Plan, Omit<z.output<typeof planFile>, keyof Plan> {}
 export const PLAN_HEADER = { format: FORMAT, version: VERSION } as const;
-/** Those of the options that a plan keeps. */
+/** Picks the options that a plan stores. */
 export const storedOptions = (given: object): PlanFile['options'] => options.parse(given);
 
-/** E_FILE for what is no plan of this version. */
+/** Throws E_FILE if the file is not a plan of this version. */
 export const readPlan = (path: string): PlanFile => {
   if (fileAt(path)?.isFile() === false) throw new KplayError('E_FILE', `the plan ${path} is not a regular file`);
   const found = parseJson(readText(path)) as { format?: unknown; version?: unknown } | null | undefined;
@@ -92,7 +92,7 @@ const readText = (path: string): string => {
   }
 };
 
-/** E_FILE before a plan is made that could not be kept, or would replace something else: `-o site.yml` is soon typed. */
+/** Throws E_FILE if the plan could not be saved, or would overwrite another file: `-o site.yml` is an easy typo. */
 export const assertPlanWritable = (path: string): void => {
   const found = fileAt(path);
   if (found && !(found.isFile() && (found.size === 0 || readText(path).includes(`"${FORMAT}"`))))
@@ -101,7 +101,7 @@ export const assertPlanWritable = (path: string): void => {
     throw new KplayError('E_FILE', `cannot write the plan ${path}: the directory ${dirname(path)} does not exist`);
 };
 
-/** What its file holds: no diffs and messages, which may quote anything. */
+/** The plan file's content. Diffs and messages are left out, as they may contain secrets. */
 export const planJson = (plan: PlanFile): string => {
   const tasks = plan.tasks.map(task => ({
     ...task,

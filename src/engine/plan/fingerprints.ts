@@ -16,15 +16,15 @@ import type { ModuleExecution } from '../task/execution.ts';
 import type { DryRun, ProbeResult } from './dry-run-result.ts';
 import { destinationOf, destinationsIn, writesFiles } from './effects.ts';
 
-/** Changes whose values are the time. */
+/** Changes whose values are timestamps. */
 const TIMESTAMPS: ReadonlySet<string> = new Set(['update_cache', 'atime']);
-/** Of a task, these say where it is written and what hosts brought along. */
+/** Task fields that describe its position or its context, not its definition. */
 const NOT_WRITTEN: ReadonlySet<string> = new Set(['at', 'role', 'outerKeywords', 'outerVars', 'includeParams', 'folders', 'includedFrom']);
-/** Variables that are another thing each time, or hold all others. */
+/** Variables that differ on every run, or contain all other variables. */
 const NOT_PINNED: ReadonlySet<string> = new Set(['omit', 'vars', 'hostvars', 'ansible_verbosity', 'ansible_diff_mode', 'ansible_forks']);
-const MOST_READ_BYTES = 1 << 20;
+const MAX_READ_BYTES = 1 << 20;
 
-/** Digests by which a run knows a plan's hosts and tasks again. A plan holds them instead of contents and arguments. */
+/** Computes the digests that a plan stores instead of contents and arguments, and that the run compares. */
 export class Fingerprints {
   readonly #salt: string;
   constructor(salt: string) {
@@ -38,7 +38,7 @@ export class Fingerprints {
   ofDryRun(execution: ModuleExecution, trial: DryRun): Fingerprint {
     const { changes, probeResults } = trial;
     const { module, args, item } = execution;
-    // Others' modules tell their changes in words that may differ each time.
+    // Third-party modules may describe the same change differently each time.
     const stable = module.kind === 'module' || module.kind === 'api' ? changes.filter(({ key }) => !TIMESTAMPS.has(key)) : [];
     return [
       item?.number ?? 0,
@@ -55,7 +55,7 @@ export class Fingerprints {
     ];
   }
 
-  /** Of a task that cannot be evaluated yet: the files and variables that it names, and what is at its destination. */
+  /** For a task that cannot be evaluated yet: the files and variables that it names, and the state of its destination. */
   ofUnknown(subject: Omit<TaskOnHost, 'scope'>, there?: Stat): Fingerprint {
     const { variables, host, task } = subject;
     const scope = variables.scope(host, task).asWritten();
@@ -81,7 +81,7 @@ export class Fingerprints {
   }
 }
 
-/** All that tells the files which an execution writes from others, also what it does not change. */
+/** Everything that identifies the files that an execution writes, including attributes that it does not change. */
 export const filesIn = ({ module, args }: ModuleExecution, probeResults: readonly ProbeResult[]): string => {
   if (!writesFiles(module)) return '';
   const contents = probeResults.filter(({ kind }) => kind === content || kind === sha256).map(({ seen }) => seen);
@@ -93,7 +93,7 @@ const stampOf = ({ node, target, linkTo }: Stat, isDated: boolean): unknown =>
 
 const placeOf = (execution: ModuleExecution, { where }: DryRun): unknown => {
   if (!where || execution.module.kind === 'action') return null;
-  // The connection may be one that another name of the machine has opened.
+  // The connection may have been opened under another name of the same machine.
   const { host: address, port, user } = placementOf(execution).address;
   return [address, port, user, where.become?.user, where.prelude];
 };
@@ -102,13 +102,13 @@ const filesNamedBy = ({ context, variables, task }: Omit<TaskOnHost, 'scope'>): 
   ['src', 'file', '_raw_params'].flatMap(argument => {
     const name = task.args.get(argument)?.value;
     if (typeof name !== 'string' || name.startsWith('/') || task.args.has('remote_src') || /[\s\0]/.test(name)) return [];
-    const kind = FOLDERS[task.action] ?? 'files';
+    const kind = SUBDIRECTORIES[task.action] ?? 'files';
     const { path } = findFile(name, kind, task.folders, variables.play.folder, context.project.files);
     const found = path === undefined ? undefined : fileAt(path);
     if (!found?.isFile()) return [];
-    return found.size > MOST_READ_BYTES ? `${found.size} ${found.mtimeMs}` : readFileSync(path!, 'latin1');
+    return found.size > MAX_READ_BYTES ? `${found.size} ${found.mtimeMs}` : readFileSync(path!, 'latin1');
   });
-const FOLDERS: Readonly<Record<string, 'templates' | 'tasks' | 'vars'>> = {
+const SUBDIRECTORIES: Readonly<Record<string, 'templates' | 'tasks' | 'vars'>> = {
   template: 'templates',
   include_tasks: 'tasks',
   include_vars: 'vars',

@@ -20,14 +20,14 @@ export interface ForecastContext {
   readonly runsReadOnly: boolean;
 }
 
-/** Actions that wait, or write on the controller: check mode tells nothing of them. */
+/** Actions that wait or write on the controller. Check mode shows nothing about them. */
 const NOT_SIMULATED: ReadonlySet<string> = new Set(['pause', 'wait_for_connection', 'async_status', 'fetch', 'age']);
-/** Only on the host do they find whether anything differs. */
+/** Modules that find out only while running whether anything differs. */
 const DECIDED_ON_HOST: ReadonlySet<string> = new Set(['unarchive', 'assemble']);
-/** They surely act, and only then see whether that has changed anything. */
+/** Modules that always act, and only then see whether anything changed. */
 const MAY_FIND_NOTHING: ReadonlySet<string> = new Set(['uri', 'get_url', 'git', 'docker_image', 'archive']);
 
-/** Adds one execution to its task's forecast, and gives the result with which the plan goes on. */
+/** Adds one execution to its task's forecast, and returns the result that planning continues with. */
 export const forecastExecution = async (forecast: Forecast, execution: ModuleExecution, forecasting: ForecastContext): Promise<Result> => {
   const { task, module, args } = execution;
   const { tracker, proofs, diff } = forecasting;
@@ -57,10 +57,10 @@ const isOpenEnded = ({ module, args, task }: ModuleExecution, { changes, result 
   task.retries !== undefined ||
   (DECIDED_ON_HOST.has(module.name) && changes.length > 0) ||
   (isThirdParty(module) && isSkipped(result)) ||
-  // Which packages there are is known once the lists are fetched.
+  // The available packages are unknown until the package lists are updated.
   (args['update_cache'] === true && (isFailed(result) || changes.some(({ key }) => key === 'update_cache')));
 
-/** It acts each time, and that counts as no change: `daemon_reload`, the fetch of a checkout. */
+/** The module acts on every run without that counting as a change: `daemon_reload`, a git fetch. */
 const isIdle = (module: ModuleDefinition, { changes }: DryRun): boolean =>
   module.kind === 'module' && changes.length > 0 && changes.every(({ key }) => module.nonDisruptive?.includes(key));
 
@@ -73,18 +73,18 @@ const notSimulated = (forecast: Forecast, execution: ModuleExecution, tracker: W
   return assumed({ fields: {}, changes: [] }, forecast.until !== undefined);
 };
 
-/** Of a task that is known to act, the result is known no further than whether it counts as changed; often not even that. */
+/** For a task that will act, at most `changed` is known of its result. */
 const acted = (forecast: Forecast, { module, task }: ModuleExecution, { result }: DryRun, mayWrite: boolean): Result => {
   if (isFailed(result)) return result;
-  const said = literal(task.changedWhen);
-  const isJudged = said === undefined && (task.changedWhen !== undefined || (mayWrite && MAY_FIND_NOTHING.has(module.name)));
+  const declared = literal(task.changedWhen);
+  const isConditional = declared === undefined && (task.changedWhen !== undefined || (mayWrite && MAY_FIND_NOTHING.has(module.name)));
   forecast.mayFail = task.failedWhen ? literal(task.failedWhen) !== false : isCommand(module) || !mayWrite;
-  forecast.hides = isJudged || (forecast.mayFail && ignoresErrors(task)) ? 'all' : (forecast.hides ?? 'details');
-  return assumed(result, said ?? (mayWrite || isJudged));
+  forecast.hides = isConditional || (forecast.mayFail && ignoresErrors(task)) ? 'all' : (forecast.hides ?? 'details');
+  return assumed(result, declared ?? (mayWrite || isConditional));
 };
 const ignoresErrors = ({ ignoreErrors }: Task): boolean => ignoreErrors !== undefined && ignoreErrors.value !== false;
 
-/** A result that is neither judged nor tried again. Facts that it brings are kept: they are the best guess. */
+/** A result that skips `failed_when` and retries. Its facts are kept as the best guess. */
 export const assumed = ({ fields: { ansible_facts: found }, facts }: Result, changed: boolean): Result => ({
   fields: { changed, failed: false, ...(found !== undefined && { ansible_facts: found }) },
   changes: [],

@@ -9,7 +9,7 @@ import { destinationOf, EVERYTHING, isReadOnly, literal, writesFiles, writesOf }
 import type { ForecastContext } from './forecast-execution.ts';
 import type { Forecast } from './forecast.ts';
 
-/** Notes what a task may write whose condition, loop or arguments are not known yet. Says whether it may count as changed. */
+/** Records what a task may write if its condition, loop or arguments are not known yet. Returns whether it may count as changed. */
 export const forecastUnevaluated = async (forecast: Forecast, taskRun: TaskRun, { tracker, proofs }: ForecastContext): Promise<boolean> => {
   const { context, variables, host, task } = taskRun;
   const { project, templating, observer } = context;
@@ -33,7 +33,7 @@ export const forecastUnevaluated = async (forecast: Forecast, taskRun: TaskRun, 
   return literal(task.changedWhen) ?? (writes || task.changedWhen !== undefined);
 };
 
-/** What fails here fails in the task's turn of the run, if the task runs at all, and is told there. */
+/** An error here recurs in the real run, if the task runs at all, and is reported there. */
 const ifKnown = async <T>(find: () => T | Promise<T>): Promise<T | undefined> => {
   try {
     return await find();

@@ -8,20 +8,20 @@ export interface TaskHeading {
   readonly at: Source;
 }
 
-/** What one task comes to on one host, while the plan is made. */
+/** The expected outcome of one task on one host, while the plan is being made. */
 export class Forecast {
   readonly heading: TaskHeading;
   readonly host: string;
-  /** The same for all forecasts of which it is open which comes first. */
+  /** Equal for forecasts whose order in the real run is undetermined. */
   readonly moment: unknown;
-  /** It is unknown; `changes` are then those of the host as it is now. */
+  /** Set if the outcome is unknown. `changes` then reflects the host's current state. */
   until: Until | undefined;
-  /** Another name of its machine takes the same task, and may come first. */
+  /** Another name of the same machine runs this task too, and may come first. */
   isRaced = false;
-  /** What is unknown of its result although the task is known: all, or all but whether it changes. */
+  /** How much of the result is unknown although the outcome is known: all of it, or all but `changed`. */
   hides: 'details' | 'all' | undefined;
   acts = false;
-  /** Nothing that can be looked at tells whether it will: so it is with commands. */
+  /** No probe can show whether the task will fail, as with commands. */
   mayFail = false;
   changes: readonly PlannedChange[] = NONE;
   proofs: readonly Fingerprint[] = NONE;
@@ -35,7 +35,7 @@ export class Forecast {
     this.moment = batch.variables.play.strategy === 'linear' ? round : batch;
   }
 
-  /** For what waits for this task. */
+  /** The `until` of whatever depends on this task. */
   get hasRun(): Until {
     return { task: this.heading.name, at: this.heading.at };
   }

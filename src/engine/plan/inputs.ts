@@ -4,7 +4,7 @@ import { join, resolve } from 'node:path';
 import { type ReadKind, type ReadListener, withReadListener } from '../../model/files/reads.ts';
 import { KplayError } from '../../model/errors.ts';
 
-/** Digests of what was found, by digests of what was read: a path may contain a secret. */
+/** Maps a digest of each input's name to a digest of its content. Names are hashed because a path may contain a secret. */
 export type InputDigests = Readonly<Record<string, string>>;
 
 interface Input {
@@ -37,7 +37,7 @@ export class Inputs {
   record<T>(work: () => T): T {
     return withReadListener((kind, path) => this.#add(kind, resolve(path), []), work);
   }
-  /** An input that is no file. */
+  /** An input that is not a file. */
   addValue(name: string, value: string): void {
     this.#inputs.set(this.#digest(`value ${name}`), { name, digest: this.#digest(value) });
   }
@@ -49,7 +49,7 @@ export class Inputs {
     return Object.fromEntries([...this.#inputs].map(([key, { digest }]) => [key, digest]));
   }
 
-  /** What only one side has read need not be compared: they parted at something that both have read, be it a file that was missing. */
+  /** An input that only one side read needs no comparison: the two diverged at an input that both read, even if it was a missing file. */
   changedSince(planned: InputDigests): readonly string[] {
     const changed = [...this.#inputs].filter(([key, { digest }]) => (planned[key] ?? digest) !== digest);
     return [...new Set(changed.map(([, { name }]) => name))];
@@ -62,7 +62,10 @@ export class Inputs {
     return this.#inputs.get(this.#digest(`content ${path}`))?.digest !== this.#digestOf('content', path);
   }
 
-  /** For the run: refuses a file that the plan could not foresee and that changed between the plan and the run. Later changes may be the run's own. */
+  /**
+   * For the run: rejects a file that is not an input of the plan and changed between the plan and the run. Later changes may be the run's
+   * own.
+   */
   rejectUnplannedChanges(planned: InputDigests, madeAt: string): ReadListener {
     const [fromMs, toMs] = [Date.parse(madeAt), Date.now()];
     return (kind, given) => {
@@ -137,7 +140,7 @@ const stampOf = (path: string): string =>
     return `${ino} ${size} ${ctimeNs}`;
   });
 
-/** That a path cannot be read is a state like any other: the error's code stands for it. The real read reports the error. */
+/** An unreadable path is a state like any other, represented by the error code. The real read reports the error. */
 const attempt = <T>(read: () => T): T | string => {
   try {
     return read();

@@ -8,7 +8,7 @@ interface Notification {
   readonly by: Forecast;
 }
 
-/** A task that may change notifies as one that does. This tells the handlers that will run from those that may. */
+/** While planning, a task that may change notifies like one that does. This separates handlers that will run from those that may. */
 export class Notifications {
   readonly #notifications = new Map<HostState, Notification[]>();
   readonly #flushing = new Set<HostState>();
@@ -17,7 +17,7 @@ export class Notifications {
     this.#notifications.set(host, [...(this.#notifications.get(host) ?? []), { names, by }]);
   }
 
-  /** To be called at each turn. For a handler that only may run: until when that is unknown. */
+  /** Call at each turn. For a handler that may or may not run, returns what that depends on. */
   untilOf({ batch, host, task, cursor }: Turn): Until | undefined {
     if (!cursor.handler) {
       if (this.#flushing.delete(host)) this.#notifications.delete(host);

@@ -9,10 +9,10 @@ interface Written extends Write {
 }
 const OPEN = { read: true, write: true, execute: true };
 
-/** What the tasks so far would have written on one machine, and has not been written. */
+/** The writes that the tasks planned so far would make on one machine. */
 export class PendingWrites {
   readonly #at = new Map<string, Written>();
-  /** The last write below each folder. */
+  /** The last write below each directory. */
   readonly #below = new Map<string, Written>();
 
   get isEmpty(): boolean {
@@ -22,27 +22,27 @@ export class PendingWrites {
   add(writes: readonly Write[], by: Forecast): void {
     for (const write of writes) {
       const before = this.#at.get(write.path);
-      // Of a path of which nothing is known, a later write tells no more.
+      // If a path's state is unknown, a later write does not make it known.
       const written = { path: write.path, by, leaves: before && !leftBy(before) ? undefined : write.leaves };
       this.#at.set(write.path, written);
-      for (const folder of foldersAbove(write.path)) this.#below.set(folder, written);
+      for (const folder of parentsOf(write.path)) this.#below.set(folder, written);
     }
   }
 
-  /** The tasks that may change what these reads find. An edit knows the text that edits before it leave. */
+  /** The tasks that may affect these reads. Earlier edits do not count for an edit, which gets their content. */
   writers(reads: readonly Read[], editor?: Forecast): readonly Forecast[] {
     return reads
       .flatMap(({ path, deep }) => [
         editor && this.#textFor(path, editor) ? undefined : this.#at.get(path),
         deep ? this.#below.get(path) : undefined,
-        ...foldersAbove(path)
+        ...parentsOf(path)
           .map(folder => this.#at.get(folder))
           .filter(above => above && leftBy(above) !== 'folder'),
       ])
       .flatMap(written => written?.by ?? []);
   }
 
-  /** The same sights with the folders that will have been made and, for an edit, the text that will have been written. */
+  /** Amends probe results with the directories that will exist and, for an edit, the content that will have been written. */
   amend(probeResults: readonly ProbeResult[], editor: Forecast | undefined): readonly ProbeResult[] {
     const pathOf = (subject: string): string | undefined => {
       const seen = probeResults.map(probeResult => probeResult.subject === subject && statOf(probeResult)).find(Boolean);
@@ -66,12 +66,12 @@ export class PendingWrites {
   }
 }
 
-/** Of a task that is unknown, what it leaves is; but a folder is made whichever of several hosts makes it. */
+/** What an unknown task leaves is unknown too, except that a directory exists whichever host creates it. */
 const leftBy = ({ by, leaves }: Written): Write['leaves'] =>
   by.until === undefined || (by.isRaced && leaves === 'folder') ? leaves : undefined;
 
-const foldersAbove = (path: string): readonly string[] => {
+const parentsOf = (path: string): readonly string[] => {
   if (path === EVERYTHING) return [];
   const folder = posix.dirname(path);
-  return [folder, ...foldersAbove(folder)];
+  return [folder, ...parentsOf(folder)];
 };

@@ -10,7 +10,7 @@ interface Entry extends TaskHeading, Pick<PlannedTask, 'play' | 'handler' | 'wri
   readonly forecasts: Forecast[];
 }
 
-/** The forecasts of all hosts by task, and the plan that they make. */
+/** Collects the forecasts of all hosts by task, and builds the plan from them. */
 export class PlanBuilder {
   readonly #entries = new Map<string, Entry>();
   readonly #hosts = new Set<string>();
@@ -33,7 +33,7 @@ export class PlanBuilder {
     return forecast;
   }
 
-  /** `recap`: the hosts of the run's recap, in the inventory's order. `censor` gets every text that templates had a part in. */
+  /** `recap`: the hosts of the run's recap, in inventory order. `censor` is applied to every text that may come from a template. */
   plan(recap: readonly string[], censor: (text: string) => string): Plan {
     const hosts = [...new Set([...recap, ...this.#hosts])];
     const order = new Map(hosts.map((host, index) => [host, index]));

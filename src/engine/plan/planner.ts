@@ -31,7 +31,7 @@ export interface PlannerOptions extends Pick<ForecastContext, 'diff' | 'runsRead
 interface Current {
   readonly turn: Turn;
   readonly forecast: Forecast;
-  /** It is unknown only because all of its host is. */
+  /** The task is unknown only because everything on its host is. */
   readonly isInherited: boolean;
   hasRun: boolean;
 }
@@ -59,7 +59,7 @@ export class Planner implements TaskInterceptor, PlanningHooks {
   /** Lists of tasks that were searched for what runs only after a failure or a notification. */
   readonly #searched = new Map<HostState, WeakSet<object>>();
   readonly #current = new Map<HostState, Current>();
-  /** Hosts of which all later tasks are unknown, as tasks may come between that the plan cannot see. */
+  /** Hosts on which all later tasks are unknown, because tasks that the plan cannot see may run first. */
   readonly #open = new Map<HostState | 'all', Until>();
 
   constructor({ salt, inputs, ...options }: PlannerOptions) {
@@ -88,7 +88,7 @@ export class Planner implements TaskInterceptor, PlanningHooks {
     if (own && steers) this.#opens(current, own);
     let next: Next | undefined;
     try {
-      // A host that may have left before is still there for the plan.
+      // A host that may or may not end here stays in the plan.
       return forecast.until && metaVerb(task)?.startsWith('end_') ? this.#opens(current, forecast.until) : (next = await take());
     } catch (error) {
       if (error instanceof HostFailed && steers && !current.hasRun && !turn.cursor.rescued)
@@ -104,7 +104,9 @@ export class Planner implements TaskInterceptor, PlanningHooks {
     }
   }
 
-  /** Tasks that the run may come to although the plan does not: rescues, gates, rollbacks, and handlers that those or unknown includes notify. */
+  /**
+   * Tasks that the run may reach although planning does not: rescues, gates, rollbacks, and handlers that these or unknown includes notify.
+   */
   #withoutTurn({ batch, host, cursor }: Turn): readonly Node[] {
     const searched = this.#searched.get(host) ?? new WeakSet();
     this.#searched.set(host, searched);
@@ -165,14 +167,14 @@ export class Planner implements TaskInterceptor, PlanningHooks {
     }
   }
 
-  /** A failure may be for want of what an earlier task would have done: then, until when that is unknown. */
+  /** If a failure may be caused by an earlier task not having run, returns the task that it depends on. */
   #pendingCause(forecast: Forecast, { code }: Result): Until | undefined {
     if (forecast.until) return forecast.until;
     if (code === 'E_UNDEFINED') return forecast.hides ? forecast.hasRun : this.#open.values().next().value;
     return code === 'E_FILE' || code === 'E_TEMPLATE' ? this.#forecasting.tracker.controllerWriter?.hasRun : undefined;
   }
 
-  /** What the task leaves to later ones: variables, notices, doubts. */
+  /** Records what the task means for later ones: variables, notifications and unknowns. */
   #store(current: Current, task: Task, result: Result, isEvaluated: boolean): void {
     const { turn, forecast, isInherited } = current;
     const { context, variables, hosts } = turn.batch;
@@ -180,7 +182,7 @@ export class Planner implements TaskInterceptor, PlanningHooks {
     const { names, setsOthers } = variablesSetBy(task, module, isEvaluated ? result : undefined);
     const notifications = isChanged(result) && task.notify.length > 0 ? variables.keywords(turn.host, task).notifications() : [];
     const isForAll = task.runOnce && forecast.moment === turn.round && variables.keywords(turn.host, task).flag('runOnce');
-    // Where all of a host is unknown anyway, what can be evaluated stays a good guess.
+    // If everything on a host is unknown anyway, a value that could be evaluated is still a good guess.
     const isGuess = isInherited && isEvaluated && module?.kind === 'action' && module.facts !== undefined;
     const by = isGuess ? new Forecast(forecast.heading, turn) : forecast;
     // Whether a rescue runs is known only once the task has.

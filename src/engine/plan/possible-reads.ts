@@ -20,7 +20,7 @@ import type { Inputs } from './inputs.ts';
 const SOURCE_ARGUMENTS = ['src', 'template', 'ca_cert', 'ca_key'];
 const READS_ON_HOST: ReadonlySet<string> = new Set(['fetch', 'file', 'mount', 'slurp']);
 const FILE_LOOKUPS = /^(?:file|fileglob|filetree|first_found|template|ini|csvfile|unvault)$/;
-const MOST_SCANNED_BYTES = 1 << 20;
+const MAX_SCANNED_BYTES = 1 << 20;
 
 /** One task, or one item of its loop, as far as it can be evaluated. */
 interface Subject {
@@ -35,8 +35,8 @@ interface Subject {
 }
 
 /**
- * Reads what tasks may read whose outcome a plan cannot foresee, which makes it an input of the plan. Conditions count as true, and an unknown part of a file's
- * name matches anything. Errors are left to the run, which may never get there.
+ * Reads the files that tasks with an unknown outcome may read, which makes them inputs of the plan. Conditions count as true, and an
+ * unknown part of a file name matches anything. Errors are left to the run, which may never reach the task.
  */
 export class PossibleReads {
   readonly #inputs: Inputs;
@@ -126,7 +126,7 @@ export class PossibleReads {
       scanned.add(path);
       reportRead('tree', path);
       const found = kind === 'files' ? undefined : fileAt(path);
-      if (found?.isFile() && found.size <= MOST_SCANNED_BYTES) ifPossible(() => this.#scan(subject, files.read(path), dirname(path)));
+      if (found?.isFile() && found.size <= MAX_SCANNED_BYTES) ifPossible(() => this.#scan(subject, files.read(path), dirname(path)));
     }
   }
   #matching(...search: Parameters<typeof filesMatching>): readonly string[] {

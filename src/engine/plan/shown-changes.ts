@@ -8,16 +8,16 @@ import type { ModuleExecution } from '../task/execution.ts';
 import type { DryRun } from './dry-run-result.ts';
 import { destinationOf, writesFiles } from './effects.ts';
 
-/** Keys, and modules, whose values are names and versions. Other text may be made of a secret. */
+/** Keys and modules whose values are names and versions. Any other text may be derived from a secret. */
 const PLAIN_KEYS: ReadonlySet<string> = new Set([
   'state', 'mode', 'owner', 'group', 'groups', 'src', 'shell', 'home', 'image', 'commit', 'policy', 'role', 'taints',
 ]); // prettier-ignore
 const PLAIN_MODULES: ReadonlySet<string> = new Set(['apt', 'dpkg_selections', 'hostname', 'sysctl', 'timezone', 'alternatives', 'group']);
-/** What runs is shown as it is written, with its templates. */
+/** Commands and requests are shown as written, with their templates. */
 const RUNS: ReadonlySet<string> = new Set(['command', 'script', 'request', 'wait']);
 const WRITTEN = ['_raw_params', 'cmd', 'argv', 'url', 'path', 'port'];
 
-/** What a plan tells of a look's changes. */
+/** The changes of a dry run as the plan shows them. */
 export const shownChanges = (execution: ModuleExecution, { changes, result }: DryRun, diff: boolean): readonly PlannedChange[] => {
   const { context, module, args } = execution;
   if (changes.length === 0) return [];
@@ -36,7 +36,7 @@ export const shownChanges = (execution: ModuleExecution, { changes, result }: Dr
   });
 };
 
-/** The service, user or container that it is about, unless the changes are called by it. */
+/** The name of the service, user or container, unless it is already a change's key. */
 const nameIn = (name: unknown, changes: readonly Change[]): string | undefined =>
   typeof name === 'string' && !changes.some(({ key }) => key === name) ? name : undefined;
 const isNoText = (value: Plain): boolean => value === null || typeof value === 'boolean';

@@ -9,7 +9,7 @@ interface HostPath {
   readonly times: Map<string, number>;
 }
 
-/** Names the turns of hosts so that a plan and its run agree, whichever handlers and rescues ran in between. */
+/** Gives each turn an id that is the same in a plan and in its run, whichever handlers and rescues ran in between. */
 export class TaskIds {
   readonly #hostPaths = new Map<HostState, HostPath>();
   readonly #places = new WeakMap<Task, string>();

@@ -13,7 +13,7 @@ export class PendingValueError extends UnknownValueError {
     this.until = until;
   }
 }
-/** Of an error that `isNotYetKnown`. */
+/** For an error that satisfies `isUnknownValue`. */
 export const untilOf = (error: Error): Until =>
   error instanceof PendingValueError ? error.until : { because: error.message.replace(/,? is not evaluated.*/, '') };
 
@@ -30,7 +30,7 @@ class PartlyUnknownMap<Key> extends Map<Key, Value> {
     return super.get(key);
   }
 }
-/** As a value, it is also read as a whole, and asked what it has. */
+/** A dict value can also be iterated and tested for keys. */
 class PartlyUnknownDict extends PartlyUnknownMap<Value> {
   override has(key: Value): boolean {
     return this.get(key) !== undefined;
@@ -48,7 +48,7 @@ const VOLATILE_FACTS = /^(?:ansible_)?(date_time|uptime_seconds|loadavg|memfree_
 const untilOfFact = (name: Value): Until | undefined =>
   VOLATILE_FACTS.test(String(name)) ? { because: `the fact ${String(name)}` } : undefined;
 
-/** What the result of a task that acts is known to have. */
+/** The result fields that are known for a task that will act. */
 const KNOWN_FIELDS: ReadonlySet<Value> = new Set(['changed', 'failed', 'skipped', 'unreachable', 'results', 'item']);
 const withoutDetails = (result: Value, until: Until): Value => {
   if (!(result instanceof Map)) return result;
@@ -67,7 +67,9 @@ interface Stored {
   readonly isResult: boolean;
 }
 
-/** Hides from templates what only the run will know: results of tasks that have not run, what is made of them, and facts that do not last. */
+/**
+ * Hides from templates what only the real run will know: results of tasks that have not run, values derived from them, and volatile facts.
+ */
 export class UnknownVariables {
   readonly #stored = new Map<HostState, Map<string, Stored>>();
   readonly #known = new Map<HostState, { readonly version: number; readonly vars: Vars }>();

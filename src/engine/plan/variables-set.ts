@@ -5,7 +5,7 @@ import { factsIn, type Result } from '../result/result.ts';
 export interface VariablesSet {
   /** Those of `set_fact`. */
   readonly names: readonly string[];
-  /** It may set some whose names, or whose host, only its run shows. */
+  /** The task may set variables whose names or host are known only when it runs. */
   readonly setsOthers: boolean;
 }
 

@@ -16,7 +16,7 @@ interface Checked {
   readonly trial: DryRun;
 }
 
-/** What would have been written anywhere, and which looks that puts in doubt. */
+/** Tracks the planned writes on all machines, and which dry runs they make unreliable. */
 export class WriteTracker {
   readonly #fingerprints: Fingerprints;
   readonly #pending = new Map<string, PendingWrites>();
@@ -25,7 +25,7 @@ export class WriteTracker {
   readonly #outside = new PendingWrites();
   /** For a task of which not even the machine is known. */
   readonly #anywhere = new PendingWrites();
-  /** Looks of the present moment. Where two names lead to one machine, the later may write what the earlier has read. */
+  /** The dry runs of the current moment. If two host names lead to one machine, the later one may write what the earlier one read. */
   #checked: Checked[] = [];
   #moment: unknown;
   #wasWritten = false;
@@ -41,7 +41,7 @@ export class WriteTracker {
     };
   }
 
-  /** Puts the forecast in doubt if what was looked at may be otherwise by then. */
+  /** Marks the forecast as unknown if an earlier task may change what the dry run read. */
   judge(forecast: Forecast, execution: ModuleExecution, trial: DryRun): void {
     const checked = { forecast, execution, trial };
     this.#checked.push(checked);
@@ -50,7 +50,7 @@ export class WriteTracker {
     forecast.isRaced ||= writers.some(writer => writer.races(forecast));
   }
 
-  /** `kind`: that of the task's module. It and `where` are undefined if they are unknown. */
+  /** `kind`: the kind of the task's module. `kind` and `where` are undefined if unknown. */
   write(
     forecast: Forecast,
     kind: ModuleDefinition['kind'] | undefined,
@@ -86,7 +86,7 @@ export class WriteTracker {
     [this.#moment, this.#checked, this.#wasWritten] = [moment, [], false];
   }
 
-  /** What such a task finds depends on which name looked first. Its proofs are made of what does not. */
+  /** What such a task finds depends on which host name ran first, so its fingerprints leave that out. */
   #proveRaced(): void {
     const raced = this.#checked.filter(({ forecast }) => forecast.isRaced);
     for (const [forecast, trials] of Map.groupBy(raced, checked => checked.forecast))
@@ -106,7 +106,7 @@ export class WriteTracker {
     if (!this.#controller.isEmpty) writers.push(...this.#controller.writers(trial.sources.map(path => ({ path, deep: true }))));
     if (this.#outside.isEmpty) return writers;
     if (module.kind === 'api') return [...writers, ...this.#outside.writers(ALL)];
-    // Hosts that take one task together do not ask each other's services.
+    // Hosts that run the same task are assumed not to call each other's services.
     const asksOthers = trial.probeResults.some(({ kind }) => ['http', 'registry digest', 'checkout'].includes(kind.name));
     return asksOthers ? [...writers, ...this.#outside.writers(ALL).filter(({ moment }) => moment !== forecast.moment)] : writers;
   }

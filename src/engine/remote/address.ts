@@ -16,7 +16,7 @@ export type Keyword = <K extends keyof InheritedKeywords>(name: K) => Value | un
 const text = (value: Value | undefined): string | undefined => (value === undefined || value === null ? undefined : String(value));
 export const truthy = (value: Value | undefined): boolean => value === true || /^(1|yes|true|on|y|t)$/i.test(text(value) ?? '');
 
-/** The first variable that is defined, as Ansible still knows older spellings. */
+/** The first of these variables that is defined. Ansible still accepts older spellings. */
 const first = (scope: Scope, ...names: readonly string[]): Value | undefined => {
   for (const name of names) {
     const value = scope.lookup(name);
@@ -31,7 +31,10 @@ export interface Delegation {
   readonly to: string;
 }
 
-/** How hosts are reached. Variables override keywords, and those the command line (Ansible, "Controlling how Ansible behaves"). */
+/**
+ * Resolves how hosts are reached. Variables override keywords, which override the command line (Ansible, "Controlling how Ansible
+ * behaves").
+ */
 export class Addresses {
   readonly defaults: ConnectionDefaults;
   /** Equal addresses are one object, as most tasks of a host have the same. */
@@ -40,7 +43,7 @@ export class Addresses {
     this.defaults = defaults;
   }
 
-  /** Whether only a connection plugin of Ansible's leads there. */
+  /** Whether only one of Ansible's connection plugins can reach the host. */
   needsPlugin(scope: Scope, keyword: Keyword, delegation: Delegation | undefined): boolean {
     return connectionOf(scope, keyword, this.defaults, delegation).connection === 'plugin';
   }
@@ -89,10 +92,10 @@ const CONNECTIONS: ReadonlyMap<string, Address['connection']> = new Map([
   ['local', 'local'],
 ]);
 const LOCALHOST: readonly string[] = ['127.0.0.1', 'localhost', '::1'];
-/** A task of localhost that is delegated to localhost stays here, whatever the inventory says of it (ansible/playbook/play_context.py). */
+/** A task of localhost that is delegated to localhost runs locally, whatever the inventory sets (ansible/playbook/play_context.py). */
 const isWithinThisMachine = ({ from, to }: Delegation, scope: Scope): boolean =>
   LOCALHOST.includes(from) && LOCALHOST.includes(text(first(scope, 'ansible_host', 'ansible_ssh_host')) ?? to);
-/** Where kplay lacks the connection, or the way to become another user, Ansible's plugins have to do both. */
+/** If kplay lacks the connection type or the become method, Ansible's plugins handle both. */
 const connectionOf = (
   scope: Scope,
   keyword: Keyword,
@@ -128,7 +131,7 @@ const SSH_ARGS = ['ansible_ssh_args', 'ansible_ssh_common_args', 'ansible_ssh_ex
 export const becomes = (scope: Scope, keyword: Keyword, defaults: ConnectionDefaults): boolean =>
   truthy(first(scope, 'ansible_become') ?? keyword('become') ?? defaults.become);
 
-/** The user a task becomes, if it is another than the one that logged in (Ansible skips sudo to oneself). */
+/** Undefined if the task runs as the login user: Ansible skips sudo to the same user. */
 export const becomeOf = (scope: Scope, keyword: Keyword, defaults: ConnectionDefaults, address: Address): Become | undefined => {
   // Ansible's connection plugins become other users by themselves.
   if (address.connection === 'plugin' || !becomes(scope, keyword, defaults)) return undefined;

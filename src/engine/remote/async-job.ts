@@ -14,7 +14,10 @@ import { requireSuccess, send, type Sender } from './send.ts';
 import type { ExecutionContext } from './targets.ts';
 import { recordWrites } from './disk-sync.ts';
 
-/** A background job (`async` with `poll: 0`), or the result of a task that could not run as one. It is found in the folder that it was begun in only. */
+/**
+ * A background job (`async` with `poll: 0`), or the result of a task that could not run as one. `async_status` finds it only under the
+ * directory that it was started in.
+ */
 export type AsyncJob = { readonly folder: string } & ({ readonly done: Converged } | RunningJob);
 interface RunningJob {
   readonly steps: readonly Step[];
@@ -26,9 +29,9 @@ interface RunningJob {
 export interface AsyncOptions {
   readonly id: string;
   readonly limitSeconds: number;
-  /** How often a task that waits tells of it; 0: it does not wait. */
+  /** The interval of progress reports; 0: the task does not wait. */
   readonly pollSeconds: number;
-  /** Folder on the host for the files of jobs. */
+  /** The directory on the host for job files. */
   readonly folder: string;
 }
 /** The result's fields about its job; the files are where Ansible has them. */
@@ -38,18 +41,18 @@ export const jobFields = ({ id, folder }: Pick<AsyncOptions, 'id' | 'folder'>, f
   finished,
   results_file: `${folder}/${id}`,
 });
-/** Keeps a job for who asks for it later; what its task returns meanwhile. */
+/** Stores a job for `async_status`, and returns the result of the task that started it. */
 export const registerJob = (jobs: Map<string, AsyncJob>, asyncOptions: AsyncOptions, job: AsyncJob): { fields: Fields; changes: [] } => {
   jobs.set(asyncOptions.id, job);
   return { fields: { changed: true, ...jobFields(asyncOptions, 0) }, changes: [] };
 };
-/** Ansible leaves this folder behind wherever a task was asynchronous, also where nobody needs what is in it any more. */
+/** Ansible leaves this directory behind after every asynchronous task, even one that it waited for. */
 export const creatingJobDirectory = (where: ExecutionContext, { folder }: AsyncOptions): ExecutionContext => ({
   ...where,
   prelude: sh`${raw(where.prelude)}(umask 077; mkdir -p ${shellPath(folder)}) 2>/dev/null
 `,
 });
-/** What a job's result has at least. */
+/** Fields that every job's result has. */
 export const NO_OUTPUT: Fields = { stdout: '', stdout_lines: [], stderr: '', stderr_lines: [] };
 
 /** E_TIMEOUT in Ansible's words and fields, for the limit of `async` or `timeout`. */
@@ -63,8 +66,8 @@ export const timeoutError = (error: unknown, { action }: Task, limitSeconds: num
 };
 
 /**
- * Observes now, and starts the act in the background, where it outlives the task, the connection and the run. The task runs at once in check mode, where a
- * permit is needed, and where the act takes the host away or reads what only kplay can give.
+ * Observes now and starts the change in the background, where it outlives the task, the connection and the run. The task runs synchronously
+ * instead in check mode, if it needs a permit, if it reboots the host, or if its input is streamed.
  */
 export const startJob = async (invocation: Invocation, runtime: ModuleRuntime, asyncOptions: AsyncOptions): Promise<AsyncJob> => {
   const { module, mode } = invocation;
@@ -75,7 +78,7 @@ export const startJob = async (invocation: Invocation, runtime: ModuleRuntime, a
 };
 
 const POLL_MS = 250;
-/** Where other members wait for a job, its task ends when the job does, or when they stop waiting. */
+/** If other members are waiting for a paced job, its task lasts until the job ends or they stop waiting. */
 export const pacedJob = (
   { module, where }: Pick<Invocation<HostModule>, 'module' | 'where'>,
   runtime: ModuleRuntime,
@@ -85,9 +88,9 @@ export const pacedJob = (
   paced(module, runtime, async isAwaited => {
     const job = await start();
     if (!isAwaited || job === undefined || 'done' in job) return job;
-    const script = sh`[ -e ${folderOf({ jid: id, folder })}/done ] || echo running`;
+    const script = sh`[ -e ${pathOfJob({ jid: id, folder })}/done ] || echo running`;
     try {
-      for (let ms = 0; ms <= PATIENCE_MS && (await tell(script, where, runtime)).stdout.length > 0; ms += POLL_MS)
+      for (let ms = 0; ms <= PATIENCE_MS && (await runScript(script, where, runtime)).stdout.length > 0; ms += POLL_MS)
         await runtime.wait(POLL_MS);
     } catch (error) {
       // The job may have ended the connection. The health check that follows makes a new one.
@@ -96,7 +99,7 @@ export const pacedJob = (
     return job;
   });
 
-/** Undefined where a step has input that only kplay can give. */
+/** Undefined if a step's input has to be streamed. */
 const launch = async (
   { module, args, where, controller, mode }: Invocation,
   runtime: ModuleRuntime,
@@ -119,7 +122,7 @@ const launch = async (
   });
 };
 
-/** Starts what a job is to do, unless a step has input that only kplay can give. */
+/** Starts a job's steps. Undefined if a step's input has to be streamed. */
 export const startSteps = async (
   { steps, reach, conclude }: { readonly steps: readonly Step[]; readonly reach: Act['reach'] } & Pick<RunningJob, 'conclude'>,
   where: ExecutionContext,
@@ -128,14 +131,14 @@ export const startSteps = async (
 ): Promise<AsyncJob | undefined> => {
   const scripts = steps.map(scriptWithInput);
   if (!scripts.every(script => script !== undefined)) return undefined;
-  // Until the job's end is known, nothing seen on the host may be kept.
+  // No observation of the host may be cached until the job is known to have ended.
   const act = runtime.observations.begin(where.target.machine.id, reach, asyncOptions.limitSeconds * 1000);
   const exits = steps.map(({ exit = 'zero' }) => exit);
-  await tell(launching(where.prelude, scripts, exits, asyncOptions), where, runtime);
+  await runScript(launching(where.prelude, scripts, exits, asyncOptions), where, runtime);
   return { folder: asyncOptions.folder, steps, act, conclude };
 };
 
-/** A step whose input is a part of its text. Undefined where that cannot be: it is a stream, or no text. */
+/** Embeds a step's input in its script. Undefined if the input is a stream or binary. */
 const scriptWithInput = ({ script, stdin }: Step): string | undefined => {
   if (stdin === undefined) return script;
   if (!(stdin instanceof Uint8Array) || stdin.includes(0) || !isUtf8(stdin)) return undefined;
@@ -156,7 +159,7 @@ export const stateOf = async (
     job.done.onChanged?.();
     return { is: 'done', ...job.done };
   }
-  const { stdout } = await tell(collecting({ jid, folder }), where, runtime);
+  const { stdout } = await runScript(collecting({ jid, folder }), where, runtime);
   const [word = ''] = stdout.toString().split('\n', 1);
   if (word !== 'done') return { is: word === 'running' ? 'running' : 'unknown' };
   runtime.observations.end(job.act);
@@ -167,16 +170,16 @@ export const stateOf = async (
 };
 
 export const forgetJob = (job: JobName, where: ExecutionContext, runtime: Sender): Promise<Output> =>
-  tell(sh`rm -rf ${folderOf(job)}`, where, runtime);
+  runScript(sh`rm -rf ${pathOfJob(job)}`, where, runtime);
 
-const tell = (script: string, where: ExecutionContext, runtime: Sender): Promise<Output> =>
+const runScript = (script: string, where: ExecutionContext, runtime: Sender): Promise<Output> =>
   send({ script }, where, runtime, undefined, () => undefined);
 
 interface JobName {
   readonly jid: string;
   readonly folder: string;
 }
-const folderOf = ({ jid, folder }: JobName): Sh => shellPath(joinLiteral(folder, `/${jid}`));
+const pathOfJob = ({ jid, folder }: JobName): Sh => shellPath(joinLiteral(folder, `/${jid}`));
 
 /** The steps' text goes through a pipe, as it may hold secrets: it is never on a disk or in a list of processes. */
 const launching = (
@@ -184,7 +187,7 @@ const launching = (
   scripts: readonly string[],
   exits: readonly string[],
   { id, folder, limitSeconds }: AsyncOptions,
-): string => sh`d=${folderOf({ jid: id, folder })}
+): string => sh`d=${pathOfJob({ jid: id, folder })}
 (umask 077; mkdir -p "$d") || exit
 own=
 if command -v setsid >/dev/null 2>&1; then own=setsid; fi
@@ -213,7 +216,7 @@ done
 : >"$d/done"
 [ -z "$watch" ] || kill "$watch"`;
 
-const collecting = (job: JobName): string => sh`d=${folderOf(job)}
+const collecting = (job: JobName): string => sh`d=${pathOfJob(job)}
 [ -d "$d" ] || { echo unknown; exit; }
 [ -e "$d/done" ] || { echo running; exit; }
 echo done

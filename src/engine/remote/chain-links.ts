@@ -6,10 +6,10 @@ import type { Task } from '../../ansible/playbook/types.ts';
 import type { SentLink } from './chain-script.ts';
 import type { ModuleRuntime } from './converge.ts';
 
-/** A task, or an item of its loop, evaluated before its turn. */
+/** A task or loop item that is evaluated ahead of time, to run in a chain. */
 export interface ChainedTask {
   readonly task: Task;
-  /** In a loop: which of its items, from 1. */
+  /** The loop item's number, from 1. */
   readonly item: number | undefined;
   readonly module: AnyModule;
   readonly ready: unknown;
@@ -19,25 +19,26 @@ export interface ChainedTask {
 export interface Link extends SentLink {
   readonly chained: ChainedTask;
   readonly step: Step | undefined;
-  /** What its probes would have seen, once the host has confirmed the guesses. */
-  seen(said: readonly string[]): unknown;
+  /** What its probes would have returned, given the host's output for the confirmations. */
+  seen(reported: readonly string[]): unknown;
 }
 export interface Links {
   readonly links: readonly Link[];
-  /** They end where nothing was looked at yet. */
+  /** The chain ends at a task whose probes have not been prefetched. */
   readonly needsProbes: boolean;
 }
 
-/** Confirming takes a program or two for each file that is there, and a look takes as many for all. */
-const MOST_IDLE_IN_A_ROW = 3;
-const MOST_SCRIPT_CHARS = 512 * 1024;
+/** Confirming costs a process or two per existing file, whereas a probe costs that much for all files. */
+const MAX_IDLE_IN_A_ROW = 3;
+const MAX_SCRIPT_CHARS = 512 * 1024;
 
-/** An act that is one script and nothing else. */
+/** A change can be chained if it is a single script without input, time limit or special exit status. */
 export const chainableStep = ([step, ...more]: readonly Step[]): Step | undefined =>
   more.length === 0 && step?.stdin === undefined && step?.timeoutMs === undefined && step?.exit !== 'any' ? step : undefined;
 
 /**
- * What would follow an act, up to the last one that changes something, if all is as it was seen (`recall`) and as the acts before are guessed to leave it.
+ * The links that would follow a change, up to the last one that changes something. Assumes that the host is as observed (`recall`) and that
+ * each earlier change has its simulated effect.
  */
 export const linksAfter = async (
   first: SimulatedState,
@@ -57,18 +58,18 @@ export const linksAfter = async (
       held.map(([probe, one]) => [probe, simulatedStates.reduce((seen, after) => after.guess(probe, seen), one?.seen)]),
     );
     const made = linkOf(chained, probes, guesses, simulatedStates.at(-1)!);
-    if (made === undefined || (chars += made.link.act?.length ?? 0) > MOST_SCRIPT_CHARS) break;
+    if (made === undefined || (chars += made.link.act?.length ?? 0) > MAX_SCRIPT_CHARS) break;
     links.push(made.link);
     if (made.link.step) {
       simulatedStates.push(made.simulated);
       acting = links.length;
     }
-    if (links.length >= most || links.length - acting > MOST_IDLE_IN_A_ROW) break;
+    if (links.length >= most || links.length - acting > MAX_IDLE_IN_A_ROW) break;
   }
   return { links: links.slice(0, acting), needsProbes };
 };
 
-/** Undefined where it has to wait for its turn. So does one that would fail: then it fails there, unless the guess was wrong. */
+/** Undefined if the task cannot be chained. That includes one that would fail: it runs on its own, in case the simulation was wrong. */
 const linkOf = (
   chained: ChainedTask,
   probes: Parameters<typeof mapProbes>[0],
@@ -83,9 +84,9 @@ const linkOf = (
     if (confirmation === undefined) return undefined;
     confirmations.set(probe, confirmation);
   }
-  const seen = (said: readonly string[]): unknown => {
-    const told = [...confirmations].filter(([, { complete }]) => complete);
-    const real = new Map(told.map(([probe, { complete }], at) => [probe, complete!(said[at] ?? '')]));
+  const seen = (reported: readonly string[]): unknown => {
+    const completed = [...confirmations].filter(([, { complete }]) => complete);
+    const real = new Map(completed.map(([probe, { complete }], at) => [probe, complete!(reported[at] ?? '')]));
     return mapProbes(probes, probe => (real.has(probe) ? real : guesses).get(probe));
   };
   try {

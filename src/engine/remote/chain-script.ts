@@ -3,23 +3,24 @@ import type { Output } from '../../model/module.ts';
 import type { Confirmation } from '../../model/probe.ts';
 import { sh } from '../../hosts/shell/sh.ts';
 
-/** One task, or one item of a loop, as the host is told of it. */
+/** One task or loop item as it is sent to the host. */
 export interface SentLink {
   /** Unless all of them hold, the chain ends before this link. */
   readonly confirmations: readonly Confirmation[];
   /** Undefined: there is nothing to do. */
   readonly act: string | undefined;
 }
-/** A link that the host came to and found as it was guessed. */
+/** A link that the host reached and confirmed. */
 export interface AnsweredLink {
   /** A line for each confirmation that has `complete`. */
-  readonly said: readonly string[];
+  readonly reported: readonly string[];
   readonly output: Output;
 }
 
 /**
- * Runs an act in a subshell, and prints behind its output four fields that each end with the mark: nothing, status and time, what the confirmations said, the
- * act's stderr. All at once, as each write is a packet. The subshell's status is taken on a line of its own: in a condition its `set -e` would not count.
+ * Runs a change in a subshell, then prints four fields that each end with the mark: an empty one, status and time, the output of the
+ * confirmations, and stderr. They are printed at once because each write is a packet. The subshell's status is read on a separate line,
+ * because `set -e` has no effect inside a condition.
  */
 const LINK = String.raw`exec 4>&1
 kplay_said= kplay_t0=0 kplay_t=0
@@ -52,10 +53,10 @@ export const chainScript = (links: readonly SentLink[]): { readonly script: stri
       const answered: AnsweredLink[] = [];
       let { startedAt } = whole;
       while (fields.length > FIELDS) {
-        const [stdout, ended, said, stderr] = fields.splice(0, FIELDS) as [Buffer, Buffer, Buffer, Buffer];
+        const [stdout, ended, reported, stderr] = fields.splice(0, FIELDS) as [Buffer, Buffer, Buffer, Buffer];
         const [rc = 1, begun = 0, now = 0] = ended.toString().split(' ').map(Number);
         const endedAt = new Date(whole.startedAt.getTime() + Math.round((now - begun) * 1000));
-        answered.push({ said: said.toString().split('\n'), output: { rc, stdout, stderr, startedAt, endedAt } });
+        answered.push({ reported: reported.toString().split('\n'), output: { rc, stdout, stderr, startedAt, endedAt } });
         startedAt = endedAt;
       }
       return answered;

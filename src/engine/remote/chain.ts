@@ -9,17 +9,19 @@ import { recordWrites } from './disk-sync.ts';
 import { requireSuccess, send } from './send.ts';
 import type { ExecutionContext } from './targets.ts';
 
-/** What was done before its turn. It holds no content of a file: thousands of hosts wait with theirs. */
+/** The result of a chained task. It holds no file contents, as thousands of hosts may have results waiting. */
 interface ChainedResult extends Pick<ChainedTask, 'task' | 'item' | 'acting'> {
   readonly durationMs: number;
   readonly done: Converged | KplayError;
 }
 
-/** One host's acts that travel in the request of an earlier one, and what came of them, until their turns come (docs/concepts/look-ahead.md). */
+/**
+ * Sends one host's changes in the request of an earlier task, and keeps the results until their tasks run (docs/concepts/look-ahead.md).
+ */
 export class Chain {
   readonly #results: ChainedResult[] = [];
   readonly #limit: number;
-  /** Both shrink where chains do not come about, so that what is worked out and looked at in vain stays in proportion to what is done. */
+  /** Both shrink when chains fail to form, which keeps wasted evaluation and probing in proportion to useful work. */
   #maxLinks: number;
   #maxPrefetch: number;
   #shiftMs = 0;
@@ -31,7 +33,7 @@ export class Chain {
     this.#maxPrefetch = limit;
   }
 
-  /** What came of this execution, if it was done ahead. Throws what its act failed with. */
+  /** The result of this execution, if it already ran in a chain. Throws the error that it failed with. */
   takeResult(task: Task, item: ChainedTask['item']): Converged | undefined {
     const at = this.#results.findIndex(one => one.task === task && one.item === item);
     if (at < 0) return undefined;
@@ -42,20 +44,20 @@ export class Chain {
     return next.done;
   }
 
-  /** What to add to the time of the task that has just ended: less for those that it took along, more where it was taken along. */
+  /** The correction for the duration of the task that just ended: negative if it led a chain, positive if it ran in one. */
   takeShiftMs(): number {
     const shiftMs = this.#shiftMs;
     this.#shiftMs = 0;
     return shiftMs;
   }
 
-  /** Has the next look go further than it would after an act: a chain needs to know what its links will find. */
+  /** Prefetches further than usual after a change, because a chain needs the observations of its links. */
   widenPrefetch({ target }: ExecutionContext): void {
     target.machine.prefetchWindow.widen(this.#maxPrefetch);
     this.#maxPrefetch = Math.ceil(this.#maxPrefetch / 4);
   }
 
-  /** Makes an act together with those that can follow it, and gives its outputs. Undefined: none can, and nothing was sent. */
+  /** Sends a change together with those that can follow it, and returns its outputs. Undefined if none can; nothing was sent then. */
   async lead(
     steps: readonly Step[],
     simulated: SimulatedState,
@@ -90,7 +92,7 @@ export class Chain {
   }
 }
 
-/** Until its turn has told of it, how an act ended is not known to anybody who reads. */
+/** A chained change stays in flight until its own task reports it. */
 const sendChain = (
   first: Step,
   links: readonly Link[],
@@ -101,18 +103,18 @@ const sendChain = (
     const { script, read } = chainScript([{ confirmations: [], act: first.script }, ...links]);
     for (const { step, chained } of links) if (step) chained.acting.begin();
     const whole = await send({ script, exit: 'any' }, where, runtime, undefined, () => undefined);
-    // Where the shell itself was ended, the link that it was at has failed.
-    const [own = { said: [], output: { ...whole, rc: whole.rc || 1 } }, ...rest] = read(whole);
-    // A link with a conflict has written nothing and ended the chain: like an unconfirmed one, it observes again in its turn.
+    // If the shell itself was killed, the current link has failed.
+    const [own = { reported: [], output: { ...whole, rc: whole.rc || 1 } }, ...rest] = read(whole);
+    // A link with a conflict wrote nothing and ended the chain. Like an unconfirmed one, it observes again when its task runs.
     return [own, ...rest.filter(({ output }) => conflictIn(output) === undefined)];
   });
 
-const resultOfLink = (link: Link, { said, output }: AnsweredLink, where: ExecutionContext): ChainedResult => {
+const resultOfLink = (link: Link, { reported, output }: AnsweredLink, where: ExecutionContext): ChainedResult => {
   const { task, item, acting: inFlight, module, ready, diff } = link.chained;
   const about = { task, item, acting: inFlight, durationMs: output.endedAt.getTime() - output.startedAt.getTime() };
   try {
     const outputs = link.step && [requireSuccess(link.step, output)];
-    const seen = link.seen(said);
+    const seen = link.seen(reported);
     const plan = module.analyze(ready, seen, { check: false, diff });
     const done = { changes: changesOf(plan), result: module.result(ready, seen, plan, outputs) };
     return { ...about, done: link.step ? { ...done, onChanged: noting(where, link.step.writes) } : done };

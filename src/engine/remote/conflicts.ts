@@ -6,8 +6,8 @@ const MAX_ATTEMPTS = 20;
 const MAX_DELAY_MS = 500;
 
 /**
- * Repeats an attempt to observe and act while it ends with E_CONFLICT. The first repeat is immediate, because the observation was probably just old. After
- * that there is an active writer, perhaps another kplay run: random delays keep the two from colliding in step.
+ * Repeats an attempt to observe and act while it ends with E_CONFLICT. The first repeat is immediate, because the observation was probably
+ * just old. After that there is an active writer, perhaps another kplay run: random delays keep the two from colliding in step.
  */
 export const retryConflicts = async <Done>(attempt: () => Promise<Done>, wait: (durationMs: number) => Promise<void>): Promise<Done> => {
   for (let attempts = 1; ; attempts += 1) {
@@ -21,7 +21,10 @@ export const retryConflicts = async <Done>(attempt: () => Promise<Done>, wait: (
   }
 };
 
-/** What the attempts of one task have done. Steps that completed before a conflict stay done, and the next attempt no longer finds their changes. */
+/**
+ * What the attempts of one task have done. Steps that completed before a conflict stay done, and the next attempt no longer finds their
+ * changes.
+ */
 export class Progress {
   readonly steps: Step[] = [];
   readonly #attempts = new Set<Changes>();

@@ -1,11 +1,11 @@
 import { gzipSync } from 'node:zlib';
 
-/** Hosts go in step, so what is wanted again is what was wanted last. */
-const MOST_KEPT = 32;
-/** Of less, digests are made as fast as they are found; more would fill the memory, and hold up all hosts while it is compressed. */
+/** Hosts run in lockstep, so the most recent entries are the ones needed again. */
+const MAX_KEPT = 32;
+/** Smaller contents are hashed as fast as they are looked up. Larger ones would fill memory and block all hosts during compression. */
 const SHARED_BYTES = { least: 4 << 10, most: 2 << 20 };
-/** Less arrives before a host has started gzip. */
-const LEAST_GZIPPED_BYTES = 32 << 10;
+/** Smaller contents are transferred in less time than a host needs to start gzip. */
+const MIN_GZIPPED_BYTES = 32 << 10;
 
 interface Kept {
   readonly bytes: Uint8Array;
@@ -13,11 +13,13 @@ interface Kept {
   readonly made: unknown;
 }
 
-/** What is made of a content that several tasks or hosts want. It is found by the bytes themselves, so it is never out of date. */
+/**
+ * Caches digests and compressed forms of contents that several tasks or hosts use. Entries are keyed by the bytes, so they never go stale.
+ */
 export class ContentCache {
   readonly #kept: Kept[] = [];
 
-  /** `make(bytes)`, or what it gave for equal ones. */
+  /** `make(bytes)`, cached. */
   readonly shared = <T>(bytes: Uint8Array, make: (bytes: Uint8Array) => T): T => {
     if (bytes.length < SHARED_BYTES.least || bytes.length > SHARED_BYTES.most) return make(bytes);
     const isIt = (kept: Kept): boolean =>
@@ -26,13 +28,13 @@ export class ContentCache {
     if (known) return known.made as T;
     const made = make(bytes);
     this.#kept.unshift({ bytes, make, made });
-    this.#kept.splice(MOST_KEPT);
+    this.#kept.splice(MAX_KEPT);
     return made;
   };
 
-  /** Undefined where that does not pay. */
+  /** Undefined if compression is not worthwhile. */
   gzipped(bytes: Uint8Array): Uint8Array | undefined {
-    return bytes.length < LEAST_GZIPPED_BYTES || bytes.length > SHARED_BYTES.most ? undefined : this.shared(bytes, smaller);
+    return bytes.length < MIN_GZIPPED_BYTES || bytes.length > SHARED_BYTES.most ? undefined : this.shared(bytes, smaller);
   }
 }
 

@@ -16,7 +16,7 @@ import { recordWrites } from './disk-sync.ts';
 export interface Converged extends Pick<ThirdPartyResult, 'how'> {
   readonly changes: Changes;
   readonly result: Fields;
-  /** To be called where the result counts as changed: what was written is then synced to disk. Absent where nothing was done. */
+  /** Call if the result counts as changed: schedules the written files for a disk sync. Unset if nothing was done. */
   readonly onChanged?: () => void;
 }
 export interface ModuleRuntime {
@@ -30,13 +30,13 @@ export interface ModuleRuntime {
   wait(durationMs: number): Promise<void>;
   /** The same context on a new connection; all others to that machine are closed. */
   reconnect(where: ExecutionContext, timeoutMs: number | undefined): Promise<ExecutionContext>;
-  /** Does an act of this module need a disruption permit? In check mode only where guards are asked, too. */
+  /** Whether a change by this module needs a permit. In check mode, only if `asksGuards` is set. */
   guarded(module: HostModule): boolean;
   /** Resolves when these changes may be made; in check mode, when they would be permitted. E_GUARD when refused. */
   permit(module: HostModule, changes: Changes): Promise<void>;
   /** Must an act of this module go through `pace`? Never in check mode. */
   isPaced(module: HostModule): Promise<boolean>;
-  /** Runs an act in its member's turn. `work` is told whether other members wait for it. */
+  /** Runs a change when it is this member's turn. `isAwaited`: other members are waiting. */
   pace<T>(module: HostModule, work: (isAwaited: boolean) => Promise<T>): Promise<T>;
 }
 export interface Invocation<Module = AnyModule> {
@@ -46,14 +46,14 @@ export interface Invocation<Module = AnyModule> {
   readonly controller: Controller;
   readonly mode: Mode;
   readonly prefetch?: Prefetch;
-  /** Makes the act together with those of later tasks; undefined where it has sent nothing. */
+  /** Sends the change in a chain with those of later tasks. Undefined if it sent nothing. */
   readonly lead?: (steps: readonly Step[], simulated: SimulatedState) => Promise<readonly Output[] | undefined>;
   readonly timeoutMs?: number;
 }
 
-/** Observe, analyze, act: one module on one host, in its turn. */
+/** Observe, analyze, act: runs one module on one host. */
 export const converge = async (given: Invocation, runtime: ModuleRuntime): Promise<Converged> => {
-  // What a guard watches over keeps its turn.
+  // Guarded work always takes the machine's lock.
   const where = given.module.aside === true && !runtime.guarded(given.module) ? withoutMachineLock(given.where) : given.where;
   const invocation = { ...given, where };
   const { module, args, controller, mode } = invocation;
@@ -61,7 +61,7 @@ export const converge = async (given: Invocation, runtime: ModuleRuntime): Promi
     throw new KplayError('E_STATE', `Running ${module.name} with local connection would reboot the control node.`);
   const ready = await module.prepare(args, controller);
   const probes = module.observe(ready, mode);
-  const looksOutward = probesIn(probes).some(({ kind }) => kind.looksAt === 'outside');
+  const probesOutside = probesIn(probes).some(({ kind }) => kind.looksAt === 'outside');
   const see = (): Promise<Found> =>
     runtime.observer.observeToAct(where, probes, seen => module.analyze(ready, seen, mode), invocation.prefetch);
 
@@ -80,9 +80,9 @@ export const converge = async (given: Invocation, runtime: ModuleRuntime): Promi
     if (differs && !permitted && module.disturbs?.(ready, seen, plan) !== false) return { forbidden: changes };
     if (changes.length === 0 || mode.check) return conclude(changes, module.result(ready, seen, plan, undefined));
     if (differs && !paced && (await runtime.isPaced(module))) return { unpaced: true };
-    // A command always runs: that is no sign that later tasks will find something to do.
+    // A command always runs, so it does not indicate that later tasks will have changes.
     if (differs && module.checkMode !== 'skip') where.target.machine.prefetchWindow.acted();
-    // In strict order nothing is predicted.
+    // Without look-ahead nothing is predicted.
     const left = (invocation.prefetch && module.predict?.(ready, seen, plan)) ?? [];
     const doing = { steps: module.act(ready, seen, plan), left, completed: (step: Step) => progress.record(step, changes) };
     const simulated = invocation.lead && !paced && !runtime.guarded(module) ? module.simulate?.(ready, seen, plan) : undefined;
@@ -95,7 +95,7 @@ export const converge = async (given: Invocation, runtime: ModuleRuntime): Promi
   const proceed = async (clearance: Clearance): Promise<Converged | Forbidden> => {
     const done = await retryConflicts(async () => {
       // Observing something outside of the host may take long, so it holds no lock on the machine.
-      const before = looksOutward ? await see() : undefined;
+      const before = probesOutside ? await see() : undefined;
       return withMachineLock(where, () => attempt(clearance, before));
     }, runtime.wait);
     return 'unpaced' in done ? runtime.pace(module, () => proceed({ ...clearance, paced: true })) : done;
@@ -117,9 +117,7 @@ type Blocked = Forbidden | { readonly unpaced: true };
 export const paced = async <T>(module: HostModule, runtime: ModuleRuntime, work: (isAwaited: boolean) => Promise<T>): Promise<T> =>
   (await runtime.isPaced(module)) ? runtime.pace(module, work) : work(false);
 
-/**
- * The same for objects behind an API. It holds no lock on the machine that it goes through: the API server decides between two requests at the same time.
- */
+/** `converge` for objects behind an API. It takes no lock on the tunnel's machine, because the API server resolves concurrent requests. */
 export const convergeApi = async (
   invocation: Omit<Invocation<AnyApiModule>, 'prefetch'>,
   runtime: ModuleRuntime,
@@ -157,7 +155,8 @@ const act = (
       const { stdin } = step;
       const fed = typeof stdin === 'function' ? { ...step, stdin: stdin(outputs.at(-1)!) } : step;
       const answer = send(fed, where, runtime, timeoutMs, () => {
-        // After an act that affects other hosts, their acts would void what is prefetched here; beside one that runs aside, nothing comes after it.
+        // No prefetch after a change that affects other hosts, as theirs would invalidate it, nor without the machine's lock, as the probes
+        // would not wait for the change.
         if (last && prefetch && module.reach === 'host' && where.aside !== true) runtime.observer.behind(where, begun, prefetch, answered);
       });
       outputs.push(await (reconnection === undefined ? answer : answer.catch(error => outputOfDisconnect(error, runtime.now()))));
@@ -168,7 +167,7 @@ const act = (
     return outputs;
   });
 
-/** Once an act is attempted, whatever its outcome, older observations do not count any more. */
+/** Runs a change. Attempting it invalidates older observations, whatever its outcome. */
 export const acting = async <Done>(
   where: ExecutionContext,
   reach: Act['reach'],

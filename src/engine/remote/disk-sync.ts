@@ -9,18 +9,18 @@ import { becomeKey, type ExecutionContext, type Targets, type UnsyncedWrite } fr
 export const recordWrites = ({ become, target }: ExecutionContext, steps: readonly Step[]): void => {
   const { unsynced } = target.machine;
   const accounts = steps.map(({ account }) => account);
-  // An account that was removed can sync nothing any more: who removed it does.
+  // A removed account can no longer sync its files, so the user who removed it does.
   unsynced.push(...unsynced.splice(0).map(write => (write.become && accounts.includes(write.become.user) ? { ...write, become } : write)));
   const paths = steps.every(({ writes }) => writes) ? steps.flatMap(({ writes = [] }) => writes) : undefined;
   if (paths?.length !== 0) unsynced.push({ become, paths });
 };
 
-/** A disk that takes longer is busy with something else, or gone. */
+/** A disk that takes longer is overloaded or has failed. */
 const LIMIT_MS = 60_000;
 
 /**
- * Syncs each file system of the machine's own disks. A plain sync(1), all that coreutils before 8.24 has, would also wait for a file server that is gone.
- * ZFS file systems have no device in /proc/mounts.
+ * Syncs each file system of the machine's own disks. A plain sync(1), all that coreutils before 8.24 has, would also wait for a file server
+ * that is gone. ZFS file systems have no device in /proc/mounts.
  */
 const DISKS = `disks() {
 known=
@@ -36,13 +36,16 @@ done </proc/mounts
 sync -f -- "$@" || case $(sync --help 2>&1) in *-f*) false ;; *) sync ;; esac
 }`;
 
-/** Syncs files and their folders: of a removed file, the folder. Where one file cannot be synced by itself, its whole disk is. */
+/** Syncs files and their directories; for a removed file, only the directory. Falls back to whole disks if a file cannot be synced. */
 const syncing = (paths: readonly string[]): string => sh`${raw(DISKS)}
 set --
 for path in ${paths}; do [ ! -e "$path" ] || set -- "$@" "$path"; done
 [ $# = 0 ] || sync -- "$@" 2>/dev/null || disks`;
 
-/** Up to here files are synced one by one, which does not wait for other programs' writes; more would take longer than the whole disk. */
+/**
+ * Up to this many paths are synced individually, which does not wait for other programs' writes. More would take longer than the whole
+ * disk.
+ */
 const FEW = 20;
 
 const scriptFor = (all: readonly UnsyncedWrite[]): string => {
@@ -57,8 +60,8 @@ interface Syncing {
 }
 
 /**
- * Returns when everything written on a host, or on all machines of the run, is on their disks. Takes one request a machine, and none where nothing was written.
- * An error is a warning and fails no task.
+ * Resolves when everything written on one host, or on all machines, is on disk. Takes one request per machine with writes. An error is only
+ * a warning.
  */
 export const syncDisks = async ({ targets, io: { signal, emit } }: Syncing, host?: string): Promise<void> => {
   if (signal.aborted) return;

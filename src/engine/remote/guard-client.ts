@@ -23,7 +23,7 @@ export interface GuardClientOptions {
   readonly inventory: Inventory;
   /** A host's variables. */
   readonly scopeOf: (host: string) => Scope;
-  /** How a host is asked: as the user who is to act. */
+  /** Connects to a host as the user that the task runs as. */
   readonly contextOf: (host: string) => Promise<ExecutionContext>;
   /** Forgets a connection that broke, so that a host that was rebooted is reached again. */
   readonly reset: (target: Target) => Promise<void>;
@@ -32,7 +32,7 @@ export interface GuardClientOptions {
   readonly signal: AbortSignal;
 }
 
-/** For so long an unreachable host is not tried again, as a guard asks it several things. */
+/** How long an unreachable host is not retried, as a guard makes several requests to each host. */
 const GIVEN_UP_MS = 5_000;
 
 /** A guard's view of the run's hosts. */
@@ -49,12 +49,12 @@ export const guardClient = ({ inventory, scopeOf, contextOf: reach, reset, run, 
       throw error;
     }
   };
-  /** An error is no answer, unless the run was interrupted: then it is thrown. */
+  /** Treats an error as no answer, but rethrows an interruption. */
   const unlessInterrupted = (error: unknown): undefined => {
     signal.throwIfAborted();
     if (error instanceof KplayError && error.code === 'E_INTERRUPTED') throw error;
   };
-  /** `aside`: it does not wait for an action that runs there. */
+  /** `aside`: do not wait for an action that is running on the host. */
   const runOn = async (host: string, script: string, more: Pick<Request, 'timeoutMs' | 'aside'> = {}): Promise<Response> => {
     const { target, become } = await contextOf(host);
     try {
@@ -72,7 +72,7 @@ export const guardClient = ({ inventory, scopeOf, contextOf: reach, reset, run, 
     return credentials.get(login);
   };
   /** What a host prints; undefined where it cannot be reached, or the script fails. */
-  const tell = async (host: string, script: string, aside = false): Promise<string | undefined> => {
+  const runScript = async (host: string, script: string, aside = false): Promise<string | undefined> => {
     try {
       const { rc, stdout } = await runOn(host, script, { aside });
       return rc === 0 ? stdout.toString() : undefined;
@@ -96,7 +96,7 @@ export const guardClient = ({ inventory, scopeOf, contextOf: reach, reset, run, 
         return { status, body };
       } catch (error) {
         unlessInterrupted(error);
-        // Both sshd and the kernel say `refused` when nothing listens; any other error leaves that open.
+        // Both sshd and the kernel report `refused` if nothing listens. Any other error is inconclusive.
         return { status: /refused/i.test(String(error)) ? 'refused' : 'silent', why: String(error) };
       }
     },
@@ -110,14 +110,14 @@ export const guardClient = ({ inventory, scopeOf, contextOf: reach, reset, run, 
         return noViewAfter(error);
       }
     },
-    hasFiles: async (host, paths) => (await tell(host, sh`for path in ${paths}; do [ -e "$path" ] || exit; done`, true)) !== undefined,
-    isLocked: async (host, permit) => (await tell(host, isLockedScript(permit))) === 'yes\n',
+    hasFiles: async (host, paths) => (await runScript(host, sh`for path in ${paths}; do [ -e "$path" ] || exit; done`, true)) !== undefined,
+    isLocked: async (host, permit) => (await runScript(host, isLockedScript(permit))) === 'yes\n',
     async lock(host, permit, acting) {
-      const printed = await tell(host, lockScript(permit, { run, by, acting }));
+      const printed = await runScript(host, lockScript(permit, { run, by, acting }));
       return printed === undefined ? undefined : parseLocks(printed, run);
     },
     // A lock that cannot be removed becomes invalid with the shell that made it.
-    unlock: async (host, permit, ended) => void (await tell(host, unlockScript(permit, ended))),
+    unlock: async (host, permit, ended) => void (await runScript(host, unlockScript(permit, ended))),
   };
 };
 
@@ -143,7 +143,7 @@ const written = (type: string, body: string): Pick<HttpRequest, 'headers' | 'bod
 
 const loginScript = ({ ca, cert, key }: Login): string =>
   sh`for file in ${[ca, cert, key]}; do cat -- "$file" && printf '\0' || exit; done`;
-/** Where the login's files are missing, TLS says what it needs. */
+/** If the credential files are missing, the TLS handshake reports the error. */
 const tlsIn = ({ rc, stdout }: Response): Origin['tls'] => {
   const [ca = '', cert = '', key = ''] = stdout.toString().split('\0');
   return rc === 0 ? { secureContext: process.getBuiltinModule('node:tls').createSecureContext({ ca, cert, key }) } : {};

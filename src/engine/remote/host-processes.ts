@@ -5,9 +5,9 @@ import { raw, sh } from '../../hosts/shell/sh.ts';
 import { hostPathsIn } from './host-paths.ts';
 
 /**
- * What a host shows of a program, a line a fact, without asking the program. Exits with 3 where processes of others are hidden (hidepid, proc(5)).
- * `returning`: what a container engine, systemd or a kubelet will start again. Docker and systemd get `patienceSeconds` for each query: a frozen one must
- * not cost the rest of the view.
+ * Prints what the host shows about a program, one fact per line, without contacting the program. Exits with 3 if other users' processes are
+ * hidden (hidepid, proc(5)). `returning`: what a container engine, systemd or a kubelet will restart. Docker and systemd get
+ * `patienceSeconds` per query, so that a hung one does not block the rest.
  */
 export const hostViewScript = (program: string, patienceSeconds = 7): string => sh`${raw(runningScript(program))}
 patience=${String(patienceSeconds)}
@@ -18,7 +18,7 @@ ${raw(RUNNING)}`;
 
 const HIDDEN = 3;
 
-/** All of Kubernetes may be one binary, which is told by its arguments. What ends while it is looked at shows nothing. */
+/** All Kubernetes components may share one binary and differ only in their arguments. A process that exits meanwhile prints nothing. */
 const RUNNING = `
 { IFS= read -r name </proc/1/comm; } 2>/dev/null || exit ${HIDDEN}
 prefix=$(printf %s "$program" | tr a-z- A-Z_)_ kubelet=

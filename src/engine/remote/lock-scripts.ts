@@ -2,9 +2,9 @@ import type { Lock, Locks } from '../../cluster/guard/guard.ts';
 import { raw, sh } from '../../hosts/shell/sh.ts';
 
 /**
- * A run's claim on a host is a file in memory, named after the shell that runs its acts there. That shell ends when its connection is gone and its last act
- * has ended, so a claim is valid exactly as long as its run can still change the host, without a clock or a heartbeat. Each run writes its claim before it looks
- * for others: of two runs at the same time, at least one sees the other.
+ * A run's lock on a host is a file in memory, named after the shell that runs its changes there. That shell exits when its connection is
+ * gone and its last change has ended, so a lock is valid exactly as long as its run can still change the host, without a clock or a
+ * heartbeat. Each run writes its lock before it checks for others, so of two concurrent runs at least one sees the other.
  */
 const BEGIN = `for dir in /dev/shm /run /tmp; do [ ! -d "$dir" ] || break; done
 age() { { IFS= read -r line <"/proc/$1/stat"; } 2>/dev/null || return 1; set -- \${line##*) }; shift 19; began=$1; }
@@ -12,7 +12,7 @@ lives() { age "\${1%.*}" && [ "$began" = "\${1#*.}" ]; }
 age $$ || exit
 mine=$dir/kplay-$permit.$$.$began`;
 
-/** Where other users' processes are hidden (hidepid, proc(5)), every claim counts as valid. */
+/** If other users' processes are hidden (hidepid, proc(5)), every lock counts as valid. */
 const CLAIM = `umask 022
 if [ ! -L "$mine" ] && [ "$(cat "$mine" 2>/dev/null)" = "$text" ]; then
   echo kept
@@ -29,7 +29,7 @@ for claim in "$dir/kplay-$permit".*; do
   printf '\\0%s\\n%s\\n' "$state" "$(cat "$claim" 2>/dev/null)"
 done`;
 
-/** Of dead runs, only claims whose act has surely ended: another run may not be able to find that out. */
+/** Removes a dead run's lock only if its change is known to have ended, which another run may be unable to determine. */
 const UNCLAIM = `rm -f "$mine"
 age 1 || exit 0
 for claim in "$dir/kplay-$permit".*; do
@@ -38,7 +38,7 @@ for claim in "$dir/kplay-$permit".*; do
   for part; do [ "$part" != "$acting" ] || rm -f "$claim"; done
 done`;
 
-/** Prints `yes` where any run has a claim. */
+/** Prints `yes` if any run holds a lock. */
 export const isLockedScript = (permit: string): string => sh`permit=${permit}
 ${raw(BEGIN)}
 for claim in "$dir/kplay-$permit".*; do [ ! -f "$claim" ] || { echo yes; break; }; done`;

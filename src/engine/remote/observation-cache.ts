@@ -3,30 +3,30 @@ import type { Probe, ProbeKind } from '../../model/probe.ts';
 import { interned } from '../../model/text/interned.ts';
 import type { LookAheadPolicy } from '../look-ahead-policy.ts';
 
-/** What an observation depends on: the machine, and the user, environment and folder of the probe. */
+/** What an observation depends on: the machine, and the probe's user, environment and working directory. */
 export interface ObservationScope {
   readonly target: string;
   /** Become user, environment, chdir. */
   readonly identity: string;
 }
-/** An act that is running. Until it ends, only what is observed after it on its own target counts. */
+/** A change in progress. Until it ends, only probes queued behind it on the same machine are valid. */
 export interface Act {
   readonly target: string;
   readonly reach: 'host' | 'world';
-  /** It has surely ended by then. */
+  /** The change has certainly ended by then. */
   readonly untilTick?: number;
 }
-/** Made when a probe is sent, to tell later whether its result still counts. */
+/** Taken when a probe is sent, to decide later whether its result is still valid. */
 export interface Stamp {
   readonly target: string;
   readonly targetEpoch: number;
   readonly worldEpoch: number;
   readonly waits: number;
   readonly tick: number;
-  /** Something was acting at the same time: the result never counts. */
+  /** A change was running at the same time, so the result is never valid. */
   readonly tainted: boolean;
 }
-/** What acts and waits have made worthless: what was seen of these targets, or of all. */
+/** The machines whose observations were invalidated by changes and waits. */
 export interface Invalidation {
   readonly targets: readonly string[];
   readonly isAll: boolean;
@@ -36,12 +36,12 @@ interface Held {
   readonly seen: unknown;
 }
 
-/** The age up to which an observation may lead to an act. */
+/** The maximum age of an observation that leads to a change. */
 const RECENT_MS = 5_000;
 
 /**
- * The age up to which an observation may show that nothing is to be done: one pass over the batch. With a shorter one, a run over very many hosts could never
- * use what it has prefetched.
+ * The maximum age of an observation that shows nothing to do: one pass over the batch. With less, a run over very many hosts could never
+ * use what it prefetched.
  */
 const maxAgeMs = (hosts: number): number => Math.min(Math.max(RECENT_MS, hosts * 100), 600_000);
 
@@ -51,13 +51,13 @@ const mapIn = <V>(outer: Map<string, Map<string, V>>, key: string): Map<string, 
   return inner;
 };
 
-/** What was observed on every target, and whether it still counts (docs/concepts/look-ahead.md, rules 2, 3 and 5). */
+/** The observations of all machines, and whether each is still valid (docs/concepts/look-ahead.md, rules 2, 3 and 5). */
 export class ObservationCache {
   /** By target, identity, kind and subject. */
   readonly #held = new Map<string, Map<string, Map<string, Map<string, Held>>>>();
   readonly #epochs = new Map<string, number>();
   readonly #acting = new Set<Act>();
-  /** Since other shards were last told. */
+  /** Since the last call of `takeInvalidation`. */
   #voided = { targets: new Set<string>(), isAll: false };
   #world = 0;
   #waits = 0;
@@ -87,13 +87,13 @@ export class ObservationCache {
     this.#note(act);
   }
 
-  /** Somebody has waited for something to change: older observations do not count any more. */
+  /** Call after waiting for something to change: invalidates all observations. */
   passed(): void {
     this.#waits += 1;
     this.#voided.isAll = true;
   }
 
-  /** For other shards, which may have seen the same targets. An act that still runs counts again. */
+  /** For other shards, which may have observed the same machines. A change that is still running is reported again. */
   takeInvalidation(): Invalidation {
     for (const act of this.#acting) if (this.#goesOn(act)) this.#note(act);
     const { targets, isAll } = this.#voided;
@@ -122,7 +122,7 @@ export class ObservationCache {
     subjects.set(interned(subject), { stamp, seen });
   }
 
-  /** The observation, if it still counts; it may be an Error. */
+  /** The observation, if it is still valid. It may be an Error. */
   get(observationScope: ObservationScope, { kind, subject }: Probe): { readonly seen: unknown } | undefined {
     const held = this.#subjects(observationScope, kind)?.get(subject);
     return held && this.#valid(held.stamp) ? held : undefined;
@@ -132,7 +132,7 @@ export class ObservationCache {
     return this.#clock.tick();
   }
 
-  /** Removes observations that were too old to act on at that tick; says whether there were any. */
+  /** Removes observations that were too old to act on at `tick`, and returns whether there were any. */
   outdate(observationScope: ObservationScope, probes: readonly Probe[], tick: number): boolean {
     let some = false;
     for (const { kind, subject } of probes) {

@@ -14,7 +14,7 @@ export interface PrefetchRequest {
 }
 export type Prefetch = (where: ExecutionContext) => Promise<readonly PrefetchRequest[]>;
 
-/** What there is, and what is to be done about it. */
+/** The observed state, and the changes that it needs. */
 export interface Found {
   readonly seen: unknown;
   readonly plan: AnyPlan;
@@ -30,7 +30,7 @@ interface Place {
 const SPECULATION_BUDGET_MS = 5_000;
 const SPECULATION_BUDGET_BYTES = 512 * 1024;
 
-/** Runs probes on hosts. Uses cached results that still count, and asks for missing ones together with what later tasks need. */
+/** Runs probes on hosts. Uses valid cached results, and fetches the missing ones together with those that later tasks need. */
 export class Observer {
   readonly #observations: ObservationCache;
   readonly #policy: LookAheadPolicy;
@@ -62,7 +62,8 @@ export class Observer {
   }
 
   /**
-   * In a batch of very many hosts a cached result may be minutes old. That is good enough to change nothing, but before an act everything is observed anew.
+   * In a very large batch a cached result may be minutes old. That is enough to decide on no change, but before a change the probes run
+   * again.
    */
   async observeToAct(
     where: ExecutionContext,
@@ -81,17 +82,17 @@ export class Observer {
     return { seen: now, plan: planNow, changes: changesOf(planNow) };
   }
 
-  /** What is cached of a probe, and still counts. */
+  /** A probe's cached result, if it is still valid. */
   recall(where: ExecutionContext, probe: Probe): { readonly seen: unknown } | undefined {
     return this.#observations.get(observationScope(where), probe);
   }
 
-  /** Queues prefetched probes after a running act, in the same shell. `answered`: what the act itself will tell. */
+  /** Queues prefetched probes behind a running change, in the same shell. `answered`: probes whose results the change itself provides. */
   behind(where: ExecutionContext, act: Act, prefetch: Prefetch, answered: readonly Probe[]): void {
-    this.#guess(where, prefetch, { behind: act, answered });
+    this.#prefetchInBackground(where, prefetch, { behind: act, answered });
   }
 
-  /** Caches what a successful act tells about the new state. `stamp` was made before it was sent. */
+  /** Caches the state that a successful change leaves. `stamp` was taken before it was sent. */
   hold(where: ExecutionContext, stamp: Stamp, left: readonly PredictedState[], outputs: readonly Output[]): void {
     for (const { probe, read } of left) {
       const answer = read(outputs);
@@ -113,12 +114,12 @@ export class Observer {
   async #fetch(where: ExecutionContext, missing: readonly Probe[], prefetch: Prefetch | undefined): Promise<ReadonlyMap<Probe, unknown>> {
     const { opened } = where.target;
     const isOpen = opened.has(becomeKey(where.become));
-    const looksAhead = prefetch && missing.every(({ kind }) => kind.looksAt === 'host');
+    const prefetches = prefetch && missing.every(({ kind }) => kind.looksAt === 'host');
     // Prefetched probes go along only in a shell that is open: a new one may fail to open.
-    const along = looksAhead && isOpen ? await this.#along(where, missing, prefetch) : [];
-    const results = await this.#look(where, missing, along);
+    const along = prefetches && isOpen ? await this.#along(where, missing, prefetch) : [];
+    const results = await this.#runProbes(where, missing, along);
     opened.add(becomeKey(where.become));
-    if (looksAhead && !isOpen) this.#guess(where, prefetch);
+    if (prefetches && !isOpen) this.#prefetchInBackground(where, prefetch);
     return results;
   }
 
@@ -128,25 +129,26 @@ export class Observer {
       if (!this.#policy.withoutEffects) throw error;
       return [];
     });
-    const isMine = (guess: PrefetchRequest): boolean => guess.where.target === where.target && guess.where.identity === where.identity;
-    const [mine, others] = [requests.filter(isMine), requests.filter(guess => !isMine(guess))];
-    if (others.length > 0) this.#guess(where, () => Promise.resolve(others), { answered: missing });
+    const isMine = (request: PrefetchRequest): boolean =>
+      request.where.target === where.target && request.where.identity === where.identity;
+    const [mine, others] = [requests.filter(isMine), requests.filter(request => !isMine(request))];
+    if (others.length > 0) this.#prefetchInBackground(where, () => Promise.resolve(others), { answered: missing });
     return this.#fresh({ where, probes: mine.flatMap(({ probes }) => probes) }, where, missing);
   }
 
   /**
-   * Prefetched probes may hold up the others, so the request has a time limit; those of one that exceeded it are not prefetched again. A probe that failed
-   * is run once more alone, as one that went along may have caused that.
+   * Prefetched probes may delay the required ones, so the request has a time limit; if it is exceeded, they are never prefetched again. A
+   * required probe that failed is retried alone, as a prefetched one may have caused the failure.
    */
-  async #look(where: ExecutionContext, missing: readonly Probe[], along: readonly Probe[]): Promise<ReadonlyMap<Probe, unknown>> {
+  async #runProbes(where: ExecutionContext, missing: readonly Probe[], along: readonly Probe[]): Promise<ReadonlyMap<Probe, unknown>> {
     const stamp = this.#observations.stamp(where.target.machine.id);
     const { script, read } = probeScript([...missing, ...along]);
     const alone = along.length === 0 || !this.#policy.withoutEffects;
-    if (!alone && script.length > SPECULATION_BUDGET_BYTES) return this.#look(where, missing, []);
+    if (!alone && script.length > SPECULATION_BUDGET_BYTES) return this.#runProbes(where, missing, []);
     const options = { signal: this.#signal, ...(!alone && { timeoutMs: SPECULATION_BUDGET_MS }), explains: alone };
     try {
       const results = read(done(await where.measure({ on: 'look' }, () => run(where, script, options))));
-      if (!alone && missing.some(probe => results.get(probe) instanceof Error)) return await this.#look(where, missing, []);
+      if (!alone && missing.some(probe => results.get(probe) instanceof Error)) return await this.#runProbes(where, missing, []);
       for (const [probe, seen] of results)
         if (this.#mayBeEarly(probe) && !(seen instanceof Error && along.includes(probe)))
           this.#observations.put(observationScope(where), probe, stamp, seen);
@@ -154,15 +156,15 @@ export class Observer {
     } catch (error) {
       if (alone || !(error instanceof KplayError) || !['E_TIMEOUT', 'E_PROBE', 'E_LIMIT'].includes(error.code)) throw error;
       excludeFromPrefetch(where, along);
-      return this.#look(where, missing, []);
+      return this.#runProbes(where, missing, []);
     }
   }
 
   /** Prefetches in the background: within a budget, as no new user, and silently if it fails. */
-  #guess(where: ExecutionContext, prefetch: Prefetch, place: Place = {}): void {
+  #prefetchInBackground(where: ExecutionContext, prefetch: Prefetch, place: Place = {}): void {
     const { pending } = where.target.machine;
     const sent: Promise<void> = prefetch(where)
-      .then(requests => Promise.all(requests.map(guess => this.#send(guess, where, place))))
+      .then(requests => Promise.all(requests.map(request => this.#send(request, where, place))))
       .then(
         () => undefined,
         error => {
@@ -171,7 +173,7 @@ export class Observer {
       )
       .finally(() => pending.delete(sent));
     pending.add(sent);
-    // The error reaches whoever waits; perhaps nobody does.
+    // There may be no task waiting for this promise.
     sent.catch(() => undefined);
   }
 
@@ -210,7 +212,7 @@ export class Observer {
   }
 }
 
-/** A probe that takes longer than the time limit would else hold up every task before its own. */
+/** A probe that exceeds the time limit would otherwise delay every task before its own. */
 const excludeFromPrefetch = ({ target }: ExecutionContext, probes: readonly Probe[]): void => {
   for (const probe of probes) target.machine.noPrefetch.add(keyOf(probe));
 };

@@ -1,6 +1,6 @@
 /**
- * How far ahead it pays to prefetch. An act makes everything prefetched worthless: where every task acts, only the next execution is worth it; where none does,
- * one request can serve them all. This affects speed only.
+ * How far ahead to prefetch. A change invalidates everything prefetched: if every task changes something, only the next execution is worth
+ * it; if none does, one request can serve them all. This affects only speed.
  */
 export class PrefetchWindow {
   #executions = Number.POSITIVE_INFINITY;
@@ -10,7 +10,7 @@ export class PrefetchWindow {
   acted(): void {
     this.#executions = 1;
   }
-  /** A chain may follow: the next request is for that many at least. */
+  /** A chain may follow, so the next request covers at least this many executions. */
   widen(executions: number): void {
     this.#executions = Math.max(this.#executions, executions);
     this.#isForChain = true;

@@ -22,18 +22,18 @@ export const probeScript = (probes: readonly Probe[]): ProbeScript => {
     .map(([kind, subjects]) => ({ kind, subjects: [...subjects] }))
     .toSorted(({ kind: one }, { kind: other }) => Number(one.sharesShell ?? false) - Number(other.sharesShell ?? false));
   const ended = `printf "\\n%s%s\\n" ${mark} "$?"`;
-  const looks = sections.map(({ kind, subjects }) => ({ text: kind.script(subjects), shares: kind.sharesShell ?? false }));
-  // The last section needs no subshell: the trap prints its status when the shell ends. A shell that is killed must not look complete, and bash runs the EXIT
-  // trap then, too.
+  const scripts = sections.map(({ kind, subjects }) => ({ text: kind.script(subjects), shares: kind.sharesShell ?? false }));
+  // The last section needs no subshell: the trap prints its status when the shell ends. A shell that is killed must not look complete, and
+  // bash runs the EXIT trap then, too.
   const script = [
-    ...looks.slice(0, -1).map(each => (each.shares ? `${each.text}\n${ended}` : `(\n${each.text}\n)\n${ended}`)),
+    ...scripts.slice(0, -1).map(each => (each.shares ? `${each.text}\n${ended}` : `(\n${each.text}\n)\n${ended}`)),
     `trap '${ended}; exit 0' EXIT; trap 'exit 143' HUP INT TERM`,
-    looks.at(-1)?.text,
+    scripts.at(-1)?.text,
   ].join('\n');
   return {
     script,
     read(stdout) {
-      const sights = new Map<ProbeKind, Map<string, unknown>>();
+      const results = new Map<ProbeKind, Map<string, unknown>>();
       let from = 0;
       for (const { kind, subjects } of sections) {
         const end = stdout.indexOf(`\n${mark}`, from);
@@ -43,10 +43,10 @@ export const probeScript = (probes: readonly Probe[]): ProbeScript => {
           });
         const lineEnd = stdout.indexOf('\n', end + 1);
         const rc = stdout.subarray(end + 1 + mark.length, lineEnd).toString();
-        sights.set(kind, section(kind, subjects, stdout.subarray(from, end), rc));
+        results.set(kind, section(kind, subjects, stdout.subarray(from, end), rc));
         from = lineEnd + 1;
       }
-      return new Map(probes.map(probe => [probe, sights.get(probe.kind)!.get(probe.subject)]));
+      return new Map(probes.map(probe => [probe, results.get(probe.kind)!.get(probe.subject)]));
     },
   };
 };
@@ -60,5 +60,5 @@ const section = (kind: ProbeKind, subjects: readonly string[], text: Buffer, rc:
   return new Map(subjects.map((subject, index) => [subject, seen[index]]));
 };
 
-/** What an error may show of the output. */
+/** The part of the output that an error may show. */
 const printed = ({ secret }: ProbeKind, text: Buffer): { detail?: string } => (secret === true ? {} : { detail: text.toString() });

@@ -12,22 +12,22 @@ const FIRST_PAUSE_MS = 1000;
 const MAX_PAUSE_MS = 12_000;
 const ANSWER_MS = 60_000;
 /** Errors of a host that is going down or coming up: logins are refused while /run/nologin exists. */
-const PASSING: ReadonlySet<string> = new Set(['E_CONNECT', 'E_LINK_LOST', 'E_AUTH', 'E_TIMEOUT', 'E_BECOME']);
+const TRANSIENT: ReadonlySet<string> = new Set(['E_CONNECT', 'E_LINK_LOST', 'E_AUTH', 'E_TIMEOUT', 'E_BECOME']);
 
-/** A connection that broke while the act ran is a success: the host went away as told. Any other error is rethrown. */
+/** A connection that broke during a reboot command means success. Any other error is rethrown. */
 export const outputOfDisconnect = (error: unknown, now: Date): Output => {
   const isLost = error instanceof KplayError && error.code === 'E_LINK_LOST';
   if (!isLost || ('started' in error && error.started === false)) throw error;
   return { rc: 0, stdout: Buffer.alloc(0), stderr: Buffer.alloc(0), startedAt: now, endedAt: now };
 };
 
-/** Why a new connection has no working shell yet; undefined where it has one. Errors that waiting cannot mend are rethrown. */
+/** Why a new connection has no working shell yet; undefined if it has one. Errors that waiting cannot fix are rethrown. */
 export const connectionError = async (connect: () => Promise<ExecutionContext>, sender: Sender): Promise<string | undefined> => {
   try {
     await send({ script: 'true', timeoutMs: ANSWER_MS }, await connect(), sender, undefined, () => undefined);
     return undefined;
   } catch (error) {
-    if (error instanceof KplayError && PASSING.has(error.code)) return error.message;
+    if (error instanceof KplayError && TRANSIENT.has(error.code)) return error.message;
     throw error;
   }
 };
@@ -45,7 +45,7 @@ export const awaitHost = async (reconnection: Reconnection, where: ExecutionCont
       if (reconnection.isBack(output)) return output;
       if (output.stderr.length > 0) detail = output.stderr.toString();
     } catch (error) {
-      if (!(error instanceof KplayError) || !PASSING.has(error.code)) throw error;
+      if (!(error instanceof KplayError) || !TRANSIENT.has(error.code)) throw error;
       detail = error.message;
     }
     if (waiter.now().getTime() - startedAt > reconnection.timeoutMs)

@@ -11,7 +11,7 @@ export interface Sender {
   readonly contents?: ContentCache;
 }
 
-/** Runs one step; `sent` is called when it is on its way. E_ACT where it had to succeed and did not. */
+/** Runs one step, and calls `sent` once it is on its way. Throws E_ACT if a step that must succeed fails. */
 export const send = async (
   step: Step,
   where: ExecutionContext,
@@ -39,7 +39,7 @@ export const send = async (
   return requireSuccess(step, { rc, stdout, stderr, startedAt, endedAt: runtime.now() });
 };
 
-/** E_ACT where a step had to succeed and did not; E_CONFLICT where its precondition did not hold. */
+/** Throws E_ACT if a step that must succeed failed, and E_CONFLICT if its precondition was not met. */
 export const requireSuccess = (step: Step, output: Output): Output => {
   const { rc, stdout, stderr } = output;
   if (rc === 0 || step.exit === 'any') return output;

@@ -10,7 +10,7 @@ export interface UnsyncedWrite {
   readonly paths: readonly string[] | undefined;
 }
 
-/** A machine, whatever names and users lead to it: what all connections to it share. */
+/** The state that all connections to one machine share, whatever host name and user they use. */
 export class Machine {
   readonly id: string;
   /** Prefetches that have not been answered yet. */
@@ -18,7 +18,7 @@ export class Machine {
   readonly prefetchWindow = new PrefetchWindow();
   /** What was written and not synced to disk yet. */
   readonly unsynced: UnsyncedWrite[] = [];
-  /** Probes that were prefetched in a request that failed or took too long: their tasks ask for them alone. */
+  /** Probes that were prefetched in a request that failed or timed out. They are not prefetched again. */
   readonly noPrefetch = new Set<string>();
   #isController: boolean | undefined;
   #tail: Promise<unknown> = Promise.resolve();
@@ -42,35 +42,35 @@ export interface Target {
   readonly machine: Machine;
   readonly connection: Connection;
   readonly address: Address;
-  /** Hosts whose tasks ran there: names of one machine, and those that delegate to it. */
+  /** The hosts whose tasks ran here: aliases of the machine, and hosts that delegate to it. */
   readonly usedBy: Set<string>;
-  /** Users that a task has become already. Prefetching becomes nobody new. */
+  /** The users that a task has already become. Prefetching never becomes a new user. */
   readonly opened: Set<string>;
 }
 
-/** Where and as whom a task runs: connection, become user, environment and folder. */
+/** Where and as which user a task runs: connection, become user and environment. */
 export interface ExecutionContext {
   readonly target: Target;
   readonly become?: Become;
-  /** Shell text that sets environment and folder, before every program. */
+  /** Shell text that is prepended to every script, to set the environment. */
   readonly prelude: string;
   /** All that an observation depends on besides the machine. */
   readonly identity: string;
   /** Measures work for the host whose task it is, also where it is delegated. */
   readonly measure: Measure;
-  /** What runs here waits for nobody else's work on the machine. */
+  /** Work in this context does not take the machine's lock. */
   readonly aside?: boolean;
 }
-/** For work that may take long: as Ansible's, that of several hosts on one machine runs at the same time. */
+/** For work that may take long: as in Ansible, several hosts on one machine run it concurrently. */
 export const withoutMachineLock = (where: ExecutionContext): ExecutionContext =>
   where.target.usedBy.size > 1 ? { ...where, aside: true } : where;
-/** Work that looks before it acts runs one at a time on each machine. */
+/** Work that observes before it changes something runs one at a time on each machine. */
 export const withMachineLock = <T>({ aside, target }: ExecutionContext, work: () => Promise<T>): Promise<T> =>
   aside === true ? work() : target.machine.exclusive(work);
 
 export const becomeKey = (become: Become | undefined): string => (become ? `${become.method}:${become.user}:${become.flags ?? ''}` : '');
 
-/** Who logs in, and how: other users may see something else. */
+/** The connection type and login user: another user may observe something different. */
 export const loginOf = ({ connection, user = '' }: Address): string => `${connection}:${user}`;
 
 /** Connections by address, opened when first needed and kept until the run ends. */
@@ -89,7 +89,7 @@ export class Targets {
     this.#signal = signal;
   }
 
-  /** `host`: whose task it is, where that is delegated. */
+  /** `host`: the task's own host, if the task is delegated. */
   reach(address: Address, measure: Measure, host = address.name): Promise<Target> {
     const key = this.#keyOf(address);
     const usedBy = this.#usedBy.get(key) ?? new Set();
@@ -125,7 +125,7 @@ export class Targets {
     await target.connection.close();
   }
 
-  /** Forgets every connection to a machine that went away. */
+  /** Closes every connection to a machine that is rebooting. */
   async leave(machine: Machine): Promise<void> {
     const there = [...this.#open.values(), ...this.#byLogin.values()].filter(target => target.machine === machine);
     await Promise.all([...new Set(there)].map(target => this.reset(target)));

@@ -9,10 +9,10 @@ import { recordWrites } from './disk-sync.ts';
 import { send } from './send.ts';
 import { withoutMachineLock, withMachineLock } from './targets.ts';
 
-/** All that such a module may have written: anything. */
+/** A third-party module may have written anywhere. */
 const ANYWHERE: readonly Step[] = [{ script: '' }];
 
-/** Runs a module that others wrote. */
+/** Runs a third-party module. */
 export const runThirdParty = async (invocation: ThirdPartyInvocation, runtime: ModuleRuntime): Promise<Converged> => {
   const { module, where: place, mode } = invocation;
   const where = runtime.guarded(module) ? place : withoutMachineLock(place);
@@ -56,9 +56,8 @@ const contextOf = ({ where, mode, timeoutMs, isAsync, variable }: ThirdPartyInvo
 });
 
 /**
- * Runs what others wrote. Where changes need a permit, it first says in check mode whether it would make any: a second run that changes nothing needs
- * none. One that does not support check mode says nothing, and is taken to change something. Nothing proves that its check mode changes nothing, so that
- * is paced, too.
+ * Runs third-party code under the guards. If changes need a permit, it first runs in check mode, so that a run without changes needs none.
+ * Code that does not support check mode is assumed to change something. Its check mode is not proven harmless, so that is paced too.
  */
 export const permitted = async (
   module: HostModule,
@@ -68,10 +67,10 @@ export const permitted = async (
 ): Promise<Converged> => {
   const isGuarded = runtime.guarded(module);
   if (mode.check || isGuarded) {
-    const foreseen = await paced(module, runtime, () => run({ ...mode, check: true }));
-    const isUnchanged = foreseen.result['changed'] !== true && foreseen.result['skipped'] !== true && foreseen.result['failed'] !== true;
-    if (isGuarded && !isUnchanged) await runtime.permit(module, foreseen.changes);
-    if (mode.check || isUnchanged) return foreseen;
+    const checked = await paced(module, runtime, () => run({ ...mode, check: true }));
+    const isUnchanged = checked.result['changed'] !== true && checked.result['skipped'] !== true && checked.result['failed'] !== true;
+    if (isGuarded && !isUnchanged) await runtime.permit(module, checked.changes);
+    if (mode.check || isUnchanged) return checked;
   }
   return paced(module, runtime, () => run(mode));
 };

@@ -1,11 +1,11 @@
 import type { Fields } from '../../model/module.ts';
 import type { ModuleDefinition } from '../../model/catalog.ts';
 
-/** Names of arguments that nobody is told: those that Ansible takes for secrets, contents of files, and what commands are fed. */
+/** Arguments that are redacted: those that Ansible treats as secrets, file contents, and a command's stdin. */
 const SECRET = /pass(?!ive)|secret|token|cryptkey|^(content|stdin)$/i;
 const HIDDEN = 'VALUE_SPECIFIED_IN_NO_LOG_PARAMETER';
 
-/** With what a module was called, defaults and all: what `-vvv` shows of Ansible's modules. */
+/** The module's arguments including defaults, as `-vvv` shows them in Ansible. */
 export const invocationFields = ({ args: { shape } }: ModuleDefinition, args: Readonly<Record<string, unknown>>): Fields => {
   const given = Object.keys({ ...shape, ...args }).map(name => {
     const value = args[name] ?? null;

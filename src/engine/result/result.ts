@@ -7,34 +7,34 @@ import { toPlain } from '../../ansible/value/plain.ts';
 import type { WithTaint } from '../../ansible/value/scope.ts';
 import type { Value } from '../../ansible/value/value.ts';
 
-/** What one execution of a task on one host came to: Ansible's result fields and the changes behind them. */
+/** The result of one execution of a task on one host: Ansible's result fields and the changes behind them. */
 export interface Result {
   readonly fields: Fields;
   readonly changes: Changes;
-  /** What `register` stores as `diff`; reports tell the changes themselves. */
+  /** What `register` stores as `diff`. Reports use `changes` instead. */
   readonly diff?: Plain;
-  /** With what the module was called. `register` keeps it of a loop's items. */
+  /** The module's arguments. `register` keeps them for the items of a loop. */
   readonly invocation?: Plain;
   readonly hint?: string;
-  /** The kind of a failure that was thrown. */
+  /** Set if the failure was a thrown KplayError. */
   readonly code?: ErrorCode;
   /** Short text of a failure. */
   readonly message?: string;
   readonly keywordValues?: ResultKeywords;
-  /** A template of the task itself could not be evaluated: the loop around it, if there is one, ends with this. */
+  /** One of the task's own templates could not be evaluated. This ends the task's loop. */
   readonly unevaluated?: true;
-  /** `failed_when` and its like do not count. */
+  /** `changed_when`, `failed_when` and `until` do not apply. */
   readonly isFinal?: true;
-  /** It is from the journal: nothing was done for it now. */
+  /** Replayed from the journal; nothing was run. */
   readonly isReplayed?: true;
   /** In a loop: the result of each item. */
   readonly items?: readonly Result[];
-  /** Facts as the template values they are, where JSON would lose what they are (set_fact). */
+  /** set_fact's facts as template values, because JSON would lose their types. */
   readonly facts?: ReadonlyMap<string, WithTaint<Value>>;
-  /** To be called where the result counts as changed: what was written is then synced to the host's disk. */
+  /** Call if the result counts as changed: schedules the written files for a disk sync. */
   readonly onChanged?: () => void;
 }
-/** What the task's keywords say for this execution. */
+/** The keywords that decide how a result is treated, evaluated for one execution. */
 export interface ResultKeywords {
   readonly ignoreErrors: boolean;
   readonly ignoreUnreachable: boolean;
@@ -47,7 +47,7 @@ export const DEFAULT_KEYWORDS: ResultKeywords = { ignoreErrors: false, ignoreUnr
 
 const truthy = (value: Plain | undefined): boolean =>
   value === true || (value !== undefined && value !== null && value !== false && value !== 0 && value !== '');
-/** What `failed_when` has found decides, also where `until` was never met; in a loop, what it has found of the items. */
+/** `failed_when_result` decides, even if `until` was never met. In a loop, that of the items does. */
 export const isFailed = ({ fields, items = [] }: Result): boolean => {
   const judged = [fields, ...items.map(item => item.fields)].filter(one => one['failed_when_result'] !== undefined);
   return judged.length > 0 ? judged.some(one => truthy(one['failed_when_result'])) : truthy(fields['failed']);
@@ -63,7 +63,7 @@ export const factsIn = (fields: Fields): Fields | undefined => {
 
 const UNREACHABLE: ReadonlySet<string> = new Set(['E_CONNECT', 'E_AUTH', 'E_HOST_KEY', 'E_LINK_LOST', 'E_ROUTE']);
 
-/** A known error as a failed or unreachable result; anything else is a bug, and rethrown. */
+/** Converts a KplayError to a failed or unreachable result. Any other error is a bug and is rethrown. */
 export const failure = (thrown: unknown): Result => {
   const error = withRuntimeLimits(thrown);
   if (!(error instanceof KplayError) || error.code === 'E_INTERRUPTED') throw error;
@@ -114,7 +114,7 @@ export const skipped = (condition: string | boolean | undefined): Result => ({
   changes: [],
 });
 
-/** The aggregate of a loop (SEMANTICS: skipped only if all items are). */
+/** The result of a loop. It is skipped only if all items are. */
 export const combine = (items: readonly Result[]): Result => {
   if (items.length === 0)
     return { fields: { changed: false, skipped: true, skipped_reason: 'No items in the list', results: [] }, changes: [] };
@@ -169,14 +169,14 @@ export const censored = (result: Result): Result => ({
   ...(isFailed(result) && { message: CENSORED }),
 });
 
-/** By the task's keyword, or by the result itself: include_vars of a file that Ansible Vault encrypted, an action plugin with whatever is true in Python. */
+/** Whether `no_log` applies: through the keyword, or through the result (include_vars of an encrypted file, an action plugin). */
 export const isHidden = ({ fields, keywordValues }: Pick<Result, 'fields' | 'keywordValues'>): boolean =>
   (keywordValues?.noLog ?? false) || truthy(fields['_ansible_no_log']);
 
 const hidesAny = ({ _ansible_no_log: hidden, results }: Fields): boolean =>
   truthy(hidden) || (Array.isArray(results) && (results as readonly Plain[]).some(item => isFields(item) && hidesAny(item)));
 
-/** What reports may see. Where only some items of a loop are hidden, the others are not. */
+/** What reports may see. In a loop, only the hidden items are censored. */
 const visible = (result: Result): Result => {
   const { fields, items } = result;
   if (!isHidden(result) && !hidesAny(fields)) return result;
@@ -185,7 +185,7 @@ const visible = (result: Result): Result => {
   return { ...shown, fields: { ...fields, results: shown.fields['results']! } };
 };
 
-/** One task's end on one host, as reports see it: censored under no_log. */
+/** The result as reports see it: censored under no_log. */
 export const outcomeOf = (task: TaskInfo, host: string, result: Result, status: Status, durationMs = 0): Outcome => {
   const { delegate, diff } = result.keywordValues ?? DEFAULT_KEYWORDS;
   const { fields, changes, message, hint } = visible(result);
@@ -207,7 +207,7 @@ export const outcomeOf = (task: TaskInfo, host: string, result: Result, status: 
   };
 };
 
-/** A result with the item it is of. */
+/** Adds the loop variables to an item's result. */
 export const withItemVars = (result: Result, vars: ReadonlyMap<string, Value>): Result => ({
   ...result,
   fields: { ...result.fields, ...(toPlain(new Map(vars)) as Fields) },

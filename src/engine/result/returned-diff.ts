@@ -1,6 +1,6 @@
 import type { Change, Changes, Fields, Plain } from '../../model/module.ts';
 
-/** What Ansible's file modules return as `diff`, with --diff and without: made of the changes that were found. */
+/** The `diff` that Ansible's file modules return, with or without --diff, built from the changes. */
 export const returnedDiff = (
   module: string,
   args: Readonly<Record<string, unknown>>,
@@ -45,7 +45,7 @@ const ofEdit: Shape = (path, changes) => {
   ];
 };
 
-/** Only where the text is told. */
+/** Only if the content is known. */
 const ofReplacement: Shape = (path, changes) => {
   const content = changes.find(({ key }) => key === 'content');
   return content && { before: content.before, after: content.after, before_header: path, after_header: path };

@@ -25,7 +25,7 @@ export interface PlayRun {
   readonly number: number;
   readonly variables: Variables;
   readonly interceptor: TaskInterceptor | undefined;
-  /** What the play's own keywords see. */
+  /** The scope of the play's own keywords. */
   readonly scope: Scope;
 }
 
@@ -36,17 +36,20 @@ export interface Phase {
   readonly together: boolean;
 }
 
-/** Where the run goes on after a batch: with the next batch, with the next play, or not at all. */
+/** What has ended: only the batch, the play, or the whole run. */
 export type End = 'batch' | 'play' | 'run';
 export interface BatchResult {
   readonly end: End;
-  /** Hosts that began a task, facts apart. */
+  /** Hosts that started a task other than fact gathering. */
   readonly begun: ReadonlySet<string>;
-  /** What hosts failed at, by host, in the order they did. */
+  /** The cause of each host's failure, in order of failure. */
   readonly failures: ReadonlyMap<string, HostFailure>;
 }
 
-/** Takes the hosts of a batch through one phase. A known error that concerns no host fails the batch of a rolling play, and ends the run of any other. */
+/**
+ * Runs the hosts of a batch through one phase. A KplayError outside a task fails the batch in a rolling play, and ends the run in any
+ * other.
+ */
 export const runBatch = async (playRun: PlayRun, hosts: readonly HostState[], phase: Phase): Promise<BatchResult> => {
   const { context, variables } = playRun;
   variables.enter(hosts);
@@ -118,7 +121,7 @@ const runHosts = async (batch: Batch): Promise<End> => {
   return ends.some(end => end.status === 'rejected' && end.reason instanceof PlayEnded) ? 'play' : 'batch';
 };
 
-/** The name under which a group has this host: two names with one address are one machine. */
+/** The host's name in a group. Two names with the same address are the same machine. */
 const nameIn =
   (inventory: Inventory, variables: Variables) =>
   (name: string, host: string): string | undefined => {
@@ -155,7 +158,7 @@ const gathers = (
   { gathering }: AnsibleConfig,
 ): boolean => (gatherFacts ? truthy(resolved(gatherFacts)) : gathering !== 'explicit');
 
-/** The play's own first task. */
+/** The implicit "Gathering Facts" task. */
 const gatherTask = (play: Play, selection: Selection): Task | undefined => {
   const bare = bareTask(play);
   const task: Task = {

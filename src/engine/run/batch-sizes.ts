@@ -27,8 +27,8 @@ export const sizeOf = (keyword: string, entry: Value, total: number): number => 
 };
 
 /**
- * The next batch of a rolling play: the first `size` hosts, or as many of them as may be down together with those that are `down` already
- * and do not belong to them. None: those others use up all that may be down.
+ * The next batch of a rolling play: the first `size` hosts, or fewer if together with the hosts already `down` they would exceed
+ * `mayBeDown`. Empty if the hosts that are down use up the whole budget.
  */
 export const nextOf = (hosts: readonly string[], size: number, mayBeDown: number, down: readonly string[]): readonly string[] => {
   for (let count = Math.min(size, hosts.length, mayBeDown); count > 0; count--) {

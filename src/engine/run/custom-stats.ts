@@ -3,7 +3,7 @@ import type { Emit } from '../../model/event.ts';
 import { isFields, mergedFields } from '../../model/json.ts';
 import type { Fields, Plain } from '../../model/module.ts';
 
-/** What set_stats has said, by host; `_run` is what was said of the run as a whole. */
+/** The values from set_stats, by host. `_run` holds those for the whole run. */
 export type CustomStats = Readonly<Record<string, Fields>>;
 
 interface StatsUpdate {
@@ -14,7 +14,7 @@ interface StatsUpdate {
 
 const isNumber = (value: Plain): value is number | ExactNumber => typeof value === 'number' || value instanceof ExactNumber;
 
-/** As Ansible adds one to what was said before: numbers are summed, texts and lists joined, dicts merged, and another type is dropped. */
+/** Aggregates as Ansible does: adds numbers, concatenates strings and lists, merges dicts, and drops a value of another type. */
 const sum = (before: Plain, added: Plain): Plain => {
   if (isNumber(before) && isNumber(added)) return Number(before) + Number(added);
   if (typeof before === 'string' && typeof added === 'string') return before + added;

@@ -12,7 +12,7 @@ import { type PlayRun, runBatch } from './batch-runner.ts';
 import { batchesOf } from './batch-sizes.ts';
 import { runRolling } from './rolling.ts';
 
-/** One play over its hosts, batch by batch. `ended`: every host of a batch is lost, and no later play may start. */
+/** Runs one play, batch by batch. `ended`: no later play may start. */
 export const runPlay = async (
   context: RunContext,
   written: Play,

@@ -11,28 +11,28 @@ export interface OtherHosts {
   readonly untouched: readonly string[];
 }
 
-/** What became of the hosts of a batch that had begun, by name. */
+/** The outcome of the rollback for the hosts that had started. */
 export interface Rollback {
-  /** A gate was asked after it. */
+  /** The gate ran after the rollback. */
   readonly isGated: boolean;
   readonly back: readonly string[];
-  /** Rolled back, but the gate does not hold. */
+  /** Rolled back, but failed the gate. */
   readonly unhealthy: HostFailures;
   readonly failed: HostFailures;
   readonly lost: readonly string[];
 }
 
 /** `unavailable` could not be evaluated, so no host may follow. */
-export const budgetUnknown = (at: Source, whole: OtherHosts, cause: KplayError): KplayError =>
-  new KplayError('E_ROLLING', `cannot update ${whole.untouched[0]}: 'unavailable' could not be evaluated: ${cause.message}`, {
+export const invalidUnavailableError = (at: Source, others: OtherHosts, cause: KplayError): KplayError =>
+  new KplayError('E_ROLLING', `cannot update ${others.untouched[0]}: 'unavailable' could not be evaluated: ${cause.message}`, {
     at,
     cause,
-    detail: lines(wholeLines(whole)),
+    detail: lines(otherHostLines(others)),
     hint: cause.hint ?? 'make the expression always evaluate to a list, for example with default([])',
   });
 
-/** The batch was not begun. */
-export const budgetSpent = (
+/** Too many hosts are unavailable to start the batch. */
+export const tooManyUnavailableError = (
   at: Source,
   { mayBeDown, down, done, untouched }: OtherHosts & { mayBeDown: number; down: readonly string[] },
 ): KplayError =>
@@ -41,25 +41,25 @@ export const budgetSpent = (
     `cannot update ${untouched[0]}: ${down.join(', ')} ${are(down)} already unavailable, and max_unavailable is ${mayBeDown}`,
     {
       at,
-      detail: lines(wholeLines({ done, untouched })),
+      detail: lines(otherHostLines({ done, untouched })),
       hint: `restore ${down.join(', ')} or raise max_unavailable, then run again`,
     },
   );
 
 /** A host of the batch failed. */
-export const afterRollback = (
+export const batchFailedError = (
   rolling: Rolling,
-  told: OtherHosts & { readonly failures: HostFailures; readonly rollback: Rollback | undefined; readonly batch: readonly string[] },
+  state: OtherHosts & { readonly failures: HostFailures; readonly rollback: Rollback | undefined; readonly batch: readonly string[] },
 ): KplayError => {
-  const { failures, rollback, batch } = told;
-  const [first = '', ...others] = failureTexts(failures);
+  const { failures, rollback, batch } = state;
+  const [first = '', ...later] = failureTexts(failures);
   return new KplayError('E_ROLLING', `${first}; ${outcome(rolling, rollback)}`, {
     at: [...failures.values()][0]?.task?.at ?? rolling.at,
     detail: lines([
-      ...others.map(other => `also: ${other}`),
+      ...later.map(other => `also: ${other}`),
       named('failed batch', batch),
       ...(rollback ? rollbackLines(rollback) : []),
-      ...wholeLines(told),
+      ...otherHostLines(state),
     ]),
     hint: 'fix the cause, then run again; hosts that are already updated will not change',
   });
@@ -82,7 +82,7 @@ const rollbackLines = ({ isGated, back, unhealthy, failed, lost }: Rollback): re
   ...failureTexts(failed).map(one => `not rolled back: ${one}`),
   named('not rolled back, unreachable', lost),
 ];
-const wholeLines = ({ done, untouched }: OtherHosts): readonly string[] => [
+const otherHostLines = ({ done, untouched }: OtherHosts): readonly string[] => [
   named('already updated', done),
   named('not started', untouched),
 ];
@@ -90,7 +90,8 @@ const wholeLines = ({ done, untouched }: OtherHosts): readonly string[] => [
 const failureTexts = (failures: HostFailures): readonly string[] =>
   [...failures].map(([host, { task, result }]) => {
     const message = result.message?.split('\n', 1)[0] ?? '';
-    return `${host} failed${task ? ` at [${task.role === undefined ? '' : `${task.role} : `}${task.name}]` : ''}${message === '' ? '' : `: ${message}`}`;
+    const at = task ? ` at [${task.role === undefined ? '' : `${task.role} : `}${task.name}]` : '';
+    return `${host} failed${at}${message === '' ? '' : `: ${message}`}`;
   });
 const named = (what: string, hosts: readonly string[]): string => (hosts.length > 0 ? `${what}: ${hosts.join(', ')}` : '');
 const lines = (all: readonly string[]): string => all.filter(line => line !== '').join('\n');

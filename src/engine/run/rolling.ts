@@ -5,14 +5,14 @@ import { str } from '../../ansible/value/repr.ts';
 import type { HostFailure } from '../host/batch.ts';
 import { nextOf, sizeOf } from './batch-sizes.ts';
 import type { HostState } from '../state/host-state.ts';
-import { afterRollback, budgetSpent, budgetUnknown, type Rollback, type OtherHosts } from './rolling-errors.ts';
+import { batchFailedError, tooManyUnavailableError, invalidUnavailableError, type Rollback, type OtherHosts } from './rolling-errors.ts';
 import { runBatch, type Phase, type BatchResult, type PlayRun } from './batch-runner.ts';
 
 type HostFailures = ReadonlyMap<string, HostFailure>;
 
 /**
- * A rolling play: batch by batch, each through the play, its gate, its soak and its gate again; docs/guides/rolling-updates.md. Throws E_ROLLING where it
- * must not go on, after the batch in which a host failed was rolled back.
+ * Runs each batch through the play, the gate, the soak period and the gate again (docs/guides/rolling-updates.md). If a host fails, rolls
+ * its batch back and throws E_ROLLING.
  */
 export const runRolling = async (playRun: PlayRun, rolling: Rolling, hosts: readonly HostState[]): Promise<void> => {
   const sizes = sizesOf(playRun, rolling, hosts.length);
@@ -56,7 +56,7 @@ const nextBatch = (playRun: PlayRun, rolling: Rolling, { before, left, size, may
   const others = { done: namesOf(before), untouched: namesOf(left) };
   const down = unavailable(playRun, rolling.unavailable, others);
   const batch = nextOf(others.untouched, size, mayBeDown, down);
-  if (batch.length === 0) throw budgetSpent(rolling.at, { ...others, mayBeDown, down });
+  if (batch.length === 0) throw tooManyUnavailableError(rolling.at, { ...others, mayBeDown, down });
   return left.slice(0, batch.length);
 };
 
@@ -67,7 +67,7 @@ const unavailable = ({ context, variables }: PlayRun, given: Located | undefined
     if (Array.isArray(names) && names.every(name => typeof name === 'string')) return [...new Set(names)];
     throw new KplayError('E_ARGS', `expected a list of host names, got ${JSON.stringify(names)}`);
   } catch (error) {
-    throw error instanceof KplayError ? budgetUnknown(given.at, others, error) : error;
+    throw error instanceof KplayError ? invalidUnavailableError(given.at, others, error) : error;
   }
 };
 
@@ -92,7 +92,7 @@ const rollBatch = async (playRun: PlayRun, rolling: Rolling, place: Place): Prom
   if (rolling.rollback.length > 0)
     for (const [index, { name }] of batch.entries()) journal?.recordFailure(name, { from: 0, to: 0, undone: began[index]! });
   const others = { done: namesOf(place.before), untouched: namesOf(place.after) };
-  throw afterRollback(rolling, { ...others, failures, rollback, batch: namesOf(batch) });
+  throw batchFailedError(rolling, { ...others, failures, rollback, batch: namesOf(batch) });
 };
 
 /** Hosts that failed in the gate, or in the gate after the soak. */
@@ -101,7 +101,7 @@ const passGate = async (playRun: PlayRun, rolling: Rolling, { batch, soakMs }: P
   const gate: Phase = { of: 'gate', together: true };
   const { failures } = await runPhase(playRun, batch, gate);
   if (failures.size > 0 || soakMs === 0) return failures;
-  // A resumed run does not wait again where it has waited.
+  // A resumed run does not repeat a completed soak period.
   if (!batch.every(({ name }) => playRun.context.journal?.isReplaying(name))) await soak(playRun, rolling, batch, soakMs);
   return (await runPhase(playRun, batch, gate)).failures;
 };
@@ -123,7 +123,7 @@ const soak = async ({ context, number }: PlayRun, { at }: Rolling, batch: readon
   await clock.wait(soakMs, signal);
 };
 
-/** Rolls back every host that had begun and can be reached, whatever becomes of the others; then the gate shows whether they are healthy. */
+/** Rolls back every reachable host that had started, independently of the others, and then runs the gate on them. */
 const rollBack = async (playRun: PlayRun, rolling: Rolling, begun: readonly HostState[], failures: HostFailures): Promise<Rollback> => {
   const lost = begun.filter(({ unreachable }) => unreachable);
   const hosts = rolling.rollback.length === 0 ? [] : begun.filter(({ unreachable }) => !unreachable);

@@ -10,12 +10,12 @@ import { collectStats } from './custom-stats.ts';
 import { runPlay } from './play.ts';
 import { startingAt } from './start-at.ts';
 
-/** Ansible's exit codes; unreachable hosts outrank failed ones. 6: a resumed run has a question. 130: interrupted. */
+/** Ansible's exit codes; unreachable hosts outrank failed ones. 6: a resumed run needs a confirmation. 130: interrupted. */
 export const EXIT = { ok: 0, failed: 2, unreachable: 4, unanswered: 6, interrupted: 130 } as const;
 
 /**
- * Runs playbooks: the whole sequence in one place. Everything a user can see leaves through `emit`. Throws KplayError for what ends the
- * run as a whole (an included file that does not parse), after the recap.
+ * Runs playbooks. Everything that a user sees leaves through `emit`. An error that ends the whole run, such as an included file that does
+ * not parse, is thrown after the recap.
  */
 export const run = async (options: InterceptedOptions): Promise<{ readonly exitCode: number }> => {
   const stats = collectStats(options.emit);
@@ -39,7 +39,7 @@ export const run = async (options: InterceptedOptions): Promise<{ readonly exitC
   try {
     await runPlays(context, interceptor);
     if (exitCode(states) === EXIT.ok) warnOfPendingHandlers(context);
-    // A plan changes nothing, not even that.
+    // Making a plan must not change hosts, so it leaves stale locks in place.
     if (context.planning === undefined)
       await cleanUpLocks(context.guardsUsed.values(), host => tookPart(states.get(host)) && !states.get(host)?.unreachable);
   } catch (error) {
@@ -58,7 +58,7 @@ export const run = async (options: InterceptedOptions): Promise<{ readonly exitC
   return { exitCode: earlyEnd?.exitCode ?? exitCode(states) };
 };
 
-/** Handlers that an earlier sitting notified, and that this one had no place for. */
+/** Handlers that were notified before the run was resumed, and that have still not run. */
 const warnOfPendingHandlers = ({ journal, io: { emit } }: RunContext): void => {
   for (const [title, pending] of Map.groupBy(journal?.resumed?.past.notifications.values() ?? [], one => one.title)) {
     const hosts = [...new Set(pending.map(({ on }) => on))].join(', ');

@@ -1,7 +1,7 @@
 import { startsAt } from '../../ansible/playbook/select.ts';
 import type { Node, Play } from '../../ansible/playbook/types.ts';
 
-/** The nodes from the first task that `--start-at-task` names on, in their blocks; undefined when none of them is it. */
+/** The nodes starting at the first task that matches `--start-at-task`, inside their blocks. Undefined if none matches. */
 const from = (nodes: readonly Node[], pattern: string): readonly Node[] | undefined => {
   for (const [index, node] of nodes.entries()) {
     const rest = nodes.slice(index + 1);

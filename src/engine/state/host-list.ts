@@ -1,6 +1,8 @@
 import type { HostState } from './host-state.ts';
 
-/** Names of a play's hosts, for its magic variables. Computed anew only when a host has left or come back, as thousands of scopes ask. */
+/**
+ * The host lists behind a play's magic variables. Thousands of scopes read them, so they are recomputed only when a host leaves or returns.
+ */
 export class HostList {
   readonly all: readonly string[];
   readonly #hosts: readonly HostState[];
@@ -12,7 +14,7 @@ export class HostList {
     this.all = hosts.map(({ name }) => name);
   }
 
-  /** Those that have not left. */
+  /** The hosts that are still in the play. */
   get present(): readonly string[] {
     this.#call();
     return this.#present;

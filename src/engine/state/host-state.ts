@@ -18,15 +18,15 @@ export interface PrefetchedProbes {
   readonly perhaps: boolean;
 }
 
-/** Grows when any host leaves a play or comes back: lists of who is there are then out of date. */
+/** Counts how often any host left or rejoined a play, so that cached host lists can detect that they are stale. */
 export class Membership {
   version = 0;
 }
 
-/** What a run remembers of a host, from play to play. */
+/** A host's state across all plays of a run. */
 export class HostState {
   readonly name: string;
-  /** Grows with every value stored, so that computed variables can tell whether they are out of date. */
+  /** Incremented for every stored value, so that cached scopes can detect that they are stale. */
   version = 0;
   readonly #stores: Readonly<Record<Store, Map<string, Value>>>;
   readonly #factRules: FactRules;
@@ -36,16 +36,16 @@ export class HostState {
   readonly notifications = new Set<string>();
   /** Handlers that the flush has yet to run. */
   readonly notified = new Set<object>();
-  /** Roles of which a task ran, and those the host has come to the end of, by the role's key; for the play. */
+  /** Keys of the roles in which a task ran, and of those that completed, in this play. */
   readonly #rolesBegun = new Set<string>();
   readonly #rolesDone = new Set<string>();
-  /** `meta: end_role`: what is left of this role is passed over. */
+  /** `meta: end_role`: the rest of this role is skipped. */
   #endedRole: Role | undefined;
   /** Probes of tasks that have yet to run. */
   prefetched = new WeakMap<Task, readonly PrefetchedProbes[]>();
   failed = false;
   unreachable = false;
-  /** How often errors were cleared: what failed before is forgotten. */
+  /** How often `meta: clear_host_errors` has run. */
   clearings = 0;
   readonly membership: Membership;
   #left = false;
@@ -58,7 +58,7 @@ export class HostState {
     this.membership = membership;
   }
 
-  /** `tainted`: a host had a part in the value. */
+  /** `tainted`: the value contains data from a host. */
   set(store: Store, name: string, value: Value, tainted = true): void {
     this.version += 1;
     this.#stores[store].set(name, value);
@@ -71,7 +71,7 @@ export class HostState {
     this.#factVars = undefined;
     this.#factRules.factCache?.remove(this.name);
   }
-  /** Writes the facts where later runs find them, if there is such a place. */
+  /** Writes the facts to the fact cache, if one is configured. */
   keepFacts(): void {
     this.#factRules.factCache?.write(this.name, this.#stores.facts);
   }
@@ -87,7 +87,7 @@ export class HostState {
   get known(): Vars {
     return this.#stores.known;
   }
-  /** Those of them that no host had a part in. */
+  /** The names in `known` whose values contain no data from a host. */
   get ownFacts(): ReadonlySet<string> {
     return this.#own;
   }
@@ -125,7 +125,7 @@ export class HostState {
   hasDoneRole(key: string): boolean {
     return this.#rolesDone.has(key);
   }
-  /** Roles are counted afresh in every play, and pending handlers do not outlive one. */
+  /** Role tracking and pending handlers do not carry over from one play to the next. */
   beginPlay(): void {
     if (this.#left) this.membership.version += 1;
     this.#left = false;
@@ -136,7 +136,7 @@ export class HostState {
     this.notified.clear();
   }
 
-  /** Ended or failed in this play, cleared errors or not. */
+  /** The host ended or failed in this play, even if its errors were cleared since. */
   get left(): boolean {
     return this.#left;
   }

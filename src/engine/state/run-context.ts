@@ -136,7 +136,7 @@ export class RunContext {
     return state;
   }
 
-  /** Inventory, group_vars and host_vars of the inventory and of these folders. */
+  /** Inventory variables, with the group_vars and host_vars of the inventory and of these directories. */
   hostVariables(folders: readonly string[]): HostVariables {
     const key = folders.join('\0');
     let known = this.#hostVariables.get(key);
@@ -157,7 +157,7 @@ export class RunContext {
   measure(host: string): Measure {
     return this.mode.profile === true ? measureFor(host, this.io) : unmeasured;
   }
-  /** For one act, in its task's turn or ahead of it: `begin` before it is sent, and until `end` its outcome is not known. */
+  /** Tracks one change: call `begin` before it is sent. Its outcome is unknown until `end`. */
   acting(host: string, task: Task, info: () => TaskInfo): { begin(): void; end(): void } {
     const act = { task: info, host };
     return {
@@ -168,7 +168,7 @@ export class RunContext {
       end: () => void this.inFlight.delete(act),
     };
   }
-  /** Reports why a host waits, each reason once in a row. */
+  /** Reports why a host waits, without repeating the same reason. */
   waiting(task: () => TaskInfo, host: string): (reason: string) => void {
     let reported: string | undefined;
     return reason => {
@@ -180,7 +180,7 @@ export class RunContext {
   wait(host: string, durationMs: number): Promise<void> {
     return this.measure(host)({ on: 'wait' }, () => this.io.clock.wait(durationMs, this.io.signal));
   }
-  /** Lets signals, network and output have their turn after a long stretch of evaluating. */
+  /** Lets signals, network and output be handled during a long stretch of evaluation. */
   async yieldToEvents(): Promise<void> {
     const { clock, signal } = this.io;
     if (clock.tick() - this.#yieldedAtMs < YIELD_INTERVAL_MS) return;
@@ -191,7 +191,7 @@ export class RunContext {
   #warn({ message, text, at }: Difference): void {
     this.warnOnce(text === undefined ? message : `${text.trim()}: ${message}`, at);
   }
-  /** Variables that hide what Ansible or Jinja defines. */
+  /** Warns about variables that shadow names of Ansible or Jinja. */
   warnOfReserved(names: Iterable<string>): void {
     for (const name of reservedNames(names)) this.warnOnce(`Found variable using reserved name: ${name}`);
   }

@@ -10,14 +10,14 @@ import type { HostState } from './host-state.ts';
 import type { RunContext } from './run-context.ts';
 import type { TaskOnHost } from './task-on-host.ts';
 
-/** The fact by which Ansible's `gathering: smart` knows a host whose facts were gathered. */
+/** The fact that marks a host as gathered, for `gathering: smart`. */
 export const GATHERED = '_ansible_facts_gathered';
 export const withGatheredFact = (result: Result): Result => {
   const facts = factsIn(result.fields);
   return facts ? { ...result, fields: { ...result.fields, ansible_facts: { ...facts, [GATHERED]: true } } } : result;
 };
 
-/** Stores what a task has returned among its host's variables: the registered result, and facts. */
+/** Stores a task's facts and its registered result among the host's variables. */
 export const storeResult = (
   { context, variables }: Pick<TaskOnHost, 'context' | 'variables'>,
   host: HostState,
@@ -44,11 +44,13 @@ export const storeResult = (
   }
   if (task.register === undefined) return;
   context.warnOfReserved([task.register]);
-  host.set('known', task.register, fromPlain(registered(result)), !isOwn(level, result));
+  host.set('known', task.register, fromPlain(registered(result)), !isTrusted(level, result));
 };
 
-/** Whether a result says only what the playbook and its files do: such texts may be templates (Ansible's _ACTION_WITH_CLEAN_FACTS). */
-const isOwn = (level: Action['facts'], { fields, facts, items = [] }: Result): boolean => {
+/**
+ * Whether a result comes only from the playbook and its files, so that its strings may be templates (Ansible's _ACTION_WITH_CLEAN_FACTS).
+ */
+const isTrusted = (level: Action['facts'], { fields, facts, items = [] }: Result): boolean => {
   if (fields['failed'] === true || (level !== 'set_fact' && level !== 'include_vars')) return false;
   return [facts, ...items.map(item => item.facts)].every(made => [...(made?.values() ?? [])].every(({ tainted }) => !tainted));
 };

@@ -19,7 +19,7 @@ import type { HostState } from './host-state.ts';
 import type { RunContext } from './run-context.ts';
 import { VarsFiles } from './vars-files.ts';
 
-/** Roles that included this one or imported it, nearest first; not those that depend on it. */
+/** The roles that included or imported this one, nearest first. Roles that only depend on it are left out. */
 const including = (role: Role): readonly Role[] => {
   const inward = lineageOf(role);
   return inward.filter((parent, at) => parent !== role && !parent.dependencies.includes(inward[at + 1]!)).toReversed();
@@ -47,7 +47,7 @@ export class Variables {
   readonly #unlistedHosts = new Map<string, Host>();
   readonly #hostvars: HostVars;
   readonly #tainted = new TaintTracker();
-  /** Where reserved names and secrets were looked for. What a task stores later is looked at when it is stored. */
+  /** Layers that were scanned for reserved names and secrets. Values that tasks store are scanned when they are stored. */
   readonly #scanned = new WeakSet<Vars>();
 
   constructor(context: RunContext, play: Play) {
@@ -61,7 +61,7 @@ export class Variables {
     this.#hostvars = new HostVars(context.project.inventory, host => this.#view(host));
   }
 
-  /** `name`: the play's, without its templates. */
+  /** `name`: the play's templated name. */
   begin(name: string, hosts: readonly HostState[]): void {
     this.#playName = name;
     this.#hosts = new HostList(hosts);
@@ -69,12 +69,12 @@ export class Variables {
   enter(batch: readonly HostState[]): void {
     this.#batch = new HostList(batch);
   }
-  /** --tags and --skip-tags. Tags that are templates see no host, but the play's variables; those of included tasks also what the include sees. */
+  /** --tags and --skip-tags. A templated tag sees the play's variables and those of its include, but no host's. */
   selection(include?: Task): Selection {
     const { templating, project, selection } = this.#context;
     const { extraVars } = project;
     const own = include?.role;
-    // Of include_role's tasks, the role that it stands in is a parent already.
+    // For the tasks of an include_role, the including role is already a parent.
     const parents = own && include.action === 'include_role' ? [own, ...including(own)] : own && including(own);
     const scope = this.#layered({ playVars: this.#playVars(), ...this.#ofTask(include), extraVars }, templating, {
       hostvars: this.#hostvars,
@@ -116,7 +116,7 @@ export class Variables {
     const layer = (vars: Vars): Layer => ({ vars, final: false, isTainted: () => false });
     const isGiven = (name: string): boolean => known.some(({ vars }) => vars.has(name));
     const vars = new Map(connectionVariables(host.name, task, this.#context.addresses.defaults, isGiven));
-    // A localhost that no inventory names.
+    // The implicit localhost.
     if (this.#context.project.inventory.host(host.name)?.implicit) vars.set('ansible_python_interpreter', '{{ ansible_playbook_python }}');
     return this.#over([layer(this.#connectionDefaults), layer(vars), ...known], templar, about, () => `${host.name} ${placeOf(task)}`);
   }
@@ -168,7 +168,7 @@ export class Variables {
   #resolver(templar: Templating, reader: () => string): Resolve {
     return (written, scope, name) => {
       const value = templar.variable(written, scope);
-      // What looking ahead reads is read again in the task's turn.
+      // What look-ahead reads is read again, and scanned, when the task runs.
       if (name !== undefined && templar === this.#context.templating) registerVariableSecrets(this.#context.secrets, reader(), name, value);
       return value;
     };
@@ -179,7 +179,7 @@ export class Variables {
     const { inventory, extraVars } = project;
     const host = inventory.host(state.name) ?? this.#unlistedHost(state.name);
     const sources = {
-      host: this.#context.hostVariables(foldersOf(config.varsRoot, this.play.folder, task)).layers(host),
+      host: this.#context.hostVariables(varsDirectoriesOf(config.varsRoot, this.play.folder, task)).layers(host),
       facts: state.facts,
       includeVars: state.included,
       setFacts: shard?.owns(state.name) === false && inventory.hosts.has(state.name) ? this.#context.otherShards : state.known,
@@ -189,14 +189,14 @@ export class Variables {
     return planning?.variables(state, sources) ?? sources;
   }
 
-  /** Somebody's delegate whom no inventory names: what is said of `all` counts for it, too. */
+  /** A delegate that is not in the inventory. It still gets the variables of `all`. */
   #unlistedHost(name: string): Host {
     const host = this.#unlistedHosts.get(name) ?? new Host(name);
     this.#unlistedHosts.set(name, host);
     return host;
   }
 
-  /** Of the play's roles and, if there is one, of a task and the roles around it. */
+  /** The variables of the play's roles and, given a task, those of the task and its enclosing roles. */
   #ofTask(task: Task | undefined): VariableSources {
     const own = task?.role;
     const lineage = own ? lineageOf(own) : [];
@@ -221,7 +221,7 @@ export class Variables {
   #playVars(): readonly Vars[] {
     return [this.play.vars, this.#answers()];
   }
-  /** To vars_prompt. */
+  /** The answers to vars_prompt. */
   #answers(): Vars {
     const { answers } = this.#context.project;
     return new Map<string, Value>(
@@ -232,7 +232,7 @@ export class Variables {
     );
   }
 
-  /** What vars_files hold for a host. Their names may need its inventory variables and facts, and the files before them. */
+  /** The contents of vars_files for a host. A file name may use inventory variables, facts and earlier files. */
   #filesFor(host: HostState): readonly Vars[] {
     const found: Vars[] = [];
     for (const { value } of this.play.varsFiles) {
@@ -279,8 +279,8 @@ export class Variables {
   }
 }
 
-/** Where group_vars and host_vars are, besides the inventory's: beside the playbook, or as `playbook_vars_root` says in folders that a task came through. */
-const foldersOf = (root: AnsibleConfig['varsRoot'], playFolder: string, task: Task | undefined): readonly string[] => {
-  const [first = playFolder, ...rest] = (root ?? 'top') === 'top' ? [] : (task?.folders ?? []);
+/** The directories searched for group_vars and host_vars besides the inventory's, according to `playbook_vars_root`. */
+const varsDirectoriesOf = (root: AnsibleConfig['varsRoot'], playDirectory: string, task: Task | undefined): readonly string[] => {
+  const [first = playDirectory, ...rest] = (root ?? 'top') === 'top' ? [] : (task?.folders ?? []);
   return root === 'all' ? [first, ...rest] : [first];
 };

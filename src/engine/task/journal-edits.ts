@@ -3,11 +3,12 @@ import type { Journal } from '../journal/journal.ts';
 import type { Arguments } from '../evaluate/arguments.ts';
 
 /*
- * What an edit writes depends on what it finds, so making it twice may differ from making it once: `replace` with `a` -> `aa`, or two edits of which the second
- * undoes the first. The journal has the content that each edit was to leave. A resumed run repeats an edit unasked only if it leaves the same.
+ * What an edit writes depends on what it finds, so applying it twice may differ from applying it once: `replace` with `a` -> `aa`, or two
+ * edits of which the second undoes the first. The journal records a digest of the content that each edit was about to write. A resumed run
+ * repeats an edit without confirmation only if it would write the same content.
  */
 
-/** With other values of these it is the same edit. */
+/** Arguments that do not affect the content. */
 const NOT_OF_CONTENT = /^(?:backup|validate|create|mode|owner|group|attributes|unsafe_writes|se(?:user|role|type|level))$/;
 
 export const isEdit = (module: ModuleDefinition): module is AnyModule => module.kind === 'module' && module.predict !== undefined;
@@ -17,7 +18,7 @@ export const editDigest = (journal: Journal, { name }: AnyModule, args: Argument
 
 export const contentAfter = (plan: object): Buffer | undefined => ('after' in plan && Buffer.isBuffer(plan.after) ? plan.after : undefined);
 
-/** The same module, which writes each edit to the journal before it is sent. */
+/** Wraps a module so that each edit is written to the journal before it is sent. */
 export const withJournaledEdits = <Module extends ModuleDefinition>(
   module: Module,
   args: Arguments,
@@ -30,7 +31,7 @@ export const withJournaledEdits = <Module extends ModuleDefinition>(
     if (after) journal.editing(host, editDigest(journal, module, args), after);
     return module.act(...given);
   };
-  // A link of a chain that has nothing to do may find something after the later links were made.
+  // A chained edit with nothing to do may find something to do once the later links have run.
   const simulate: AnyModule['simulate'] = (...given) => {
     if (!contentAfter(given[2])) journal.editing(host, editDigest(journal, module, args), undefined);
     return module.simulate?.(...given);

@@ -1,7 +1,7 @@
 import type { Stats } from 'node:fs';
 import { statSync } from './reads.ts';
 
-/** What a path leads to. Undefined where it leads nowhere, however that is: no entry, links in a loop, a name that is too long, a folder that is closed to us. */
+/** The stats of a path. Undefined on any error: no entry, a symlink loop, a name that is too long, or no permission. */
 export const fileAt = (path: string): Stats | undefined => {
   try {
     return statSync(path);

@@ -2,8 +2,8 @@
 const { mkdirSync, statSync } = process.getBuiltinModule('node:fs');
 
 /**
- * `mkdir -p`; returns whether the directory is new. Node's recursive mkdir retries for ever, deaf to signals, where a file system answers ENOENT although the
- * parent exists: /proc does, and so does a working directory that was removed.
+ * `mkdir -p`; returns whether the directory is new. Node's recursive mkdir retries for ever, deaf to signals, where a file system answers
+ * ENOENT although the parent exists: /proc does, and so does a working directory that was removed.
  */
 export const makeDirectory = (path: string, mode = 0o777): boolean => {
   try {

@@ -3,11 +3,14 @@ import * as fs from 'node:fs';
 import * as promises from 'node:fs/promises';
 
 /*
- * Node's functions that read the controller's disk, for everything that is an input of a playbook. They report each path to the listener of the current call
- * chain, so a plan learns its inputs without knowing what kinds there are. test/architecture.test.ts forbids other ways to read.
+ * Node's functions that read the controller's disk, for everything that is an input of a playbook. They report each path to the listener of
+ * the current call chain, so a plan learns its inputs without knowing what kinds there are. test/architecture.test.ts forbids other ways to
+ * read.
  */
 
-/** `entry`: whether the path exists, and as what. `glob`: the path is a pattern. `tree`: a file, or a directory with everything below it. */
+/**
+ * `entry`: whether the path exists, and as what. `glob`: the path is a pattern. `tree`: a file, or a directory with everything below it.
+ */
 export type ReadKind = 'entry' | 'content' | 'listing' | 'glob' | 'tree';
 /** Called before the read, which it may prevent by throwing. */
 export type ReadListener = (kind: ReadKind, path: string) => void;

@@ -4,7 +4,10 @@ import { isUtf8 } from 'node:buffer';
 const WIDE_OR_BYTE =
   /[\xc2-\xdf][\x80-\xbf]|(?:\xe0[\xa0-\xbf]|[\xe1-\xec\xee\xef][\x80-\xbf]|\xed[\x80-\x9f])[\x80-\xbf]|(?:\xf0[\x90-\xbf]|[\xf1-\xf3][\x80-\xbf]|\xf4[\x80-\x8f])[\x80-\xbf]{2}|[\x80-\xff]/g;
 
-/** UTF-8 as text. Any other byte becomes a half surrogate, as Python's `surrogateescape` has it, so that `bytesFromText` gives the same bytes again. */
+/**
+ * UTF-8 as text. Any other byte becomes a half surrogate, as Python's `surrogateescape` has it, so that `bytesFromText` gives the same
+ * bytes again.
+ */
 export const textFromBytes = (bytes: Buffer): string =>
   isUtf8(bytes)
     ? bytes.toString()

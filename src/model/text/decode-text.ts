@@ -2,7 +2,7 @@ import { isUtf8 } from 'node:buffer';
 import { textFromBytes } from './bytes-as-text.ts';
 import { KplayError } from '../errors.ts';
 
-/** By the mark at the beginning, or by the zeros of a first character that is ASCII, as YAML has it (spec 1.2, 5.2). */
+/** Detected by the byte order mark, or by the zero bytes of a leading ASCII character, as in YAML 1.2, section 5.2. */
 const WIDE: readonly (readonly [RegExp, string])[] = [
   [/^(?:\xff\xfe\0\0|[^\0]\0{3}|\0\0\xfe\xff|\0{3}[^\0])/, 'utf-32'],
   [/^(?:\xff\xfe|[^\0]\0)/, 'utf-16le'],
@@ -10,8 +10,8 @@ const WIDE: readonly (readonly [RegExp, string])[] = [
 ];
 
 /**
- * The text of a file that people write: UTF-8 or UTF-16, with the line ends of any system. The mark at the beginning, which editors add, is no part of it.
- * E_FILE for other encodings, as most cannot be told apart.
+ * Decodes a user's file: UTF-8 or UTF-16, with any line endings, without the byte order mark. Throws E_FILE for other encodings, as most
+ * cannot be distinguished.
  */
 export const decodeText = (bytes: Uint8Array, file: string): string => {
   const encoding = encodingOf(bytes);
@@ -34,11 +34,11 @@ const encodingOf = (bytes: Uint8Array): string => {
   return WIDE.find(([pattern]) => pattern.test(start))?.[1] ?? 'utf-8';
 };
 
-/** The same of a template: what is in an older encoding than UTF-8 reaches the host as it is, as in Ansible. */
+/** Decodes a template. As in Ansible, bytes in a legacy encoding reach the host unchanged. */
 export const decodeTemplate = (bytes: Buffer, file: string): string =>
   encodingOf(bytes) === 'utf-8' && !isUtf8(bytes) ? textFromBytes(bytes) : decodeText(bytes, file);
 
-/** The same of an INI file, whose comments may be in any encoding, as in Ansible. */
+/** Decodes an INI file. As in Ansible, comments may be in any encoding. */
 export const decodeIni = (bytes: Uint8Array, file: string): string => decodeText(isUtf8(bytes) ? bytes : asciiComments(bytes), file);
 const asciiComments = (bytes: Uint8Array): Buffer => {
   const text = Buffer.from(bytes).toString('latin1');

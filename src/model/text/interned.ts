@@ -1,6 +1,6 @@
 /**
- * The same text, for keeping: equal ones of all hosts are one in memory, and a part of a long answer no longer holds all of that. V8 does this with the names of
- * properties, and forgets those that nobody uses.
+ * Interns a string, so that equal strings of all hosts share memory and a substring no longer retains its parent. V8 interns property
+ * names, and collects unused ones.
  */
 export const interned = (text: string): string => {
   const named: Record<string, true> = Object.create(null) as Record<string, true>;

@@ -17,7 +17,7 @@ const distance = (left: string, right: string): number => {
 };
 const cell = (row: readonly number[], at: number): number => row[at] ?? Number.POSITIVE_INFINITY;
 
-/** The known word that somebody who wrote `word` most likely meant: at most a third of its letters differ. */
+/** The known word that is closest to `word`, if at most a third of its letters differ. */
 export const nearest = (word: string, known: Iterable<string>): string | undefined => {
   const limit = Math.max(1, Math.floor(word.length / 3));
   let best: string | undefined;

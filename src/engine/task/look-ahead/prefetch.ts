@@ -15,22 +15,22 @@ import { controllerOf, placementOf } from '../../state/task-on-host.ts';
 import type { TaskExecution } from '../execution.ts';
 import { chainableModule } from './chained-tasks.ts';
 
-const MOST_PROBES = 1_000;
-const MOST_ITEMS = 200;
+const MAX_PROBES = 1_000;
+const MAX_ITEMS = 200;
 
-/** Thrown for a variable that an earlier task of the window will set. One object for all: thousands are thrown, and a stack for each would take long. */
+/** Thrown for a variable that an earlier task in the window will set. One shared object, because capturing thousands of stacks is slow. */
 const NOT_YET_KNOWN = new Error('not yet known');
 /** Thrown where the window ends. */
 const WINDOW_END = new Error('the window ends here');
 
-/** What is to be prefetched so far, and how much more is worth it. */
+/** The probes collected so far, and how many more are worth sending. */
 class PrefetchBudget {
   /** Names that tasks of the window will set. */
   readonly unknown = new Set<string>();
   readonly #requests = new Map<string, { where: ExecutionContext; probes: Probe[] }>();
   #executions: number;
   #tasks: number;
-  #probes = MOST_PROBES;
+  #probes = MAX_PROBES;
 
   constructor(executions: number, tasks: number) {
     this.#executions = executions;
@@ -39,7 +39,7 @@ class PrefetchBudget {
   get full(): boolean {
     return this.#executions <= 0 || this.#probes <= 0;
   }
-  /** Counts one more task, the current one included; says whether the window still has room for it. */
+  /** Counts one more task, the current one included. Returns whether the window has room for it. */
   takes(): boolean {
     this.#tasks -= 1;
     return this.#tasks > 0 && !this.full;
@@ -59,8 +59,8 @@ class PrefetchBudget {
 }
 
 /**
- * Finds the probes that the following tasks will need, on the machine that is being asked now. An error only means that nothing is prefetched:
- * a real one occurs again when the task's turn comes, and is reported there.
+ * Collects the probes that the following tasks will need on the current machine. An error only prevents prefetching: a real one recurs when
+ * its task runs, and is reported there.
  */
 export const prefetchRequests = async (current: TaskExecution, from: ExecutionContext): Promise<readonly PrefetchRequest[]> => {
   const { prefetchWindow } = from.target.machine;
@@ -77,7 +77,7 @@ export const prefetchRequests = async (current: TaskExecution, from: ExecutionCo
 };
 
 const INCLUDES: ReadonlySet<string> = new Set(['include_tasks', 'include_role']);
-const MOST_DEPTH = 5;
+const MAX_DEPTH = 5;
 
 const collectProbes = async (
   current: TaskExecution,
@@ -90,7 +90,7 @@ const collectProbes = async (
     if (!budget.takes()) throw WINDOW_END;
     try {
       if (!INCLUDES.has(task.action)) await collectProbesOf(current, task, from, budget);
-      else if (depth < MOST_DEPTH) await collectProbes(current, includedBy(current, task, budget), from, budget, depth + 1);
+      else if (depth < MAX_DEPTH) await collectProbes(current, includedBy(current, task, budget), from, budget, depth + 1);
     } catch (error) {
       if (error === WINDOW_END) throw error;
     }
@@ -120,7 +120,7 @@ function* executionsOf(
   const items = itemsOf(task.loop, task.action, scope, templar);
   const loop = withNames(task.loop, scope, templar);
   const first = task === currentTask ? (item?.number ?? 0) : 0;
-  for (let index = first; index < Math.min(items.length, first + MOST_ITEMS); index += 1) {
+  for (let index = first; index < Math.min(items.length, first + MAX_ITEMS); index += 1) {
     const vars = itemVars(loop, items, index);
     yield {
       vars,
@@ -138,7 +138,7 @@ function* remainingTasks({ task, lookAhead }: TaskExecution): Iterable<Task> {
   yield* lookAhead.upcoming();
 }
 
-/** A chain's acts would void what was seen for the tasks after it. */
+/** A chain's changes would invalidate the observations for the tasks after it. */
 function* whileChainable(current: TaskExecution, catalog: Catalog): Iterable<Task> {
   for (const task of remainingTasks(current)) {
     if (!chainableModule(task, catalog)) return;
@@ -146,13 +146,12 @@ function* whileChainable(current: TaskExecution, catalog: Catalog): Iterable<Tas
   }
 }
 
-/** Does the window end here? Not at the compiler's own mark at a role's end. */
+/** Whether the window ends at this task. The compiler's marker at the end of a role does not end it. */
 const isBoundary = ({ action, implicit }: Task, definition: ModuleDefinition | undefined, policy: LookAheadPolicy): boolean =>
   action === 'meta' ? !implicit && policy.stopsAtFlush : definition?.endsPrefetch === true && policy.ages;
 
 /**
- * A task's probes are found once. Variables may have changed since, which costs no more than a needless probe: when the task's turn comes, everything is
- * evaluated again.
+ * A task's probes are computed once. If variables change later, that costs only a wasted probe: the task is evaluated again when it runs.
  */
 const collectProbesOf = async (current: TaskExecution, task: Task, from: ExecutionContext, budget: PrefetchBudget): Promise<void> => {
   const { prefetched } = current.host;
@@ -204,7 +203,7 @@ async function* probesOf(
   }
 }
 
-/** Do the conditions of a task hold? Undefined where that depends on a task that has yet to run. */
+/** Whether the task's `when` is true. Undefined if that depends on a task that has not run yet. */
 const holds = (task: Task, scope: Scope, templar: Templating): boolean | undefined => {
   try {
     return firstFalseCondition(task.when, scope, templar) === undefined;
@@ -217,7 +216,7 @@ const holds = (task: Task, scope: Scope, templar: Templating): boolean | undefin
 /** Probes do not depend on a file's new content, which may need variables that are not set yet. */
 const skipRendering = (): Promise<string> => Promise.resolve('');
 
-/** A command without `creates` always runs, and then nothing that was prefetched counts any more. */
+/** A command without `creates` always runs, which invalidates everything that was prefetched. */
 const alwaysActs = (module: AnyModule, probes: readonly Probe[]): boolean => module.checkMode === 'skip' && probes.length === 0;
 
 const withUnknowns = (scope: Scope, unknown: ReadonlySet<string>): Scope =>

@@ -60,7 +60,7 @@ export const runActionPlugin = async (execution: ModuleExecution, action: Action
   }
 };
 
-/** A job that nobody waits for has ended already, unless the plugin has started one itself: who asks for it later gets what it returned. */
+/** With `poll: 0` the plugin has already finished, unless it started a job itself. `async_status` later returns its result. */
 const resultOf = (
   { changes, result, onChanged, how }: Converged,
   asyncOptions: AsyncOptions | undefined,
@@ -70,14 +70,14 @@ const resultOf = (
   const isJob = asyncOptions !== undefined && isBackground(asyncOptions) && result['ansible_job_id'] === undefined;
   if (isJob && result['failed'] !== true)
     return registerJob(jobs, asyncOptions, { folder: asyncOptions.folder, done: { changes, result, ...(onChanged && { onChanged }) } });
-  // As Ansible has it.
+  // Ansible adds no `changed` in these cases.
   const isBare = how === 'raised' || (how === 'final' && inLoop);
   const fields = { ...(!isBare && { changed: changes.length > 0 }), ...result };
   const judging = { ...(how === 'final' && { isFinal: true as const }), ...(how === 'raised' && { unevaluated: true as const }) };
   return { fields, changes, ...failureText(fields), ...(onChanged && { onChanged }), ...judging };
 };
 
-/** The task's host at the end of kplay's connection, which is opened for the first step. */
+/** The task's host, connected when the first step is sent. */
 class LazyHost {
   readonly #subject: TaskOnHost;
   readonly #runtime: ModuleRuntime;
@@ -107,7 +107,7 @@ class LazyHost {
       throw error;
     }
   }
-  /** Undefined where only kplay can give the module its input. */
+  /** Starts a background job. Undefined if the module needs input that only kplay can stream to it. */
   async leave(job: ThirdPartyJob, as: SendOptions, asyncOptions: AsyncOptions): Promise<Fields | undefined> {
     const where = await this.#as(as);
     const started = await withMachineLock(where, () => startSteps(stepsOf(job), where, this.#runtime, asyncOptions));
@@ -117,7 +117,7 @@ class LazyHost {
     if (this.#reached) await this.#subject.context.targets.reset(this.#reached.target);
     this.#where = undefined;
   }
-  /** It may have written anything. */
+  /** A plugin may have written anywhere. */
   recordWrites(): void {
     if (this.#reached) recordWrites(this.#reached, [{ script: '' }]);
   }
@@ -125,7 +125,7 @@ class LazyHost {
 
 type TaskDescription = Omit<ActionPluginTask, 'check' | 'diff' | 'signal' | 'loopEnds' | 'variable' | 'send' | 'reset'>;
 
-/** What the plugin is told of its task. */
+/** Describes the task to the plugin. */
 const describe = (execution: ModuleExecution): ((mode: Mode) => TaskDescription) => {
   const { context, variables, host, task, scope, args, isTainted } = execution;
   const { defaults } = context.addresses;

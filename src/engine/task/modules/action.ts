@@ -7,7 +7,7 @@ import { readVarsFile } from '../../../ansible/vars/files.ts';
 import { addHost, groupBy } from '../../../inventory/dynamic-hosts.ts';
 import type { Action, ActionContext, Fields, JobState, Plain } from '../../../model/module.ts';
 import { factsOf } from '../../evaluate/arguments.ts';
-import { jobFolder } from '../../evaluate/async-options.ts';
+import { jobDirectory } from '../../evaluate/async-options.ts';
 import { forgetJob, stateOf } from '../../remote/async-job.ts';
 import { connectionError } from '../../remote/reconnect.ts';
 import type { ExecutionContext } from '../../remote/targets.ts';
@@ -48,7 +48,7 @@ const actionContext = (execution: TaskExecution): ActionContext => {
     async job(jid, mode): Promise<JobState> {
       const where = await connect(execution);
       const runtime = { observations, signal, now: () => clock.now() };
-      const folder = jobFolder(scope);
+      const folder = jobDirectory(scope);
       const state = await stateOf(jobs.get(jid), { jid, folder }, where, runtime);
       if (mode === 'cleanup' && state.is !== 'unknown' && jobs.delete(jid)) await forgetJob({ jid, folder }, where, runtime);
       return state;

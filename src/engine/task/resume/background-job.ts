@@ -1,19 +1,19 @@
-import { jobFolder } from '../../evaluate/async-options.ts';
+import { jobDirectory } from '../../evaluate/async-options.ts';
 import type { Result } from '../../result/result.ts';
 import { connect, controllerOf, keywordsOf, modeOf } from '../../state/task-on-host.ts';
 import type { ModuleExecution } from '../execution.ts';
 
-/** The job that `async` with `poll: 0` has left to go on by itself. */
+/** The id of the job that `async` with `poll: 0` left running. */
 export const backgroundJobOf = ({ task }: ModuleExecution, { fields }: Result): string | undefined =>
   task.async && fields['finished'] === 0 ? String(fields['ansible_job_id']) : undefined;
 
-/** Only the result of a command that runs on the host follows from what the host has of the job. */
+/** Only for a command can the result be rebuilt from the job's files on the host. */
 export const canAdopt = ({ context, module }: ModuleExecution, id: string): boolean => {
   const job = context.jobs.get(id);
   return job !== undefined && 'steps' in job && ['command', 'shell'].includes(module.name);
 };
 
-/** Makes a job that an earlier sitting has left known to `async_status`. */
+/** Makes a job that the interrupted run started known to `async_status`. */
 export const adoptJob = async (execution: ModuleExecution, id: string): Promise<void> => {
   const { context, task, scope, module, args } = execution;
   if (module.kind !== 'module') return;
@@ -23,7 +23,7 @@ export const adoptJob = async (execution: ModuleExecution, id: string): Promise<
   const { target } = await connect(execution);
   const limitMs = (keywordsOf(execution).number(task.async) ?? 0) * 1000;
   context.jobs.set(id, {
-    folder: jobFolder(scope),
+    folder: jobDirectory(scope),
     steps: module.act(ready, seen, plan),
     act: context.observations.begin(target.machine.id, module.reach, limitMs),
     conclude: outputs => ({ changes: plan, result: module.result(ready, seen, plan, outputs) }),

@@ -5,7 +5,7 @@ import type { Secrets } from '../../../model/secrets.ts';
 import type { StepResult } from '../../journal/entry.ts';
 import { censored, factsIn, isChanged, isFailed, isSkipped, type Result } from '../../result/result.ts';
 
-/** What the journal keeps of a result: all of it only where the playbook can read it. Contents of files are left out. */
+/** What the journal stores of a result: all of it only if the playbook can read it, and never file contents. */
 export const endingOf = (secrets: Secrets, task: Task, result: Result, isHidden: boolean): StepResult => {
   const { changes, diff, facts, onChanged: _onChanged, keywordValues: _keywordValues, ...rest } = result;
   const isRead = factsIn(result.fields) !== undefined;
@@ -16,14 +16,14 @@ export const endingOf = (secrets: Secrets, task: Task, result: Result, isHidden:
     ...(isRead && { isRead }),
   };
   if (isHidden || !(isRead || flags.failed || task.register !== undefined)) return flags;
-  // What set_fact stores is evaluated apart from what it returns.
+  // set_fact evaluates what it stores separately from what it returns.
   const stored = facts && { ansible_facts: toPlain(new Map([...facts].map(([name, { value }]) => [name, value]))) };
   const isOfContent = changes.some(({ key }) => key === 'content');
   const kept = { ...rest, fields: { ...rest.fields, ...stored }, ...(diff !== undefined && !isOfContent && { diff }) };
   return { ...flags, result: secrets.masked(kept as unknown as Fields) };
 };
 
-/** The result again; undefined where more of it is needed than the journal has. */
+/** Rebuilds a result. Undefined if the task needs more of it than the journal has. */
 export const resultOf = (secrets: Secrets, task: Task, ending: StepResult): Result | undefined => {
   const whole = ending.result && secrets.unmasked(ending.result);
   if (whole) return { ...(whole as unknown as Result), changes: [] };
@@ -35,7 +35,7 @@ const bareResult = ({ changed, failed, skipped }: StepResult): Result => {
   return failed ? censored(result) : result;
 };
 
-/** Of a command that is taken as done. Nobody knows its output, so `changed_when` counts only where it needs none. */
+/** The result of a command that is treated as completed. Its output is unknown, so only a literal `changed_when` applies. */
 export const assumedResult = ({ changedWhen }: Task, ending: StepResult | undefined): Result => {
   const changed = ending ? ending.changed === true : changedWhen?.some(({ value }) => value === false) !== true;
   const output = { stdout: '', stdout_lines: [], stderr: '', stderr_lines: [] };

@@ -8,7 +8,7 @@ import { keywordsOf } from '../../state/task-on-host.ts';
 import type { ModuleExecution } from '../execution.ts';
 import { editDigest, isEdit } from '../journal-edits.ts';
 
-/** Actions that only work on the run's own variables and inventory. A resumed run evaluates them anew, so what they hold need not be written. */
+/** Actions that only touch the run's variables and inventory. A resumed run evaluates them again, so they are not recorded. */
 const REEVALUATED: ReadonlySet<string> = new Set([
   'add_host',
   'assert',
@@ -23,17 +23,17 @@ const REEVALUATED: ReadonlySet<string> = new Set([
 const NONDETERMINISTIC = /\bnow *\(|\| *(?:[\w.]+\.)?(?:random\w*|shuffle|strftime)\b|\b(?:pipe|lines|random_choice)\\?["']/;
 
 export const isReevaluated = ({ module }: ModuleExecution): boolean => module.kind === 'action' && REEVALUATED.has(module.name);
-/** A set_fact that would come to something else a second time. */
+/** A set_fact that would get a different value the second time. */
 export const isNondeterministic = ({ module, task }: ModuleExecution): boolean =>
   module.name === 'set_fact' && [...task.args.values()].some(({ value }) => typeof value === 'string' && NONDETERMINISTIC.test(value));
 
-/** Would a second run do its work a second time? Of what others wrote nobody knows. */
+/** Whether running the task twice would do its work twice. Third-party modules are assumed to. */
 export const isCommand = ({ module, args }: ModuleExecution): boolean => {
   if (module.kind !== 'module') return isThirdParty(module);
   if (module.name === 'uri') return !/^(?:GET|HEAD|OPTIONS)$/i.test(String(args['method']));
   return module.reconnection !== undefined || (module.checkMode === 'skip' && module.reach === 'world');
 };
-/** Is an act of it a change? Waiting and asking are acts, too. */
+/** False for modules whose act only waits or sends a request. */
 export const changesByActing = ({ module }: ModuleExecution): boolean =>
   module.kind !== 'action' && !['wait_for', 'uri'].includes(module.name);
 
@@ -43,7 +43,7 @@ export const isNoLog = (execution: ModuleExecution): boolean => {
   try {
     return keywordsOf(execution).flag('noLog', context.config.noLog);
   } catch (error) {
-    // The task fails of it when it has run.
+    // The error fails the task after the module has run.
     if (error instanceof KplayError) return true;
     throw error;
   }
@@ -59,7 +59,7 @@ export const stepName = (execution: ModuleExecution, journal: Journal, isHidden:
   };
   const named = (key: string): StepName => {
     const name = { host: host.name, key, ...markers };
-    // A host that holds a permit runs such a task for itself.
+    // A host that holds a permit runs a run_once task for itself.
     const isShared = once && !permits.isAlone(host.name) && resumed?.past.has(name) !== true;
     return isShared ? { ...name, once: true } : name;
   };
@@ -67,20 +67,21 @@ export const stepName = (execution: ModuleExecution, journal: Journal, isHidden:
   const context = isCommand(execution) ? contextOf(execution) : [];
   const keyed = (): StepName => named(journal.keyedDigest([work, context]));
   const plain = (): StepName => named(digest(work, secrets));
-  // It may be in the journal under another kind of key: `no_log` was added or removed, or an earlier kplay knew hidden steps by their titles.
+  // The journal may have the step under another kind of key: `no_log` was added or removed, or an older kplay keyed hidden steps by their
+  // titles.
   const titled = (): StepName => named(digest([[...titleOf(task), ...task.args.keys()], delegate], secrets));
   const earlier = resumed && [keyed(), plain(), ...(isHidden ? [titled()] : [])].find(name => resumed.past.has(name));
   return earlier ?? (isHidden || context.length > 0 || containsSecret(work, secrets) ? keyed() : plain());
 };
 
-/** The items of a loop may differ in nothing but these. */
+/** The items of a loop may differ only in these keywords. */
 const contextOf = ({ context, task, scope }: ModuleExecution): readonly unknown[] =>
   [...task.environment, task.becomeUser, task.remoteUser].flatMap(keyword => {
     if (keyword === undefined) return [];
     try {
       return [context.pureTemplating.resolve(keyword.value, scope)];
     } catch (error) {
-      // It differs each time, or the task fails of it in its turn.
+      // The value differs on every evaluation, or the error fails the task later.
       if (error instanceof SpeculationRejected || error instanceof KplayError) return [keyword.value];
       throw error;
     }

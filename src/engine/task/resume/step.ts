@@ -22,7 +22,7 @@ export class JournalStep {
   readonly #noLog: boolean;
   readonly #name: StepName;
   readonly #past: RecordedStep | undefined;
-  /** A digest of the content that this edit was to leave in an earlier sitting. */
+  /** A digest of the content that this edit was about to write before the run was interrupted. */
   readonly #pastContent: string | undefined;
 
   constructor(execution: ModuleExecution, journal: Journal) {
@@ -44,7 +44,7 @@ export class JournalStep {
     }
   }
 
-  /** Undefined where the step has to run. */
+  /** Undefined if the step has to run. */
   async #fromPast({ past, questions }: Resumed): Promise<Result | undefined> {
     const { permits, host, task, info } = this.#execution;
     for (const permit of this.#past ? past.owed(this.#past) : []) {
@@ -63,7 +63,7 @@ export class JournalStep {
     return { ...result, isReplayed: true };
   }
 
-  /** A handler that has run has not run for what was changed since. */
+  /** A recorded handler has to run again if something changed after it ran. */
   #isRecordValid(): boolean {
     const [journal, past, { host }] = [this.#journal, this.#past, this.#name];
     if (!past?.ended || past.redo) return false;
@@ -89,7 +89,7 @@ export class JournalStep {
     if (actedIn === 0 || !ended || redo === 'failed') return undefined;
     return redo ?? (this.#isRecordValid() ? 'hidden' : 'notified');
   }
-  /** By `creates` or `removes` the host itself tells that a command has done its work, though not what it printed. */
+  /** With `creates` or `removes`, the host shows whether a command has completed, though not its output. */
   async #isDoneOnHost(): Promise<boolean> {
     const { task, module, args } = this.#execution;
     const canCheck = ['command', 'shell'].includes(module.name) && (args['creates'] ?? args['removes']) !== undefined;
@@ -97,7 +97,7 @@ export class JournalStep {
     const seen = await this.#check(module);
     return !isChanged(seen) && !isSkipped(seen) && !isFailed(seen);
   }
-  /** There is none where the edit finds nothing to do, or would leave what it was to leave before. */
+  /** Undefined if the edit has nothing to do, or would write the same content as before. */
   async #rerunReasonOfEdit(): Promise<RerunReason | undefined> {
     const { module } = this.#execution;
     if (this.#pastContent === undefined || !isEdit(module)) return undefined;
@@ -107,7 +107,7 @@ export class JournalStep {
       after = contentAfter(plan);
       return plan;
     };
-    // What fails here fails again when the step runs, and is reported there.
+    // An error here recurs when the step runs, and is reported there.
     await this.#check({ ...module, analyze }).catch(failure);
     return after === undefined || this.#journal.keyedDigest(after) === this.#pastContent ? undefined : 'edited';
   }
@@ -122,7 +122,7 @@ export class JournalStep {
       if (name.command === undefined) return;
       await journal.intend(name);
       const { module, task } = this.#execution;
-      // These begin their work where no act is seen.
+      // These start their work without going through `acting`.
       if (task.async || module.kind === 'action-plugin') journal.acting(name.host, task);
     };
     await announce();
@@ -133,7 +133,7 @@ export class JournalStep {
     };
     const hasChanged = this.#hasChanged();
     const result = await attempts({ attempts: this.#past?.attempts ?? 0, hasChanged, between });
-    // It may have run only for the secrets that its record lacks.
+    // The step may have run only to recover the secrets that its record lacks.
     const replayed = this.#isRecordValid() && !journal.hasActed(name.host) && !isUnreachable(result) ? this.#recorded() : undefined;
     if (replayed) return this.#replay(replayed);
     const isEarlier = hasChanged && isChanged(result) && !journal.hasActed(name.host);
@@ -146,7 +146,7 @@ export class JournalStep {
   }
 
   #end(result: Result): Result {
-    // Neither is an answer that may be given again unasked.
+    // Neither result may be replayed.
     const isOpen = isUnreachable(result) || result.code === 'E_GUARD';
     this.#journal.end(this.#name, isOpen ? undefined : this.#ending(result));
     return result;
