@@ -80,7 +80,7 @@ describe.each(shells)('the view of a host on $name', ({ argv }) => {
   });
 
   test('hidden processes call for root', async () => {
-    expect(await viewOf({ init: null })).toEqual({ cause: expect.stringContaining('hidden'), hint: 'become root (become: true)' });
+    expect(await viewOf({ init: null })).toEqual({ cause: expect.stringContaining('hidden'), hint: 'run as root (become: true)' });
   });
 });
 
