@@ -39,7 +39,7 @@ describe('inventory scripts', () => {
       /--list cannot be run: its interpreter \/nonexistent\/python does not exist/,
       undefined,
     ],
-    ['it comes from Windows', '#!/bin/sh\r\necho {}\r\n', /--list cannot be run: .* line ends of Unix/, undefined],
+    ['it comes from Windows', '#!/bin/sh\r\necho {}\r\n', /--list cannot be run: .* Unix line endings/, undefined],
   ])('%s', (_, script, message, detail) => {
     expect(() => load({ s: script })).toThrow(
       expect.objectContaining({ code: 'E_INVENTORY', message: expect.stringMatching(message), detail }),

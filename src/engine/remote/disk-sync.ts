@@ -73,7 +73,7 @@ export const syncDisks = async ({ targets, io: { signal, emit } }: Syncing, host
         throw error;
       },
     );
-    if (why !== undefined) emit({ type: 'warning', message: `${name}: changes may not be on disk yet, because sync failed: ${why}` });
+    if (why !== undefined) emit({ type: 'warning', message: `${name}: sync failed, changes may not be on disk: ${why}` });
   };
   const syncs = targets.unsynced(host).flatMap(({ machine, connection, address }) =>
     [...Map.groupBy(machine.unsynced.splice(0), ({ become }) => becomeKey(become)).values()].map(all => {

@@ -69,5 +69,5 @@ test('kplay exec syncs what a module wrote, and nothing for a command', async ()
 test('a sync that takes no arguments sends everything, and one that fails is told of', async () => {
   expect(await host('[ $# = 0 ] && echo all >>"$log"')()).toEqual({ code: 0, stderr: '', said: ['all', 'restart', 'all'] });
   const { code, stderr } = await host('echo "usage: sync -f" >&2; echo "Input/output error" >&2; exit 1')();
-  expect([code, stderr]).toEqual([0, expect.stringMatching(/localhost: changes may not be on disk yet, because sync failed: .*Input/s)]);
+  expect([code, stderr]).toEqual([0, expect.stringMatching(/localhost: sync failed, changes may not be on disk: .*Input/s)]);
 });
