@@ -168,7 +168,7 @@ test('hosts that are down use up the budget: the run stops before the batch', as
   expect(stopOf(ran)).toMatchObject({
     message: 'cannot update h3: h6, other are already unavailable, and max_unavailable is 2',
     detail: 'already updated: h1, h2\nnot started: h3, h4, h5, h6',
-    hint: expect.stringContaining('bring h6, other back'),
+    hint: expect.stringContaining('restore h6, other'),
   });
 });
 
@@ -182,7 +182,7 @@ test('in check mode batches run, but nothing is gated, soaked or rolled back', a
   const fine = await rolled(rolling, { tasks: [setCell('x')] }, { check: true });
   expect([fine.exitCode, roundsOf(fine).map(round => round.split(': h')[0])]).toEqual([0, ['set x', 'set x', 'set later']]);
   const ran = await rolled(rolling, { tasks: [setCell('x'), fail('h2')] }, { check: true });
-  expect([ran.exitCode, stopOf(ran)?.message]).toEqual([2, expect.stringContaining('--check changed nothing')]);
+  expect([ran.exitCode, stopOf(ran)?.message]).toEqual([2, expect.stringContaining('nothing to roll back in check mode')]);
   expect(roundsOf(ran).map(round => round.split(':')[0])).toEqual(['set x', 'break']);
 });
 
