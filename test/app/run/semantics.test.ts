@@ -98,7 +98,7 @@ test('--strict tells once, with the place, what would be another value', async (
     '[WARNING]: list: a bool in ansible-core 2.18, an error in 2.19 (./p.yml:11:13)',
     '[WARNING]: {{ range(1) }}: a list in ansible-core 2.18, an error in 2.19 (./p.yml:13:13)',
     "[WARNING]: {{ '[5]' }}: a list in ansible-core 2.18, a str in 2.19 (./p.yml:12:20)",
-    '[WARNING]: another str in ansible-core 2.19 than in 2.18 (./page.j2:1:1)',
+    '[WARNING]: a different str in ansible-core 2.19 than in 2.18 (./page.j2:1:1)',
   ]);
 });
 
