@@ -77,7 +77,7 @@ describe('a difference', () => {
   test.each([
     ['{{ 1 }}', 'a str in ansible-core 2.18, an int in 2.19'],
     ['{{ none }}', 'a str in ansible-core 2.18, a NoneType in 2.19'],
-    ['{{ (1, 2) }} x', 'another str in ansible-core 2.19 than in 2.18'],
+    ['{{ (1, 2) }} x', 'a different str in ansible-core 2.19 than in 2.18'],
     ['{{ range(2) }}', 'a list in ansible-core 2.18, an error in 2.19'],
   ])('of %s is told by either engine', (source, message) => {
     expect(told(onDifference => classic.resolve(source, plainScope({}), { onDifference }))).toEqual([`${source}: ${message}`]);
