@@ -18,7 +18,7 @@ export const EXIT_CODES = [
   [3, 'kplay converge repaired drift'],
   [4, 'a host was unreachable, or a file or variable is invalid'],
   [5, 'a setting is invalid'],
-  [6, 'refused by a lock, a plan or a limit, or --resume needs a decision'],
+  [6, 'refused: the inventory is locked, the plan is outdated, too many hosts would change, or --resume needs confirmation'],
   [130, 'interrupted'],
 ] as const;
 

@@ -25,13 +25,13 @@ export const parseProbe = (output: string): ProbeResult => {
   const ready = responseOf(one('ready'));
   return {
     unprivilegedUser: all('user')[0],
-    lacksCurl: lines.has('lacks'),
-    isDockerUnresponsive: lines.has('silent'),
-    holdsVip: lines.has('holds'),
+    lacksCurl: lines.has('curl-missing'),
+    isDockerUnresponsive: lines.has('docker-unresponsive'),
+    holdsVip: lines.has('has-vip'),
     disk: mount === undefined ? undefined : { mount, usedPercent: Number(usedPercent) },
     components: all('component').flatMap(parseComponent),
     etcd: parseEtcdStatus(successBody('etcd')),
-    isEtcdDataMissing: lines.has('lost'),
+    isEtcdDataMissing: lines.has('etcd-data-missing'),
     etcdMembers: parsePeers(successBody('members')) ?? [],
     respondingEtcdUrls: all('peer').flatMap(line => {
       const [url = '', status = ''] = line.split(' ');

@@ -18,7 +18,7 @@ test('64-bit member IDs keep all their digits', () => {
 });
 
 test.for([
-  ['curl is missing', 'lacks curl\netcd  \nmembers  \nready  \nversion  \n'],
+  ['curl is missing', 'curl-missing\netcd  \nmembers  \nready  \nversion  \n'],
   ['another service has the port', 'etcd 200 <html>\nmembers 200 <html>\nready 000 \nversion 200 <html>\n'],
 ] as const)('nothing responds if %s', ([, output]) => {
   expect(parseProbe(output)).toMatchObject({ etcd: undefined, etcdMembers: [], apiServer: undefined, apiServerVersion: undefined });

@@ -8,8 +8,8 @@ PATH=$PATH:/usr/local/bin
 within() { timeout 4 "$@" 2>/dev/null; }
 
 [ "$(id -u)" = 0 ] || echo "user $(id -un)"
-command -v curl >/dev/null || echo 'lacks curl'
-[ -z "$(within ip -4 -o address show to "$vip/32")" ] || echo 'holds vip'
+command -v curl >/dev/null || echo 'curl-missing'
+[ -z "$(within ip -4 -o address show to "$vip/32")" ] || echo 'has-vip'
 
 # The fullest file system, by its blocks or its inodes.
 for what in -k -i; do
@@ -30,7 +30,7 @@ request() {
 login() { [ ! -r "$pki/$1.key" ] || echo "--cert $pki/$1.crt --key $pki/$1.key"; }
 if [ "$etcd" != - ]; then
   # Only root can check this, and only if the parent directory exists: adopted clusters keep their data elsewhere.
-  [ "$(id -u)" != 0 ] || [ ! -d "${data%/*}" ] || [ -d "$data/member" ] || echo 'lost data'
+  [ "$(id -u)" != 0 ] || [ ! -d "${data%/*}" ] || [ -d "$data/member" ] || echo 'etcd-data-missing'
   own=$(login etcd/healthcheck-client)
   request etcd $own -d '{}' "$etcd/v3/maintenance/status" &
   request health $own "$etcd/health" &
@@ -63,7 +63,7 @@ containers() {
   command -v docker >/dev/null || return
   # If Docker is stopped or hangs, the state of its containers is unknown.
   within docker ps -q >/dev/null || {
-    echo 'silent docker' >&3
+    echo 'docker-unresponsive' >&3
     return
   }
   within docker inspect --type container -f '{{.Name}} {{.State.Status}} {{.RestartCount}} {{.State.StartedAt}}' "$@" |

@@ -10,8 +10,7 @@ import * as versions from './versions.ts';
 /**
  * All health checks. Findings of the same severity are printed in this order, so a cause comes before its symptoms.
  *
- * To add one, write it with `hostCheck` or `clusterCheck`, list it here, and add a case to test/cluster/health/checks.test.ts. If it needs
- * a new fact, print the fact in playbooks/roles/status/files/probe.sh, and add it to ../state.ts and ../parse-probe.ts.
+ * CONTRIBUTING.md describes how to add one.
  */
 export const HEALTH_CHECKS: readonly HealthCheck[] = [
   etcd.etcdClusterId,
