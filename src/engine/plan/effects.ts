@@ -100,7 +100,7 @@ export const readsOf = (module: ModuleDefinition, args: Arguments, { probeResult
 const pathsRead = (kind: string, subject: string): readonly string[] => {
   if (kind === 'glob') return [subject.replace(/[^/]*[*?[\\][^]*/, '')];
   if (kind === 'tree') return [subject.slice(subject.indexOf(' ') + 1)];
-  if (['stat', 'empty directory', 'files of a folder', 'local-facts'].includes(kind) || WITH_STAT.test(kind)) return [subject];
+  if (['stat', 'empty directory', 'directory files', 'local-facts'].includes(kind) || WITH_STAT.test(kind)) return [subject];
   return KINDS.find(([names]) => names.test(kind))?.[1] ?? [EVERYTHING];
 };
 
