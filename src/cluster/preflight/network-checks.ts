@@ -44,7 +44,12 @@ const portsInUse: HostCheck = ({ report, settings }) => {
   const taken = report.isMember ? [] : settings.ports.filter(port => report.listeningPorts.includes(port));
   return taken.length === 0
     ? []
-    : finding('port-in-use', 'error', `port ${taken.join(', ')} is taken already`, 'stop what listens there (ss -ltnp)');
+    : finding(
+        'port-in-use',
+        'error',
+        `port ${taken.join(', ')} is already in use`,
+        'stop the process that listens on it (find it with ss -ltnp)',
+      );
 };
 
 /** Whether the host reaches the VIP without a router, on the interface that keepalived will use. */

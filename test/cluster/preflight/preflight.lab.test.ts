@@ -30,7 +30,7 @@ test('init warns, and site.yaml then reports the problems of all hosts in one fa
   expect(run.rc).toBe(2);
   expect(changedBy(run)).toEqual([]);
   expect(run.outcomes.filter(({ status }) => status === 'failed')).toHaveLength(1);
-  expect(told(run)).toContain('- h5: port 10250 is taken already');
+  expect(told(run)).toContain('- h5: port 10250 is already in use');
   expect(told(run)).toContain(`- h6: cannot connect to h4 (${address(4)}) on TCP port 2379, 2380, 6443, 8443`);
   expect(told(run)).toContain(`kube_vip ${address(7)} is in use`);
   expect(told(run)).toMatch(/- h4, h5, h6: .*\[artifacts\]/);

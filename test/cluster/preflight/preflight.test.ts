@@ -111,7 +111,7 @@ test('all problems of all hosts come at once, and hosts with the same problem sh
     'inventory: kube_pattern is docker, systemd, systemd-docker, static-pods or self-hosted, and not podman [pattern]',
     "h1: the clock of h1 is 60 s off the controller's, which breaks certificates and leases [clock]",
     'h1, h2: the host uses cgroup v1, on which the kubelet of Kubernetes 1.37.3 does not start [cgroups]',
-    'h2: port 2379, 10250 is taken already [port-in-use]',
+    'h2: port 2379, 10250 is already in use [port-in-use]',
   ]);
 });
 
