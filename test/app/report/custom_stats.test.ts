@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
 
-const MAIN = resolve(import.meta.dirname, '../../dist/cli/main.js');
+const MAIN = resolve(import.meta.dirname, '../../../dist/cli/main.js');
 const oracle = process.env['KPLAY_ORACLE'];
 const PLAYBOOK = `
 - hosts: all

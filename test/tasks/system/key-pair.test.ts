@@ -32,7 +32,7 @@ test('no key is left without its passphrase where ssh-keygen cannot ask for it',
   // As on a file system that is mounted noexec.
   const input = ['set -e', account, 'chmod() { :; }', keyScript(wanted, join(home, '.ssh', 'id'))].join('\n');
   const { status, stderr } = spawnSync('sh', { input, encoding: 'utf8', timeout: 20_000 });
-  expect(stderr).toContain('no key was made');
+  expect(stderr).toContain('no key was generated');
   expect(status).toBe(1);
   expect(readdirSync(join(home, '.ssh'))).toEqual([]);
 });

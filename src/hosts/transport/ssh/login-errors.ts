@@ -49,7 +49,7 @@ export const authError = ({ identity, user }: Hop, tried: readonly string[]): Kp
   });
 
 const authHint = (tried: readonly string[]): string => {
-  const locked = tried.map(label => /^key (.*) \(its passphrase is not known\)$/.exec(label)?.[1]).find(file => file !== undefined);
+  const locked = tried.map(label => /^key (.*) \(passphrase required\)$/.exec(label)?.[1]).find(file => file !== undefined);
   return locked === undefined
     ? 'Specify a key (--private-key), add one to ssh-agent, or use a password (-k).'
     : `Unlock the key first: ${sh`ssh-add ${locked}`}`;
