@@ -49,6 +49,13 @@ const taskOrBlock = (node: YamlNode, context: TaskContext): readonly Node[] => {
   return [];
 };
 
+/** If a single `notify` evaluates to `omit`, the enclosing block's applies. */
+const withInherited = (own: readonly Located[], outer: readonly Located[]): readonly Located[] => {
+  const [[only], [first]] = [own, outer];
+  if (only === undefined || own.length > 1 || first === undefined) return own;
+  return [{ ...only, outer: outer.length === 1 ? first : { value: outer.map(({ value }) => value), at: first.at } }];
+};
+
 /** The context inside a block, task or role that has keywords of its own. */
 export const nestedContext = (context: TaskContext, fields: Fields, holder: KeywordOwner): TaskContext => {
   const { diagnostics } = context.compilation;
@@ -57,7 +64,7 @@ export const nestedContext = (context: TaskContext, fields: Fields, holder: Keyw
   return {
     ...context,
     keywords: inheritKeywords(context.keywords, fields, diagnostics),
-    notify: fields.has('notify') ? locatedList(fields.get('notify')) : context.notify,
+    notify: fields.has('notify') ? withInherited(locatedList(fields.get('notify')), context.notify) : context.notify,
     outerVars: vars.size > 0 ? [...context.outerVars, vars] : context.outerVars,
   };
 };

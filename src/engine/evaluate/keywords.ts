@@ -73,11 +73,7 @@ export class Keywords {
 
   /** The names in `notify`, templated. */
   notifications(): readonly string[] {
-    const scope = this.#scope();
-    return this.#task.notify.flatMap(({ value }) => {
-      const names = this.#templar.resolve(value, scope);
-      return (Array.isArray(names) ? names : [names]).map(String);
-    });
+    return this.#task.notify.flatMap(entry => [this.#unlessOmitted(entry) ?? []].flat().map(String));
   }
 
   readonly value: Keyword = name => {

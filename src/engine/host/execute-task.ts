@@ -95,8 +95,9 @@ const recordResult = (hostRun: HostRun, { task, info, round, cursor }: TaskTurn,
     batch.context.io.emit({ type: 'outcome', outcome: outcomeOf(info, host.name, result, status, end.durationMs) });
   }
   const notifies = isStored && isChanged(result) && !isFailed(result);
-  if (notifies) notify(batch, host, task, info);
-  hostRun.pending?.conclude(task, result, status, notifies);
+  const names = notifies ? batch.variables.notifications(host, task, result) : [];
+  notify(batch, host, task, info, names);
+  hostRun.pending?.conclude(task, result, status, names);
   const isLost = status === 'unreachable' && !isIgnored;
   if (status === 'failed' || isLost) batch.fail(host, info, result);
   if (isLost) {

@@ -8,8 +8,8 @@ import type { HostState } from '../state/host-state.ts';
  * Records a changed task's notifications. They are matched with handlers at the flush, because includes may add handlers until then. A
  * handler's own notifications are matched at once.
  */
-export const notify = (batch: Batch, host: HostState, task: Task, info: TaskInfo): void => {
-  for (const name of task.notify.length > 0 ? batch.variables.keywords(host, task).notifications() : []) {
+export const notify = (batch: Batch, host: HostState, task: Task, info: TaskInfo, names: readonly string[]): void => {
+  for (const name of names) {
     const handlers = handlersFor(batch, host, name);
     if (handlers.length === 0) missing(batch, task, name);
     const isKnown = (handler: Task): boolean => (info.handler ? host.notified.has(handler) : host.notifications.has(name));

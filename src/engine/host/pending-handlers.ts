@@ -1,8 +1,7 @@
-import { KplayError } from '../../model/errors.ts';
 import type { Status } from '../../model/event.ts';
 import type { Source } from '../../model/source.ts';
 import type { Play, Task } from '../../ansible/playbook/types.ts';
-import { SpeculationRejected } from '../../ansible/template/io.ts';
+import { isTemplate } from '../../ansible/playbook/fields.ts';
 import { digest, writtenOf } from '../journal/digest.ts';
 import type { StepResult, Notification } from '../journal/entry.ts';
 import type { ActWatcher, Journal } from '../journal/journal.ts';
@@ -13,6 +12,9 @@ import type { Batch } from './batch.ts';
 import { handlersFor, nameOf } from './handlers.ts';
 
 type Written = Pick<Notification, 'id' | 'handler'>;
+
+/** Only a task whose `notify` has no templates is sent ahead of its turn. */
+const literalNames = ({ notify }: Task): readonly string[] => notify.flatMap(({ value }) => (isTemplate(value) ? [] : String(value)));
 
 /**
  * Keeps one host's notifications in the journal, from before the change that causes them until their handlers have run. A resumed run
@@ -40,10 +42,11 @@ export class PendingHandlers implements ActWatcher {
     journal.watch(host.name, this);
   }
 
-  acting(task: Task): void {
+  acting(task: Task, names: readonly string[] = literalNames(task)): void {
     this.#acts += 1;
-    if (task.notify.length === 0 || this.#tentative.has(task.at) || task.changedWhen?.some(({ value }) => value === false)) return;
-    this.#tentative.set(task.at, { written: this.#write(task), hasChanged: false });
+    if (names.length === 0 || task.changedWhen?.some(({ value }) => value === false)) return;
+    const { written = [], hasChanged = false } = this.#tentative.get(task.at) ?? {};
+    this.#tentative.set(task.at, { written: this.#write(names, written), hasChanged });
   }
   ended({ at }: Task, { changed, failed }: StepResult, hasActed: boolean): void {
     const tentative = this.#tentative.get(at);
@@ -51,14 +54,14 @@ export class PendingHandlers implements ActWatcher {
     else if (tentative?.hasChanged === false && hasActed) this.#withdraw(at);
   }
 
-  /** A task has ended. `notifies`: it has notified its handlers. */
-  conclude(task: Task, { isReplayed }: Result, status: Status, notifies: boolean): void {
+  /** A task has ended. `names`: what it has notified. */
+  conclude(task: Task, { isReplayed }: Result, status: Status, names: readonly string[]): void {
     const tentative = this.#tentative.get(task.at);
     // What a loop has changed before its failure stays changed.
-    const stays = notifies || status === 'unreachable' || (status === 'failed' && tentative?.hasChanged === true);
+    const stays = names.length > 0 || status === 'unreachable' || (status === 'failed' && tentative?.hasChanged === true);
     if (stays) {
       this.#tentative.delete(task.at);
-      const written = tentative?.written.length ? tentative.written : notifies && !isReplayed ? this.#write(task) : [];
+      const written = this.#write(isReplayed ? [] : names, tentative?.written ?? []);
       const known = new Set(this.#confirmed.map(({ handler }) => handler));
       // One for each handler is enough: they all wait for the same flush.
       this.#journal.handled(written.filter(({ handler }) => known.has(handler)).map(({ id }) => id));
@@ -111,25 +114,17 @@ export class PendingHandlers implements ActWatcher {
     this.#journal.handled(this.#tentative.get(at)?.written.map(({ id }) => id) ?? []);
     this.#tentative.delete(at);
   }
-  #write(task: Task): readonly Written[] {
-    const handlers = new Set(this.#namesOf(task).flatMap(name => handlersFor(this.#batch, this.#host, name)));
-    return [...handlers].map(one => {
+  /** Journals the handlers of these names that are not yet among `written`, and returns all. */
+  #write(names: readonly string[], written: readonly Written[]): readonly Written[] {
+    const handlers = new Set(names.flatMap(name => handlersFor(this.#batch, this.#host, name)));
+    const missing = [...handlers].filter(one => !written.some(({ handler }) => handler === this.#digestOf(one)));
+    const added = missing.map(one => {
       const title = this.#journal.secrets.mask(one.name?.value ?? one.action);
       const about = { on: this.#host.name, play: this.#playDigest(), flush: this.#flushes, title };
       const handler = this.#digestOf(one);
       return { handler, id: this.#journal.notify({ ...about, handler, action: this.#actionOf(one) }) };
     });
-  }
-  /** Empty if the names need the task's own result, or a lookup that must run only once. */
-  #namesOf(task: Task): readonly string[] {
-    const { variables, context } = this.#batch;
-    try {
-      const scope = variables.scope(this.#host, task, context.pureTemplating);
-      return task.notify.flatMap(({ value }) => [context.pureTemplating.resolve(value, scope)].flat().map(String));
-    } catch (error) {
-      if (error instanceof KplayError || error instanceof SpeculationRejected) return [];
-      throw error;
-    }
+    return [...written, ...added];
   }
 
   /** The inherited notifications by handler, except those that belong to a later play. */

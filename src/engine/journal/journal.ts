@@ -14,7 +14,8 @@ export interface Resumed {
 
 /** Observes a host's changes before the journal is flushed, so that its own entries are flushed with them. */
 export interface ActWatcher {
-  acting(task: Task): void;
+  /** `notifications` is unset for a change that is sent ahead of its task's turn. */
+  acting(task: Task, notifications: readonly string[] | undefined): void;
   /** A step has ended with a result. */
   ended(task: Task, ending: StepResult, hasActed: boolean): void;
   /** While a handler runs that an earlier invocation left pending: the number of that entry. */
@@ -24,7 +25,7 @@ export interface ActWatcher {
 interface HostProgress {
   watcher?: ActWatcher;
   steps: number;
-  current?: { readonly name: StepName; readonly task: Task; hasActed: boolean } | undefined;
+  current?: { readonly name: StepName; readonly task: Task; readonly notifications: readonly string[]; hasActed: boolean } | undefined;
   hasChanged: boolean;
 }
 
@@ -70,8 +71,8 @@ export class Journal implements PermitLedger {
   }
 
   /** A host runs one step at a time. */
-  begin(name: StepName, task: Task): void {
-    this.#of(name.host).current = { name, task, hasActed: false };
+  begin(name: StepName, task: Task, notifications: readonly string[] = []): void {
+    this.#of(name.host).current = { name, task, notifications, hasActed: false };
   }
   /** Resolves when a command may be sent. */
   intend(name: StepName): Promise<void> {
@@ -84,7 +85,7 @@ export class Journal implements PermitLedger {
    */
   acting(host: string, task: Task): void {
     const { current, watcher } = this.#of(host);
-    watcher?.acting(task);
+    watcher?.acting(task, current?.task === task ? current.notifications : undefined);
     if (current?.task === task) current.hasActed = true;
     this.#sink.write(
       current?.task === task ? { type: 'act', ...current.name } : { type: 'ahead', host, task: digest(writtenOf(task), this.secrets) },

@@ -180,7 +180,7 @@ export class Planner implements TaskInterceptor, PlanningHooks {
     const { context, variables, hosts } = turn.batch;
     const module = moduleOf(task, context.project.catalog);
     const { names, setsOthers } = variablesSetBy(task, module, isEvaluated ? result : undefined);
-    const notifications = isChanged(result) && task.notify.length > 0 ? variables.keywords(turn.host, task).notifications() : [];
+    const notifications = isChanged(result) ? variables.notifications(turn.host, task, result) : [];
     const isForAll = task.runOnce && forecast.moment === turn.round && variables.keywords(turn.host, task).flag('runOnce');
     // If everything on a host is unknown anyway, a value that could be evaluated is still a good guess.
     const isGuess = isInherited && isEvaluated && module?.kind === 'action' && module.facts !== undefined;

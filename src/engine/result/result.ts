@@ -21,6 +21,8 @@ export interface Result {
   /** Short text of a failure. */
   readonly message?: string;
   readonly keywordValues?: ResultKeywords;
+  /** The handlers to notify if the task changed something. In a loop, those of all items that ran. */
+  readonly notifications?: readonly string[];
   /** One of the task's own templates could not be evaluated. This ends the task's loop. */
   readonly unevaluated?: true;
   /** `changed_when`, `failed_when` and `until` do not apply. */
@@ -135,6 +137,7 @@ export const combine = (items: readonly Result[]): Result => {
     },
     changes: items.flatMap(({ changes }) => changes),
     items,
+    ...(items.some(item => item.notifications) && { notifications: [...new Set(items.flatMap(item => item.notifications ?? []))] }),
     ...(!skippedAll && items.every(item => item.isReplayed ?? isSkipped(item)) && { isReplayed: true }),
     keywordValues: {
       ignoreErrors: failed.every(item => item.keywordValues?.ignoreErrors ?? false),

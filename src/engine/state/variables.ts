@@ -14,6 +14,7 @@ import { Keywords } from '../evaluate/keywords.ts';
 import { placeOf, registerDefinedSecrets, registerVariableSecrets } from '../evaluate/register-secrets.ts';
 import type { Templating } from '../evaluate/templating.ts';
 import type { AnsibleConfig } from '../options.ts';
+import type { Result } from '../result/result.ts';
 import { HostList } from './host-list.ts';
 import type { HostState } from './host-state.ts';
 import type { RunContext } from './run-context.ts';
@@ -99,6 +100,11 @@ export class Variables {
   /** A task's keywords on a host. Its scope is built only if one of them is a template. */
   keywords(host: HostState, task: Task): Keywords {
     return new Keywords(this.#context.templating, task, () => this.scope(host, task));
+  }
+
+  /** What a changed task notifies. A plan may forecast a change without running the stages that evaluate `notify`. */
+  notifications(host: HostState, task: Task, { notifications }: Result): readonly string[] {
+    return notifications ?? this.keywords(host, task).notifications();
   }
 
   /** All variables of a task on a host. */

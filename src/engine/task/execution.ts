@@ -28,6 +28,8 @@ export interface TaskExecution extends TaskRun {
   readonly scope: LayeredScope;
   /** Set by `expandLoop`. */
   readonly item?: LoopItem;
+  /** Set by `resolveNotify`. */
+  readonly notifications?: readonly string[];
 }
 
 /** A TaskExecution after `bindModule`: its condition holds, and its module and arguments are known. */

@@ -7,7 +7,7 @@ import { resolveDelegate } from './stages/delegate.ts';
 import { catchModuleErrors, intercept } from './stages/intercept.ts';
 import { recordInJournal } from './stages/journal.ts';
 import { expandLoop } from './stages/loop.ts';
-import { evaluateWhen, resolveActionName, resolvePackageManager, validateKeywords } from './stages/prepare.ts';
+import { evaluateWhen, resolveActionName, resolveNotify, resolvePackageManager, validateKeywords } from './stages/prepare.ts';
 import { applyResultKeywords } from './stages/result-keywords.ts';
 import { retry } from './stages/retry.ts';
 import { collectArgumentSecrets, collectResultSecrets } from './stages/secrets.ts';
@@ -21,6 +21,7 @@ const runStages = Pipeline.of<TaskExecution>()
   .stage(evaluateWhen)
   .stage(resolvePackageManager)
   .stage(validateKeywords)
+  .stage(resolveNotify)
   .stage(bindModule)
   .stage(collectArgumentSecrets)
   .stage(recordInJournal) // A resumed run replays completed steps here.

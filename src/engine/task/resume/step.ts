@@ -36,7 +36,7 @@ export class JournalStep {
 
   async replayOrRun(attempts: Attempts): Promise<Result> {
     const { resumed } = this.#journal;
-    this.#journal.begin(this.#name, this.#execution.task);
+    this.#journal.begin(this.#name, this.#execution.task, this.#execution.notifications);
     try {
       return (resumed && (await this.#fromPast(resumed))) ?? (await this.#run(attempts));
     } catch (error) {

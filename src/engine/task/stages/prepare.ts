@@ -31,3 +31,10 @@ export const validateKeywords: Stage<TaskExecution> = (execution, next) => {
   keywordsOf(execution).check();
   return next(execution);
 };
+
+/** Evaluates `notify` before the module runs, as Ansible does: it sees the loop's item, but not the task's result. */
+export const resolveNotify: Stage<TaskExecution> = (execution, next) => {
+  if (execution.task.notify.length === 0) return next(execution);
+  const notifications = keywordsOf(execution).notifications();
+  return next({ ...execution, notifications }).then(result => ({ ...result, notifications }));
+};
