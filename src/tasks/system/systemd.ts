@@ -3,7 +3,7 @@ import { KplayError } from '../../model/errors.ts';
 import type { Change, Fields, Output } from '../../model/module.ts';
 import { enablement, SCOPES, systemctl, type Unit, unit } from '../../hosts/probes/unit.ts';
 import { quote } from '../../hosts/shell/sh.ts';
-import { argsOf, bool, choice, optional, str } from '../arguments/args.ts';
+import { any, argsOf, bool, choice, optional, str } from '../arguments/args.ts';
 import { defineModule, type Definition } from '../arguments/define.ts';
 
 export const systemdArgs = argsOf(() => ({
@@ -147,5 +147,18 @@ const failure = (name: string, seen: Unit | undefined, { rc, stdout, stderr }: O
   return `Unable to ${action} service ${name}: ${said}`;
 };
 
-export const systemd = defineModule<UnitSeen>()({ ...systemdSettings, name: 'systemd' });
+const IGNORED = ['arguments', 'pattern', 'runlevel', 'sleep', 'use'] as const;
+const ignored = optional(any).describe('An argument of `service`. Ignored, with a warning.');
+
+/** Ansible refuses these arguments here. kplay 0.1.0 accepted them, so playbooks may still pass them. */
+export const systemd = defineModule<UnitSeen>()({
+  ...systemdSettings,
+  name: 'systemd',
+  args: systemdArgs.safeExtend({ arguments: ignored, pattern: ignored, runlevel: ignored, sleep: ignored, use: ignored }),
+  result(wanted, seen, changes, outputs): Fields {
+    const fields = systemdSettings.result(wanted, seen, changes, outputs);
+    const warnings = IGNORED.filter(key => wanted[key] !== undefined).map(key => `Ignoring "${key}" as it is not used in "systemd"`);
+    return warnings.length === 0 ? fields : { ...fields, warnings: [...[fields['warnings'] ?? []].flat(), ...warnings] };
+  },
+});
 export const systemdService = defineModule<UnitSeen>()({ ...systemdSettings, name: 'systemd_service' });

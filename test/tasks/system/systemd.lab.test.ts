@@ -47,6 +47,12 @@ describe('on a host with systemd', () => {
     expect(pid()).not.toBe('0');
   });
 
+  test('arguments of service are ignored with a warning', async () => {
+    const { result } = await run({ name: UNIT, state: 'started', sleep: 1, pattern: 'x', runlevel: '3', arguments: '-v', use: 'auto' });
+    const ignored = ['arguments', 'pattern', 'runlevel', 'sleep', 'use'];
+    expect(result).toMatchObject({ state: 'started', warnings: ignored.map(key => `Ignoring "${key}" as it is not used in "systemd"`) });
+  });
+
   test('check mode changes nothing', async () => {
     expect((await run({ name: UNIT, state: 'stopped', enabled: false }, true)).result).toMatchObject({ changed: true, enabled: false });
     expect(on(`systemctl is-active ${UNIT}; systemctl is-enabled ${UNIT}`)).toBe('active\nenabled');
