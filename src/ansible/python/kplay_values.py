@@ -176,7 +176,8 @@ def pack(value):
     if isinstance(value, Set) and not isinstance(value, MappingView):
         return ['set', *map(pack, value)]
     if isinstance(value, datetime.datetime):
-        return ['datetime', value.replace(tzinfo=datetime.timezone.utc).timestamp()]
+        offset = value.utcoffset()
+        return ['datetime', value.replace(tzinfo=datetime.timezone.utc).timestamp(), None if offset is None else offset.total_seconds() // 60]
     if isinstance(value, tuple):
         return ['tuple', *map(pack, value)]
     if isinstance(value, (list, range, Iterator, MappingView)):
@@ -231,6 +232,7 @@ KINDS = {
     'bytes': lambda parts, _: base64.b64decode(parts[0]),
     'undefined': lambda parts, _: (StrictUndefined if trust_as_template else template.AnsibleUndefined)(hint=parts[0]),
     'unsafe': lambda parts, _: text(parts[0], True),
-    'datetime': lambda parts, _: datetime.datetime.fromtimestamp(parts[0], datetime.timezone.utc).replace(tzinfo=None),
+    'datetime': lambda parts, _: datetime.datetime.fromtimestamp(parts[0], datetime.timezone.utc).replace(
+        tzinfo=None if parts[1] is None else datetime.timezone(datetime.timedelta(minutes=parts[1]))),
     'held': lambda parts, tainted: (HeldHosts if parts[1] == 'HostVars' else Held)(parts[0], tainted),
 }

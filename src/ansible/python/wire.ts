@@ -19,7 +19,7 @@ export const pack = (value: Value, hold: (mapping: ObjectMapping) => number): Wi
   if (value instanceof Bytes) return ['bytes', value.bytes.toString('base64')];
   if (value instanceof UnsafeText) return ['unsafe', value.text];
   if (value instanceof VerbatimText) return value.text;
-  if (value instanceof DateTime) return ['datetime', value.fields.getTime() / 1000];
+  if (value instanceof DateTime) return ['datetime', value.fields.getTime() / 1000, value.offsetMinutes ?? null];
   return isMapping(value) ? ['held', hold(value), value.typeName] : str(value);
 };
 const listName = (value: Value[]): string => {
@@ -32,7 +32,7 @@ export const unpack = (wire: Wire, unsafe: (text: string) => Value = markUnsafe)
   if (wire === null || typeof wire !== 'object') return wire;
   const [type, ...packed] = wire;
   if (type === 'unsafe') return unsafe(String(packed[0]));
-  if (typeof type === 'string' && SCALARS.has(type)) return unpackScalar(type, packed[0] ?? null);
+  if (typeof type === 'string' && SCALARS.has(type)) return unpackScalar(type, packed);
   const parts = packed.map(part => unpack(part, unsafe));
   switch (type) {
     case 'list':
@@ -48,7 +48,7 @@ export const unpack = (wire: Wire, unsafe: (text: string) => Value = markUnsafe)
   }
 };
 const SCALARS: ReadonlySet<string> = new Set(['int', 'float', 'bytes', 'undefined', 'verbatim', 'datetime']);
-const unpackScalar = (type: string, part: Wire): Value => {
+const unpackScalar = (type: string, [part, offsetMinutes]: readonly Wire[]): Value => {
   const text = String(part);
   switch (type) {
     case 'int':
@@ -62,6 +62,6 @@ const unpackScalar = (type: string, part: Wire): Value => {
     case 'verbatim':
       return new VerbatimText(text);
     default:
-      return new DateTime(new Date(Number(part) * 1000));
+      return new DateTime(new Date(Number(part) * 1000), typeof offsetMinutes === 'number' ? offsetMinutes : undefined);
   }
 };

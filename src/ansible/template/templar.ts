@@ -236,7 +236,7 @@ export class Templar {
 
   #parse(text: string, kind: 'text' | 'condition' | 'file'): readonly Statement[] {
     if (kind === 'condition' && !this.#isTagged(text)) return this.#cache.parseCondition(text);
-    const { body, syntax } = readHeader(text, kind === 'file' ? FILE_SYNTAX : this.#semantics.syntax);
+    const { body, syntax } = readHeader(text, kind === 'file' ? FILE_SYNTAX : this.#semantics.syntax, this.#semantics.native);
     return this.#cache.parse(body, syntax);
   }
 
@@ -269,7 +269,7 @@ export class Templar {
       const value = context.scope.lookup(name);
       if (value === null || isNumber(value)) return value;
     }
-    const { body, syntax } = readHeader(text, context.syntax);
+    const { body, syntax } = readHeader(text, context.syntax, this.#semantics.native);
     const template = this.#compiled(text, body, syntax);
     return this.#render(template, context, { source: text, newline: syntax.newline });
   }
@@ -283,7 +283,7 @@ export class Templar {
     }
   }
   #renderPage(source: string, file: string, context: EvaluationContext): Value {
-    const { body, syntax } = readHeader(source, context.syntax);
+    const { body, syntax } = readHeader(source, context.syntax, this.#semantics.native);
     const inner = syntax === context.syntax ? context : new EvaluationContext(this.#services, context.scope, { ...context, syntax });
     const template = this.#cache.template(body, syntax, file);
     return this.#render(template, inner, { source, newline: syntax.newline, file });

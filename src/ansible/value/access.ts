@@ -35,7 +35,7 @@ const timeMethods: ReadonlyMap<string, Method<DateTime>> = new Map([
   ['weekday', method<DateTime>('weekday', [], time => (time.fields.getUTCDay() + 6) % 7)],
   ['isoweekday', method<DateTime>('isoweekday', [], time => time.fields.getUTCDay() || 7)],
   ['date', method<DateTime>('date', [], time => time.toString().slice(0, 10))],
-  ['time', method<DateTime>('time', [], time => time.toString().slice(11))],
+  ['time', method<DateTime>('time', [], time => new DateTime(time.fields).toString().slice(11))],
 ]);
 const deltaMethods: ReadonlyMap<string, Method<TimeDelta>> = new Map([
   ['total_seconds', method<TimeDelta>('total_seconds', [], delta => delta.totalSeconds())],

@@ -133,13 +133,17 @@ const add = (left: Value, right: Value): Value | undefined => {
   if (typeof left === 'string' && typeof right === 'string') return left + right;
   if (left instanceof Tuple && right instanceof Tuple) return Tuple.fromItems([...left, ...right]);
   if (isList(left) && isList(right)) return [...left, ...right];
-  if (left instanceof DateTime && right instanceof TimeDelta) return new DateTime(new Date(left.fields.getTime() + right.seconds * 1000));
+  if (left instanceof DateTime && right instanceof TimeDelta) return left.plus(right.seconds);
   if (left instanceof TimeDelta && right instanceof TimeDelta) return new TimeDelta(left.seconds + right.seconds);
   return undefined;
 };
 const subtract = (left: Value, right: Value): Value | undefined => {
-  if (left instanceof DateTime && right instanceof DateTime) return new TimeDelta((left.fields.getTime() - right.fields.getTime()) / 1000);
-  if (left instanceof DateTime && right instanceof TimeDelta) return new DateTime(new Date(left.fields.getTime() - right.seconds * 1000));
+  if (left instanceof DateTime && right instanceof DateTime) {
+    const seconds = left.secondsSince(right);
+    if (seconds === undefined) throw evaluationError("can't subtract offset-naive and offset-aware datetimes");
+    return new TimeDelta(seconds);
+  }
+  if (left instanceof DateTime && right instanceof TimeDelta) return left.plus(-right.seconds);
   if (left instanceof TimeDelta && right instanceof TimeDelta) return new TimeDelta(left.seconds - right.seconds);
   return undefined;
 };

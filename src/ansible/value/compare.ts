@@ -47,7 +47,7 @@ export const equals = (left: Value, right: Value): boolean => {
   if (isText(a)) return isText(b) && textOf(a) === textOf(b);
   if (isArray(a)) return isArray(b) && sameKind(a, b) && a.length === b.length && a.every((item, at) => equals(item, b[at] ?? null));
   if (a instanceof Map) return b instanceof Map && dictsEqual(a, b);
-  if (a instanceof DateTime) return b instanceof DateTime && a.fields.getTime() === b.fields.getTime();
+  if (a instanceof DateTime) return b instanceof DateTime && a.secondsSince(b) === 0;
   if (a instanceof TimeDelta) return b instanceof TimeDelta && a.seconds === b.seconds;
   return false;
 };
@@ -99,7 +99,11 @@ export const inOrder = (order: Order, left: Value, right: Value): boolean => {
       ? ordered(order, a.length, b.length, (x, y) => x < y)
       : inOrder(order, first, second);
   }
-  if (a instanceof DateTime && b instanceof DateTime) return ordered(order, a.fields.getTime(), b.fields.getTime(), (x, y) => x < y);
+  if (a instanceof DateTime && b instanceof DateTime) {
+    const seconds = a.secondsSince(b);
+    if (seconds === undefined) throw evaluationError("can't compare offset-naive and offset-aware datetimes");
+    return ordered(order, seconds, 0, (x, y) => x < y);
+  }
   if (a instanceof TimeDelta && b instanceof TimeDelta) return ordered(order, a.seconds, b.seconds, (x, y) => x < y);
   throw evaluationError(`'${order}' not supported between instances of '${typeName(a)}' and '${typeName(b)}'`);
 };

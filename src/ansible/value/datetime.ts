@@ -1,15 +1,31 @@
+import { evaluationError } from './errors.ts';
 import { PyObject, type Value, Float } from './value.ts';
 
 const pad = (value: number, width = 2): string => String(value).padStart(width, '0');
 
-/** A naive datetime.datetime in the controller's zone, microseconds kept to the millisecond. */
+/** A UTC offset in minutes as `+0200`, or with a separator as `+02:00`. */
+const offsetText = (minutes: number, separator = ''): string =>
+  `${minutes < 0 ? '-' : '+'}${pad(Math.floor(Math.abs(minutes) / 60))}${separator}${pad(Math.abs(minutes) % 60)}`;
+
+/** A datetime.datetime, to the millisecond. Without an offset it is naive, and counts as the controller's local time. */
 export class DateTime extends PyObject {
   override readonly typeName = 'datetime';
-  /** Its fields are read as UTC fields of this instant: a naive time has no zone. */
+  /** The wall clock time, as the UTC fields of this Date. */
   readonly fields: Date;
-  constructor(fields: Date) {
+  readonly offsetMinutes: number | undefined;
+  constructor(fields: Date, offsetMinutes?: number) {
     super();
     this.fields = fields;
+    this.offsetMinutes = offsetMinutes;
+  }
+  plus(seconds: number): DateTime {
+    return new DateTime(new Date(this.fields.getTime() + seconds * 1000), this.offsetMinutes);
+  }
+  /** Undefined if only one of them has an offset: Python does not relate such times. */
+  secondsSince(other: DateTime): number | undefined {
+    if ((this.offsetMinutes === undefined) !== (other.offsetMinutes === undefined)) return undefined;
+    const offsetMs = ((this.offsetMinutes ?? 0) - (other.offsetMinutes ?? 0)) * 60_000;
+    return (this.fields.getTime() - other.fields.getTime() - offsetMs) / 1000;
   }
   /** The wall clock in the controller's zone. */
   static local(instant: Date): DateTime {
@@ -19,11 +35,13 @@ export class DateTime extends PyObject {
   override toString(separator = ' '): string {
     const [date, time = ''] = this.fields.toISOString().replace('Z', '').split('T');
     const milliseconds = this.fields.getUTCMilliseconds();
-    return `${date}${separator}${time.slice(0, 8)}${milliseconds === 0 ? '' : `.${pad(milliseconds, 3)}000`}`;
+    const offset = this.offsetMinutes === undefined ? '' : offsetText(this.offsetMinutes, ':');
+    return `${date}${separator}${time.slice(0, 8)}${milliseconds === 0 ? '' : `.${pad(milliseconds, 3)}000`}${offset}`;
   }
-  /** Seconds since the epoch, the fields taken as local time. */
+  /** Seconds since the epoch. */
   epoch(): number {
     const of = this.fields;
+    if (this.offsetMinutes !== undefined) return of.getTime() / 1000 - this.offsetMinutes * 60;
     const local = new Date(
       of.getUTCFullYear(),
       of.getUTCMonth(),
@@ -102,6 +120,8 @@ const directives: Readonly<Record<string, (of: Date, epoch: number, zone: string
   e: of => String(of.getUTCDate()).padStart(2),
   H: of => pad(of.getUTCHours()),
   I: of => pad(of.getUTCHours() % 12 || 12),
+  k: of => String(of.getUTCHours()).padStart(2),
+  l: of => String(of.getUTCHours() % 12 || 12).padStart(2),
   M: of => pad(of.getUTCMinutes()),
   S: of => pad(of.getUTCSeconds()),
   f: of => `${pad(of.getUTCMilliseconds(), 3)}000`,
@@ -114,6 +134,8 @@ const directives: Readonly<Record<string, (of: Date, epoch: number, zone: string
   h: of => MONTHS[of.getUTCMonth()]?.slice(0, 3) ?? '',
   B: of => MONTHS[of.getUTCMonth()] ?? '',
   p: of => (of.getUTCHours() < 12 ? 'AM' : 'PM'),
+  P: of => (of.getUTCHours() < 12 ? 'am' : 'pm'),
+  g: of => pad(isoWeek(of).year % 100),
   w: of => String(of.getUTCDay()),
   u: of => String(of.getUTCDay() || 7),
   U: of => pad(Math.floor((dayOfYear(of) + 6 - of.getUTCDay()) / 7)),
@@ -138,12 +160,28 @@ const composed: Readonly<Record<string, string>> = {
   r: '%I:%M:%S %p',
 };
 
-/** strftime in the C locale. `zone` is what %z prints: empty for a naive time. */
-export const strftime = (format: string, time: DateTime, zone = ''): string =>
-  format.replace(/%(.)/gs, (whole, letter: string) => {
+const NUMERIC = /[CdeGgHIjklMmSUuVWwYy]/;
+/** glibc's flags, and the directives that each is implemented for. */
+const FLAGS: Readonly<Record<string, readonly [RegExp, (text: string) => string]>> = {
+  '-': [NUMERIC, text => String(Number(text))],
+  _: [NUMERIC, text => String(Number(text)).padStart(text.length)],
+  '0': [NUMERIC, text => text.replace(' ', '0')],
+  '^': [/[AaBbhp]/, text => text.toUpperCase()],
+};
+
+/** glibc's strftime in the C locale. `zone` is what %z prints. Throws on a flag, width or modifier that is not implemented. */
+export const strftime = (
+  format: string,
+  time: DateTime,
+  zone = time.offsetMinutes === undefined ? '' : offsetText(time.offsetMinutes),
+): string =>
+  format.replace(/%([-_^#\d]*[EO]?)(.)/gs, (whole, flag: string, letter: string) => {
     const longer = composed[letter];
-    if (longer !== undefined) return strftime(longer, time, zone);
-    return directives[letter]?.(time.fields, time.epoch(), zone) ?? whole;
+    const text = longer === undefined ? directives[letter]?.(time.fields, time.epoch(), zone) : strftime(longer, time, zone);
+    if (text === undefined || flag === '') return text ?? whole;
+    const [letters, apply] = FLAGS[flag] ?? [];
+    if (!apply || !letters?.test(letter)) throw evaluationError(`strftime: kplay does not support the format code ${whole}`);
+    return apply(text);
   });
 
 const readers: Readonly<Record<string, string>> = {
@@ -167,6 +205,12 @@ const readers: Readonly<Record<string, string>> = {
   '%': '%',
 };
 
+const offsetOf = (text: string | undefined): number | undefined => {
+  if (text === undefined) return undefined;
+  const [, sign, hours = 0, minutes = 0] = /([+-])(\d\d):?(\d\d)/.exec(text) ?? [];
+  return (sign === '-' ? -1 : 1) * (Number(hours) * 60 + Number(minutes));
+};
+
 /** strptime; undefined when the text does not match or the format holds a directive not known here. */
 export const strptime = (text: string, format: string): DateTime | undefined => {
   const expanded = format.replace(/%([FTRD])/g, (_, letter: string) => composed[letter] ?? '');
@@ -186,5 +230,5 @@ export const strptime = (text: string, format: string): DateTime | undefined => 
   const hour = found?.['I'] === undefined ? part('H', 0) : (part('I', 0) % 12) + (noon?.toUpperCase() === 'PM' ? 12 : 0);
   const day = found?.['j'] === undefined ? part('d', 1) : part('j', 1);
   const milliseconds = Math.floor(Number((found?.['f'] ?? '0').padEnd(6, '0')) / 1000);
-  return new DateTime(new Date(Date.UTC(year, month, day, hour, part('M', 0), part('S', 0), milliseconds)));
+  return new DateTime(new Date(Date.UTC(year, month, day, hour, part('M', 0), part('S', 0), milliseconds)), offsetOf(found?.['z']));
 };

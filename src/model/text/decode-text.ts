@@ -34,9 +34,11 @@ const encodingOf = (bytes: Uint8Array): string => {
   return WIDE.find(([pattern]) => pattern.test(start))?.[1] ?? 'utf-8';
 };
 
-/** Decodes a template. As in Ansible, bytes in a legacy encoding reach the host unchanged. */
-export const decodeTemplate = (bytes: Buffer, file: string): string =>
-  encodingOf(bytes) === 'utf-8' && !isUtf8(bytes) ? textFromBytes(bytes) : decodeText(bytes, file);
+/** Decodes a template. As in Ansible, a UTF-8 byte order mark and bytes in a legacy encoding reach the host unchanged. */
+export const decodeTemplate = (bytes: Buffer, file: string): string => {
+  if (encodingOf(bytes) === 'utf-8' && !isUtf8(bytes)) return textFromBytes(bytes);
+  return (bytes.subarray(0, 3).toString() === '\ufeff' ? '\ufeff' : '') + decodeText(bytes, file);
+};
 
 /** Decodes an INI file. As in Ansible, comments may be in any encoding. */
 export const decodeIni = (bytes: Uint8Array, file: string): string => decodeText(isUtf8(bytes) ? bytes : asciiComments(bytes), file);

@@ -46,6 +46,7 @@ export const decodeText = (bytes: Uint8Array, encoding: string): string | undefi
 export const encodeText = (text: string, encoding: string): Uint8Array => {
   const name = standardName(encoding);
   if (['', 'utf-8', 'utf8'].includes(name)) return bytesFromText(text);
+  if (name === 'utf-8-sig') return bytesFromText(`\ufeff${text}`);
   if (name === 'utf-16') return Buffer.from(`\ufeff${text}`, 'utf16le');
   if (name === 'utf-16-le' || name === 'utf-16le') return Buffer.from(text, 'utf16le');
   const alphabet = alphabetOf(name);

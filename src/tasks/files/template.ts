@@ -35,7 +35,7 @@ const args = argsOf(() => ({
   output_encoding: str
     .default('utf-8')
     .describe(
-      'Output encoding: utf-8, utf-16 (with a BOM), utf-16-le, ascii, latin-1, or another single-byte encoding such as windows-1252.',
+      'Output encoding: utf-8, utf-8-sig and utf-16 (both with a BOM), utf-16-le, ascii, latin-1, or another single-byte encoding such as windows-1252.',
     ),
   ...attributeArgs,
 }));

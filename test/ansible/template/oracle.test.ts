@@ -6,6 +6,7 @@ import { generated } from './_expressions.ts';
 import { PLUGIN_CASES, PLUGIN_FILES } from './_plugin-cases.ts';
 import type { SemanticsVersion } from '../../../src/model/semantics.ts';
 import { SEMANTICS_CASES } from './_semantics-cases.ts';
+import { TIME_CASES } from './_time-cases.ts';
 import { CASES, FILES, VARS } from './_oracle-cases.ts';
 
 const SEED = Number(process.env['KPLAY_SEED'] ?? 2418);
@@ -80,6 +81,10 @@ describe.each(ORACLES)('beside $name', ({ name, semantics, keepsTypes = false, b
 
   test.runIf(bin !== undefined)('the same answer from filters, tests and lookups', () => {
     expect(compared({ ...FILES, ...PLUGIN_FILES }, PLUGIN_CASES)).toBe('');
+  });
+
+  test.runIf(bin !== undefined)('the same result for dates and times', () => {
+    expect(compared(FILES, TIME_CASES)).toBe('');
   });
 
   test.runIf(bin !== undefined)('the same answer to generated expressions', () => {

@@ -46,3 +46,7 @@ test('the comments of an INI file may be in another encoding, and nothing else',
   expect(decodeIni(Buffer.from('# Gr\xfc\xdfe\na=1\n', 'latin1'), 'f')).toBe('# Gr??e\na=1\n');
   expect(() => decodeIni(Buffer.from('a=Gr\xfc\xdfe\n', 'latin1'), 'f')).toThrow('f is not valid UTF-8');
 });
+
+test('a template keeps its UTF-8 byte order mark, as in Ansible', () => {
+  expect(decodeTemplate(Buffer.from('\ufeffa\n'), 'f')).toBe('\ufeffa\n');
+});

@@ -4,6 +4,7 @@ import { encodeText } from '../../../src/tasks/arguments/encoding.ts';
 test.each([
   ['', 'é', [0xc3, 0xa9]],
   ['UTF_8', 'é', [0xc3, 0xa9]],
+  ['utf-8-sig', 'a', [0xef, 0xbb, 0xbf, 0x61]],
   ['utf-16', 'é', [0xff, 0xfe, 0xe9, 0]],
   ['latin-1', 'é\x80', [0xe9, 0x80]],
   ['windows-1252', 'é€', [0xe9, 0x80]],

@@ -1,5 +1,7 @@
 import { KplayError } from '../../../model/errors.ts';
 import type { TemplateOptions } from '../../../model/module.ts';
+import { isTruthy } from '../../value/kinds.ts';
+import { parseLiteral } from '../../value/literal.ts';
 
 /** Could the text hold a template? Everything else is taken as it is. */
 export const isTemplate = (text: string): boolean => text.includes('{{') || text.includes('{%') || text.includes('{#');
@@ -61,9 +63,9 @@ const overridden = (syntax: Syntax, options: Overrides): Syntax => ({
 
 const HEADER = '#jinja2:';
 type Overrides = TemplateOptions & Pick<Syntax, 'linePrefix'>;
-const settings: Readonly<Record<string, (value: string) => Overrides>> = {
-  trim_blocks: value => ({ trimBlocks: value === 'True' }),
-  lstrip_blocks: value => ({ lstripBlocks: value === 'True' }),
+const settings: Readonly<Record<string, (value: string, native: boolean) => Overrides>> = {
+  trim_blocks: (value, native) => ({ trimBlocks: isOn(value, native) }),
+  lstrip_blocks: (value, native) => ({ lstripBlocks: isOn(value, native) }),
   newline_sequence: value => ({ newlineSequence: unquoted(value) }),
   variable_start_string: value => ({ variableStart: unquoted(value) }),
   variable_end_string: value => ({ variableEnd: unquoted(value) }),
@@ -73,10 +75,17 @@ const settings: Readonly<Record<string, (value: string) => Overrides>> = {
   comment_end_string: value => ({ commentEnd: unquoted(value) }),
   line_statement_prefix: value => ({ linePrefix: unquoted(value) }),
 };
+/** The value is a Python literal, and counts by its truth: `"false"` in quotes is on. From 2.19 on it must be a boolean. */
+const isOn = (value: string, native: boolean): boolean => {
+  const literal = parseLiteral(value);
+  if (literal === undefined || (native && typeof literal !== 'boolean'))
+    throw new KplayError('E_SYNTAX', `failed to parse jinja2 override: ${value} is not a boolean`, { hint: 'write True or False' });
+  return isTruthy(literal);
+};
 const unquoted = (value: string): string => /^(['"])(.*)\1$/s.exec(value)?.[2]?.replaceAll('\\n', '\n').replaceAll('\\r', '\r') ?? value;
 
 /** Takes a `#jinja2: name: value, …` line off the top of a text; settings it names override. Unknown names are ignored, as Ansible does. */
-export const readHeader = (text: string, syntax: Syntax): { body: string; syntax: Syntax } => {
+export const readHeader = (text: string, syntax: Syntax, native: boolean): { body: string; syntax: Syntax } => {
   if (!text.startsWith(HEADER)) return { body: text, syntax };
   const end = text.indexOf('\n');
   const line = text.slice(HEADER.length, end < 0 ? text.length : end);
@@ -85,7 +94,7 @@ export const readHeader = (text: string, syntax: Syntax): { body: string; syntax
     const colon = pair.indexOf(':');
     if (colon < 0) throw new KplayError('E_SYNTAX', `failed to parse jinja2 override '${pair.trim()}'`);
     const setting = settings[pair.slice(0, colon).trim()];
-    if (setting) options = { ...options, ...setting(pair.slice(colon + 1).trim()) };
+    if (setting) options = { ...options, ...setting(pair.slice(colon + 1).trim(), native) };
   }
   return { body: end < 0 ? '' : text.slice(end + 1), syntax: withOptions(syntax, options) };
 };
