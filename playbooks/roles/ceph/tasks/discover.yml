@@ -1,7 +1,7 @@
 # Sets ceph_host_states for all reachable hosts, regardless of --limit. Control plane nodes report which Ceph cluster they mount.
 - name: Inspect the hosts for an existing Ceph cluster
   guard: none
-  script: look.sh {{ ceph_data }} {{ ceph_dir }}/ceph.conf {{ kube_cephfs_dir }}/ceph.conf
+  script: inspect.sh {{ ceph_data }} {{ ceph_dir }}/ceph.conf {{ kube_cephfs_dir }}/ceph.conf
   delegate_to: "{{ item }}"
   loop: "{{ (ceph_hosts + groups['masters']) | unique | difference(ceph_skipped_hosts | default([])) }}"
   run_once: true

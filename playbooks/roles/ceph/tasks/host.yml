@@ -1,7 +1,7 @@
 # For runbooks that take a whole host down: pass ceph_state `spare` before, and `recovered` afterwards.
 - name: List the host's Ceph daemons
   guard: none
-  script: look.sh {{ ceph_data }}
+  script: inspect.sh {{ ceph_data }}
   register: ceph_probe
   changed_when: false
   check_mode: false

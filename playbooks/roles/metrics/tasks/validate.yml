@@ -33,7 +33,7 @@
 
 - name: Inspect the host for monitoring
   script: >-
-    look.sh {{ node_address | quote }} {% for name in metrics_local_programs %}{{ name }}:{{ metrics_programs[name].port }} {% endfor %}
+    inspect.sh {{ node_address | quote }} {% for name in metrics_local_programs %}{{ name }}:{{ metrics_programs[name].port }} {% endfor %}
   register: metrics_probe
   changed_when: false
   check_mode: false

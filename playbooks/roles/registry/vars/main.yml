@@ -32,7 +32,7 @@ registry_env: { OTEL_TRACES_EXPORTER: none }
 registry_owns_docker: "{{ kube_pattern != 'adopted' or group_names | intersect(['etcds', 'masters', 'nodes']) | length == 0 }}"
 registry_source: "{{ registry_bundle }}"
 
-# The output lines of look.sh: for this host, and for all inspected hosts.
+# The output lines of inspect.sh: for this host, and for all inspected hosts.
 registry_facts: "{{ registry_probe.stdout_lines }}"
 registry_facts_all: >-
   {{ ansible_play_hosts | map('extract', hostvars, ['registry_probe', 'stdout_lines']) | flatten + registry_facts_others }}

@@ -25,7 +25,7 @@
 
 - name: Inspect the host's routes and listening ports
   guard: none
-  script: look.sh {{ traffic_address | default('127.0.0.1', true) }} {{ node_interface | quote }}
+  script: inspect.sh {{ traffic_address | default('127.0.0.1', true) }} {{ node_interface | quote }}
   register: traffic_network
   changed_when: false
   check_mode: false

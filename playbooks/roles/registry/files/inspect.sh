@@ -1,5 +1,5 @@
 #!/bin/sh
-# look.sh ADDRESS STATUS_URL REDIS_PORT: how the registry of this host is, a line a thing. Changes nothing.
+# inspect.sh ADDRESS STATUS_URL REDIS_PORT: how the registry of this host is, a line a thing. Changes nothing.
 dir=/etc/kplay-registry
 ask() { curl --silent --noproxy '*' --max-time 10 "$@"; }
 

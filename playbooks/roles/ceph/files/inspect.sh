@@ -1,5 +1,5 @@
 #!/bin/sh
-# look.sh DATA CONF...: what this host has of Ceph, as YAML. Each daemon has a folder in DATA: mon, mgr, mds, osd-ID.
+# inspect.sh DATA CONF...: what this host has of Ceph, as YAML. Each daemon has a folder in DATA: mon, mgr, mds, osd-ID.
 data=$1
 shift
 list() { echo "$1: [$(sort -u | tr '\n' ,)]"; }

@@ -1,5 +1,5 @@
 #!/bin/sh
-# look.sh ADDRESS INTERFACE: how the host reaches the address, and the ports that are in use. Changes nothing.
+# inspect.sh ADDRESS INTERFACE: how the host reaches the address, and the ports that are in use. Changes nothing.
 # Its own network reaches the address without a router; one that the host holds itself is its own.
 case $(ip -4 route get "$1" 2>&1) in
   *" via "*) echo route=router ;;

@@ -1,5 +1,5 @@
 #!/bin/sh
-# look.sh ADDRESS NAME:PORT...: what there is of these programs on this host, and what is in their way, a line a thing. Changes nothing.
+# inspect.sh ADDRESS NAME:PORT...: what there is of these programs on this host, and what is in their way, a line a thing. Changes nothing.
 address=$1
 shift
 grep MemTotal /proc/meminfo
