@@ -18,9 +18,9 @@ import { defineFilter, type Filters } from '../../ansible/template/filters/defin
 
 /** Schemas are built at each call, so that other playbooks do not pay for them. */
 const fieldTypes = () => {
-  const any = z.unknown().nonoptional();
-  const text = any.transform(textOf);
-  return { any, text, texts: z.array(text), integer: any.transform(integerOf), boolean: any.transform(isSet) };
+  const value = z.unknown().nonoptional();
+  const text = value.transform(textOf);
+  return { value, text, texts: z.array(text), integer: value.transform(integerOf), boolean: value.transform(isSet) };
 };
 type Shape<Facts> = (type: ReturnType<typeof fieldTypes>) => { readonly [Field in keyof Facts]-?: z.ZodType<Facts[Field]> };
 
@@ -49,11 +49,11 @@ export const platformFilters: Filters = {
   is_registry_v2: defineFilter([], input => isRegistryV2(str(requireDefined(input)))),
   setting_problems: defineFilter([], input => [...settingProblems(fieldsOf(toPlain(input)))]),
   platform_problems: ofSettings(platformProblems, ({ texts }) => ({ removed: texts })),
-  addon_problems: ofSettings(addonProblems, ({ any, text }) => ({
+  addon_problems: ofSettings(addonProblems, ({ value, text }) => ({
     kubeVersion: text,
     versions: z.record(z.string(), text),
-    minimums: any,
-    dashboardImage: any,
+    minimums: value,
+    dashboardImage: value,
   })),
   ingress_problems: ofSettings(ingressProblems, ({ texts, integer }) => ({
     hosts: texts,
@@ -83,12 +83,12 @@ export const platformFilters: Filters = {
     hasLimit: boolean,
   })),
   image_copy_problems: ofFacts(imageCopyProblems, ({ text, texts }) => ({ from: text, to: text, images: texts })),
-  storage_problems: ofSettings(storageProblems, ({ any, texts, integer }) => ({
+  storage_problems: ofSettings(storageProblems, ({ value, texts, integer }) => ({
     cephHosts: texts,
-    monitors: any,
+    monitors: value,
     keyring: z.object({ users: integer, keys: integer }).nullable(),
   })),
-  ceph_problems: ofFacts(cephProblems, ({ any, text, texts, integer, boolean }) => ({
+  ceph_problems: ofFacts(cephProblems, ({ value, text, texts, integer, boolean }) => ({
     hosts: texts,
     playHosts: texts,
     states: z.record(z.string(), z.preprocess(camelCased, z.object({ fsids: texts, release: integer, hasAnother: boolean }))),
@@ -96,16 +96,16 @@ export const platformFilters: Filters = {
     adminHost: text,
     adminKeyring: text,
     version: text,
-    monitors: any,
-    managers: any,
-    disks: z.array(z.array(any)),
-    copies: any,
-    pools: any,
+    monitors: value,
+    managers: value,
+    disks: z.array(z.array(value)),
+    copies: value,
+    pools: value,
     users: texts,
     osdMemoryBytes: integer,
   })),
-  metrics_problems: ofSettings(metricsProblems, ({ any, texts, integer }) => ({
-    servers: any,
+  metrics_problems: ofSettings(metricsProblems, ({ value, texts, integer }) => ({
+    servers: value,
     monitoredNodes: texts,
     interval: integer,
     delay: integer,
@@ -117,28 +117,28 @@ export const platformFilters: Filters = {
     maxStores: integer,
     clusterHosts: texts,
   })),
-  application_problems: ofFacts(applicationProblems, ({ any, text, texts, boolean }) => ({
+  application_problems: ofFacts(applicationProblems, ({ value, text, texts, boolean }) => ({
     name: text,
-    version: any,
+    version: value,
     keys: texts,
     knownKeys: texts,
     source: text,
-    stack: any,
+    stack: value,
     hasStackImage: boolean,
     manifestSources: texts,
   })),
-  deployment_problems: ofFacts(deploymentProblems, ({ any, text, boolean }) => ({
+  deployment_problems: ofFacts(deploymentProblems, ({ value, text, boolean }) => ({
     name: text,
     namespace: text,
     state: text,
     hasVersion: boolean,
-    weight: any,
+    weight: value,
     repository: text,
     strategy: text,
-    autoscale: any,
-    volume: any,
-    gate: any,
-    host: any,
+    autoscale: value,
+    volume: value,
+    gate: value,
+    host: value,
     objects: z.object({ source: text, path: text, exists: boolean }).nullable(),
   })),
   manifest_problems: ofFacts(manifestProblems, ({ text }) => ({ objects: text, image: text })),
@@ -147,7 +147,7 @@ export const platformFilters: Filters = {
     executable: text,
     hasExecutable: boolean,
   })),
-  traffic_problems: ofSettings(trafficProblems, ({ any }) => ({ weights: any })),
+  traffic_problems: ofSettings(trafficProblems, ({ value }) => ({ weights: value })),
   test_cluster_problems: ofSettings(testClusterProblems, ({ text, boolean }) => ({
     name: text,
     hasHostCluster: boolean,

@@ -3,17 +3,17 @@ import { adoptedHosts } from '../adopted-hosts.ts';
 import { withFlags } from '../component-flags.ts';
 import { dueCertificates } from '../due-certificates.ts';
 import { type PeerEntry, whyNotResumeBootstrap } from '../etcd/bootstrap.ts';
+import { quorumOf } from '../etcd/quorum.ts';
 import { unlistedMembers } from '../etcd/unlisted-members.ts';
 import { hostsDown, type Readiness, staleNodes, unreadyDaemonSetPods } from '../kubernetes/readiness.ts';
 import { removedApis, unavailableWebhooks } from '../preflight/upgrade-checks.ts';
-import { imageVersions, isNextMinor } from '../versions/running.ts';
+import { resolverOf } from '../resolver.ts';
 import { evaluationError, requireDefined } from '../../ansible/value/errors.ts';
 import { iterate } from '../../ansible/value/iterate.ts';
-import { isDict, typeName } from '../../ansible/value/kinds.ts';
 import { toPlain } from '../../ansible/value/plain.ts';
-import { str } from '../../ansible/value/repr.ts';
 import { fromPlain, type Value } from '../../ansible/value/value.ts';
 import { type Filters, defineFilter } from '../../ansible/template/filters/define.ts';
+import { entriesOf, textOf, textsOf } from './arguments.ts';
 
 // Schemas are built when a filter is called, so that other playbooks do not pay for them at startup.
 const checked = <Item>(what: string, items: unknown, item: z.ZodType<Item>): readonly Item[] => {
@@ -24,12 +24,10 @@ const checked = <Item>(what: string, items: unknown, item: z.ZodType<Item>): rea
 const listOf = <Item>(what: string, input: Value, item: z.ZodType<Item>): readonly Item[] =>
   checked(what, iterate(requireDefined(input)).map(toPlain), item);
 
-const textOf = (input: Value): string => str(requireDefined(input));
-const textsOf = (input: Value): readonly string[] => iterate(requireDefined(input)).map(textOf);
-const entriesOf = (what: string, input: Value): readonly (readonly [string, Value])[] => {
-  const dict = requireDefined(input);
-  if (!isDict(dict)) throw evaluationError(`${what} must be a dictionary, not ${typeName(dict)}`);
-  return [...dict].map(([key, value]) => [str(key), value]);
+const votersOf = (input: Value): number => {
+  const text = textOf(input);
+  if (!/^\d+$/.test(text)) throw evaluationError(`quorum needs the number of voting members, not ${text}`);
+  return Number(text);
 };
 
 const readinessOf = (objects: Value): readonly Readiness[] =>
@@ -149,9 +147,12 @@ export const clusterRunbookFilters: Filters = {
     ],
     1,
   ),
-  image_versions: defineFilter([], images => [...imageVersions(textsOf(images))]),
-  is_next_minor: defineFilter(['running'], (wanted, [running = null]) => isNextMinor(textOf(wanted), textsOf(running)), 1),
+  quorum: defineFilter([], voters => quorumOf(votersOf(voters))),
   removed_apis: defineFilter(['version'], (samples, [version = '']) => [...removedApis(textsOf(samples), textOf(version))], 1),
+  resolver: defineFilter([], input => {
+    const { path, nameservers } = resolverOf(textsOf(input));
+    return fromPlain({ path, nameservers: [...nameservers] });
+  }),
   stale_nodes: defineFilter(['known_names'], (nodes, [names = null]) => [...staleNodes(readinessOf(nodes), textsOf(names))], 1),
   unavailable_webhooks: webhooksDown,
   unlisted_members: unlisted,
