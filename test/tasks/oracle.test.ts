@@ -7,18 +7,12 @@ import { KplayError } from '../../src/model/errors.ts';
 import type { Fields } from '../../src/model/module.ts';
 import { isThirdParty } from '../../src/model/catalog.ts';
 import { catalog } from '../../src/tasks/index.ts';
-import { type Case, cases, sources } from './_cases.ts';
+import { type Case, sources } from './_cases.ts';
 import { runAction, runOnce } from './_converge.ts';
-import { assembleCases } from './edit/_assemble-cases.ts';
-import { iniCases } from './edit/_ini-cases.ts';
-import { sshCases } from './ssh/_cases.ts';
-import { systemCases } from './system/_cases.ts';
+import { moduleCases as known } from './_module-cases.ts';
 
 const bin = process.env['KPLAY_ORACLE'];
 const root = mkdtempSync(join(tmpdir(), 'kplay-oracle-'));
-const known = [...cases, ...systemCases, ...iniCases, ...sshCases, ...assembleCases].filter(
-  ({ module }) => catalog().get(module) !== undefined,
-);
 type Run = 'check' | 'first' | 'second';
 /** Twice; some in check mode before: each of Ansible's tasks costs half a second. */
 const runsOf = (i: number): readonly Run[] => (i % 3 === 0 ? ['check', 'first', 'second'] : ['first', 'second']);

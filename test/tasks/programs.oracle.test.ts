@@ -7,6 +7,7 @@ import { KplayError } from '../../src/model/errors.ts';
 import type { Fields } from '../../src/model/module.ts';
 import { catalog } from '../../src/tasks/index.ts';
 import { runOnce } from './_converge.ts';
+import { programCases } from './_program-cases.ts';
 
 const bin = process.env['KPLAY_ORACLE'];
 const dir = mkdtempSync(join(tmpdir(), 'kplay-programs-'));
@@ -14,44 +15,7 @@ writeFileSync(join(dir, 'tool.sh'), '#!/bin/sh\necho "$# $*"; exit 4\n', { mode:
 writeFileSync(join(dir, 'text'), 'echo this is no program\n', { mode: 0o755 });
 writeFileSync(join(dir, 'there.1'), 'version=12\n');
 
-/** Tasks that both do; `cmd` stands for free-form text. */
-const cases: readonly (readonly [module: string, args: Readonly<Record<string, unknown>>])[] = [
-  ['command', { cmd: `printf '%s|' a "b c" $HOME '$NOPE' '*' ~ ''` }],
-  ['command', { argv: ['echo', 'a b', '$HOME', '~'], expand_argument_vars: false }],
-  ['command', { argv: ['echo', 1, true] }],
-  ['command', { cmd: 'cd /' }],
-  ['command', { cmd: '/etc/passwd "a b"' }],
-  ['command', { cmd: `${dir}/text` }],
-  ['command', { cmd: 'ls', chdir: '/nope' }],
-  ['command', { cmd: 'pwd', chdir: dir, creates: 'there.*' }],
-  ['command', { cmd: 'pwd', chdir: dir, removes: 'gone*' }],
-  ['command', { cmd: 'pwd', chdir: dir, creates: '$NOPE/x' }],
-  ['command', { cmd: 'cat', stdin: 'a\nb\n', strip_empty_ends: false }],
-  ['command', { cmd: 'cat', stdin: 'a', stdin_add_newline: false, strip_empty_ends: false }],
-  ['command', { cmd: 'false', executable: '/bin/bash' }],
-  ['command', { cmd: ' ' }],
-  ['command', { cmd: 'a', argv: ['b'] }],
-  ['shell', { cmd: 'echo out; echo; echo er >&2; exit 7' }],
-  ['shell', { cmd: `printf 'a\\rb\\fc\\n\\n'` }],
-  ['shell', { cmd: 'echo $0', executable: '/bin/bash' }],
-  ['shell', { argv: ['echo', 'a b'] }],
-  ['shell', { cmd: 'x', executable: '/nope/sh' }],
-  ['raw', { _raw_params: 'echo "a  b"; echo; exit 3' }],
-  ['script', { cmd: `${dir}/tool.sh a 'b c' $((1 + 2))` }],
-  ['script', { cmd: `${dir}/tool.sh`, executable: 'sh', chdir: '/etc' }],
-  ['script', { cmd: `${dir}/tool.sh`, creates: '/etc' }],
-  ['script', { cmd: `${dir}/tool.sh`, removes: '/nope' }],
-  ['wait_for', { path: `${dir}/there.1`, search_regex: 'version=(?P<n>[0-9]+)' }],
-  ['wait_for', { path: `${dir}/gone`, timeout: 1 }],
-  ['wait_for', { port: 1, timeout: 1, msg: 'closed' }],
-  ['wait_for', { port: 1, state: 'drained' }],
-  ['uri', { url: 'http://127.0.0.1:1/', creates: '/etc' }],
-  ['ping', { data: 'x' }],
-  ['package_facts', {}],
-  ['package_facts', { manager: ['RPM', 'apt'], strategy: 'all' }],
-  ['package_facts', { manager: 'aptitude' }],
-  ['service_facts', {}],
-];
+const cases = programCases(dir);
 const RUNS = ['run', 'check'] as const;
 
 const ansible = (): ReadonlyMap<string, Fields> => {
