@@ -1,5 +1,5 @@
 # Part of upgrade.yaml. Upgrades the controller managers and schedulers to kube_version. They must never be newer than any API server.
-- name: Prepare the controller managers and schedulers
+- name: Prepare controller managers and schedulers
   hosts: masters
   gather_facts: false
   any_errors_fatal: true
@@ -24,7 +24,7 @@
           {{ cluster_running.values() | unique | sort | join(', ') }}
       when: not ansible_check_mode
 
-- name: Upgrade the controller managers and schedulers
+- name: Upgrade controller managers and schedulers
   hosts: masters
   gather_facts: false
   rolling:
