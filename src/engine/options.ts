@@ -140,6 +140,14 @@ export interface ConnectionDefaults {
   readonly becomeMethod?: string;
   readonly becomePassword?: string;
   readonly becomeFlags?: string;
+  readonly becomeExe?: string;
+  /** The same for only one of the two methods. */
+  readonly sudoUser?: string;
+  readonly sudoFlags?: string;
+  readonly sudoExe?: string;
+  readonly suUser?: string;
+  readonly suFlags?: string;
+  readonly suExe?: string;
   /** Runs `become` even if the login user already is the target user. */
   readonly becomeSameUser?: boolean;
   /** Applied to every address after all variables: returns the address to use, or throws. */

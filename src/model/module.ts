@@ -120,6 +120,8 @@ export interface ModuleInfo {
   readonly writes?: (args: Readonly<Record<string, unknown>>) => readonly string[] | undefined;
   /** No probe of a later task is fetched before this one has ended: time passes in it, or it sets variables. */
   readonly endsPrefetch?: boolean;
+  /** Its command line goes to the login shell, without the task's environment. */
+  readonly isRaw?: boolean;
   /** Accepts any further argument, as set_fact and add_host do. */
   readonly open?: boolean;
   /**

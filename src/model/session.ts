@@ -28,7 +28,9 @@ export interface Become {
   readonly method: 'sudo' | 'su';
   readonly user: string;
   readonly password?: string;
+  /** Shell text, as in Ansible: the arguments, and what runs instead of sudo or su. */
   readonly flags?: string;
+  readonly exe?: string;
 }
 
 /**
@@ -50,6 +52,12 @@ interface Script {
   readonly signal?: AbortSignal;
   /** Runs concurrently with other requests, in an idle shell. */
   readonly aside?: boolean;
+  /** Identifies the task execution that sends it. A stale shell is replaced before the first request of each. */
+  readonly task?: object;
+  /** For a later task. A stale shell neither runs it nor is replaced for it: the status is STALE_STATUS. */
+  readonly speculative?: boolean;
+  /** Takes or releases a lock that is valid as long as its shell runs. That shell is not replaced meanwhile. */
+  readonly lock?: { readonly name: string; readonly isHeld: boolean };
 }
 interface Fed {
   readonly stdin?: Input;

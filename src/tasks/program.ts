@@ -3,9 +3,10 @@ import { LIMITS, limitError } from '../model/limits/limits.ts';
 import { KplayError } from '../model/errors.ts';
 import type { Fields, Input, Output, Step } from '../model/module.ts';
 import { IS_PROGRAM } from '../hosts/probes/program.ts';
+import { TASK_SHELL, taskVariable } from '../hosts/shell/environment.ts';
 import { cached } from '../hosts/shell/script-cache.ts';
 import { TEMP_PREFIX } from '../hosts/shell/temp-files.ts';
-import { EXEC_IN_SESSION, RESTORE_PATH } from '../hosts/shell/session.ts';
+import { EXEC_IN_SESSION } from '../hosts/shell/session.ts';
 import { quote } from '../hosts/shell/sh.ts';
 import { splitLines } from '../ansible/value/text/methods.ts';
 
@@ -38,7 +39,7 @@ export const programStep = (prepare: string, stdin?: Input): Step => ({
  */
 const DEFINITIONS = cached(`kplay_refuse() { printf 'refused %s\\n%s' "$1" "$2"; exit 1; }
 kplay_home=
-trap '${RESTORE_PATH}; [ -z "$kplay_home" ] || rm -rf "$kplay_home"' EXIT
+trap '[ -z "$kplay_home" ] || rm -rf "$kplay_home"' EXIT
 trap 'exit 143' HUP INT TERM PIPE`);
 
 /**
@@ -50,7 +51,6 @@ trap 'exit 143' HUP INT TERM PIPE`);
  * once the program's end is written to descriptor 5.
  */
 const WATCH_OUTPUT = `kplay_watch() {
-  ${RESTORE_PATH}
   kplay_timer=
   trap 'kill -KILL $kplay_timer; wait; exit 0' TERM
   while kill -0 $$ && ! [ -s /proc/self/fd/5 ]; do
@@ -73,23 +73,27 @@ const WATCH_OUTPUT = `kplay_watch() {
   exit 0
 }`;
 
-/** Afterwards there must be room in that directory still, more than a file system keeps beside a file's name: else something may be missing. */
+/**
+ * Afterwards there must be room in that directory still, more than a file system keeps beside a file's name: else something may be missing. Only the
+ * shell's own message tells a signal from an exit status above 128; it has none for SIGINT and SIGPIPE.
+ */
 const RUN_PROGRAM = cached(`${WATCH_OUTPUT}
 for kplay_at in /dev/shm /run "\${TMPDIR:-/tmp}" ''; do
   [ -n "$kplay_at" ] || break
   kplay_to=$kplay_at/${TEMP_PREFIX.text}$kplay_name
   if (umask 077; set -C; printf '%5000s' '' >"$kplay_to.end" && : >"$kplay_to.out" && : >"$kplay_to.err") 2>/dev/null; then break; fi
-  ${RESTORE_PATH} rm -f "$kplay_to.end" "$kplay_to.out"
+  rm -f "$kplay_to.end" "$kplay_to.out"
 done
 if [ -z "$kplay_at" ]; then echo ran; (${EXEC_IN_SESSION} "$@"); exit; fi
 exec 5>"$kplay_to.end" 6>"$kplay_to.out" 7>"$kplay_to.err" 8<"$kplay_to.out" 9<"$kplay_to.err"
-${RESTORE_PATH} rm -f "$kplay_to.end" "$kplay_to.out" "$kplay_to.err"
+rm -f "$kplay_to.end" "$kplay_to.out" "$kplay_to.err"
 trap - TERM; kplay_watch </dev/null >/dev/null 2>&1 & trap 'exit 143' TERM
-{ (${EXEC_IN_SESSION} "$@") >&6 2>&7 5>&- 6>&- 7>&- 8<&- 9<&-; kplay_rc=$?; printf '%5000s' '' >&5; } 2>/dev/null
-${RESTORE_PATH}
+{ (${EXEC_IN_SESSION} "$@") >&6 2>&7 5>&- 6>&- 7>&- 8<&- 9<&-; kplay_rc=$?; } 2>&5
+kplay_how=ran; [ $kplay_rc -le 128 ] || [ ! -s /proc/self/fd/5 ] || kplay_how=killed
+printf '%5000s' '' >&5 2>/dev/null
 { if [ -s /proc/self/fd/5 ]; then kill $!; else kill -KILL $!; fi; wait $!; } 2>/dev/null
 if [ $? = 3 ]; then echo endless; exit 1; fi
-if [ -s /proc/self/fd/5 ] || [ ! -e /proc/self/fd/5 ]; then echo ran; else echo "cut $kplay_at"; fi
+if [ -s /proc/self/fd/5 ] || [ ! -e /proc/self/fd/5 ]; then echo $kplay_how; else echo "cut $kplay_at"; fi
 if [ -s /proc/self/fd/8 ] || [ ! -e /proc/self/fd/8 ]; then cat <&8; fi
 if [ -s /proc/self/fd/9 ] || [ ! -e /proc/self/fd/9 ]; then cat <&9 >&2; fi
 exit $kplay_rc`);
@@ -104,7 +108,7 @@ kplay_find() {
   case $1 in
     */*) [ -e "$1" ] || return 2; [ -f "$1" ] && [ -x "$1" ] || return 13 ;;
     *) IFS=:; set -f; kplay_found=2
-      for kplay_at in $PATH; do
+      for kplay_at in ${taskVariable('PATH', '')}; do
         kplay_at=\${kplay_at:-.}/$1
         [ -f "$kplay_at" ] || continue
         if [ -x "$kplay_at" ]; then kplay_found=0; break; fi
@@ -135,6 +139,8 @@ cd -P "$kplay_at" 2>/dev/null || kplay_refuse 0 "Unable to change directory befo
 interface ProgramResult {
   readonly startError?: string;
   readonly rc: number;
+  /** The number of the signal that ended it. */
+  readonly signal?: number;
   readonly stdout: string;
   readonly stderr: string;
   readonly output: Output;
@@ -150,7 +156,13 @@ export const parseProgramOutput = (output: Output): ProgramResult => {
     throw new KplayError('E_ACT', `${errno} on the host is full: the command's output is incomplete`, {
       fields: { changed: true, rc: output.rc, ...outputFields(rest, output.stderr.toString()) },
     });
-  return { rc: output.rc, stdout: end < 0 ? '' : rest, stderr: output.stderr.toString(), output };
+  return {
+    rc: output.rc,
+    ...(word === 'killed' && { signal: output.rc - 128 }),
+    stdout: end < 0 ? '' : rest,
+    stderr: output.stderr.toString(),
+    output,
+  };
 };
 
 /** stdout and stderr with their lines, as every result of a program carries them. */
@@ -180,5 +192,8 @@ const pythonDelta = (ms: number): string => {
   return days === 0 ? clock : `${days} day${days === 1 ? '' : 's'}, ${clock}`;
 };
 
-/** Sets `$@` to `/bin/sh -c LINE`, or another shell's. */
-export const shellCommand = (line: string, executable = '/bin/sh'): string => `set -- ${[executable, '-c', line].map(quote).join(' ')}`;
+/** Sets `$@` to `/bin/sh -c LINE`. */
+export const shellCommand = (line: string): string => `set -- /bin/sh -c ${quote(line)}`;
+/** The same for a command line of the user's, with the task's shell unless `executable` names one. */
+export const userShellCommand = (line: string, executable: string | undefined): string =>
+  `set -- ${executable ? quote(executable) : TASK_SHELL} -c ${quote(line)}`;

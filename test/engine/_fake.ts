@@ -107,7 +107,7 @@ export class World {
       throw new KplayError('E_BECOME', `no user ${user}`);
     }
     let environment = '';
-    const program = script.replace(/^export (\w+)=(\S*)\n/gm, (_, name: string, value: string) => {
+    const program = script.replace(/^kplay_env=.*\n/, '').replace(/^export (\w+)=(\S*)\n/gm, (_, name: string, value: string) => {
       environment += `${name}=${value} `;
       return '';
     });

@@ -55,7 +55,7 @@ const OURS: Readonly<Record<string, readonly string[]>> = {
   'option of ansible-inventory': [...optionsOf('inventory'), '--verbose'],
 };
 /** Keywords that are read and have no effect. */
-const WITHOUT_EFFECT = ['async_val', 'become_exe', 'loop_with'];
+const WITHOUT_EFFECT = ['async_val', 'loop_with'];
 /** Told in full elsewhere, and the same for all of Ansible's programs. */
 const KNOWN = ['--toml', '--module-path', '--scp-extra-args', '--sftp-extra-args']; // prettier-ignore
 

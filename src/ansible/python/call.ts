@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { KplayError } from '../../model/errors.ts';
 import type { Output, Step } from '../../model/module.ts';
+import { APPLY_ENVIRONMENT } from '../../hosts/shell/environment.ts';
 import { cached } from '../../hosts/shell/script-cache.ts';
 import { raw, sh } from '../../hosts/shell/sh.ts';
 import { trackHostTempDirectory, TEMP_PREFIX } from '../../hosts/shell/temp-files.ts';
@@ -58,9 +59,11 @@ if [ -z "$kplay_server" ]; then
   [ -n "$kplay_server" ] || { echo 'no writable directory for temporary files' >&2; exit 1; }
   kplay_why=
   for kplay_name; do
-    command -v "\${kplay_name%% *}" >/dev/null || continue
+    # Ansible discovers an interpreter without the task's environment.
+    kplay_python=$([ $# = 1 ] || PATH=\${_kq-$PATH}; command -v "\${kplay_name%% *}") || continue
     # The inventory may give words for it: /usr/bin/env python3. One that is too old, or only a placeholder, is passed over.
-    { kplay_why=$( (set -f; exec $kplay_name "$kplay_from/$kplay_common.zip" "$kplay_server" $$) </dev/null 2>&1) && break; } 3>&1
+    { kplay_why=$( (set -f; set -- $kplay_name; shift; set -- "$kplay_python" "$@" "$kplay_from/$kplay_common.zip" "$kplay_server" $$
+      ${APPLY_ENVIRONMENT}; exec "$@") </dev/null 2>&1) && break; } 3>&1
     kplay_why="$kplay_name: $kplay_why"
   done
   if ! [ -p "$kplay_server/out" ] || ! [ -s "$kplay_server/pid" ]; then

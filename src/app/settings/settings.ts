@@ -147,6 +147,9 @@ export const merge = (flags: Options, config: Config): Merged => ({
   verbosity: (flags.verbosity ?? 0) + (config.verbosity ?? 0),
 });
 
+const environmentPassword = (env: System['env'], method = 'sudo'): string | undefined =>
+  env[/(?:^|\.)su$/.test(method) ? 'ANSIBLE_SU_PASS' : 'ANSIBLE_SUDO_PASS'] || env['ANSIBLE_BECOME_PASS'] || undefined;
+
 /** Ansible's order and wording: the SSH password comes first, and is reused if the become password is left empty. */
 const passwords = async (
   { askPass, passwordFile, becomePasswordFile, ...merged }: Merged,
@@ -159,7 +162,7 @@ const passwords = async (
   const password = askPass ? await system.terminal.ask('SSH password: ', true) : read(passwordFile);
   const becomePassword = asksBecome
     ? await system.terminal.ask(askPass ? 'BECOME password[defaults to SSH password]: ' : 'BECOME password: ', true)
-    : read(becomePasswordFile);
+    : (read(becomePasswordFile) ?? environmentPassword(system.env, merged.becomeMethod));
   const repeated = becomePassword === '' ? password : becomePassword;
   return { ...(password !== undefined && { password }), ...(repeated !== undefined && { becomePassword: repeated }) };
 };

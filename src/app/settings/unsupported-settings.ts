@@ -47,8 +47,7 @@ const WITHOUT_EFFECT: readonly Row[] = [
   ],
   ['defaults', 'allow_unsafe_lookups', '', NO, 'lookup results are never evaluated as templates'],
   ['defaults', 'poll_interval', 'ANSIBLE_POLL_INTERVAL', ['15'], '`poll` is 15 seconds unless the task sets it'],
-  ['defaults', 'executable', 'ANSIBLE_EXECUTABLE', ['/bin/sh'], 'the shell is always /bin/sh'],
-  ['privilege_escalation', 'become_exe', 'ANSIBLE_BECOME_EXE', ['sudo'], 'sudo and su are always found through PATH'],
+  ['defaults', 'executable', 'ANSIBLE_EXECUTABLE', ['/bin/sh'], 'the shell is /bin/sh unless `ansible_shell_executable` names another'],
 ];
 
 const rows = (settings: readonly Row[], refused: boolean): readonly Unsupported[] =>

@@ -11,6 +11,7 @@ import type { Stat } from '../../hosts/probes/stat.ts';
 import { fileAt } from '../../model/files/file-at.ts';
 import type { Fingerprint } from '../../model/plan.ts';
 import { isUnknownValue } from '../evaluate/unknown-value.ts';
+import { exportLines } from '../../hosts/shell/environment.ts';
 import { placementOf, type TaskOnHost } from '../state/task-on-host.ts';
 import type { ModuleExecution } from '../task/execution.ts';
 import type { DryRun, ProbeResult } from './dry-run-result.ts';
@@ -94,8 +95,8 @@ const stampOf = ({ node, target, linkTo }: Stat, isDated: boolean): unknown =>
 const placeOf = (execution: ModuleExecution, { where }: DryRun): unknown => {
   if (!where || execution.module.kind === 'action') return null;
   // The connection may have been opened under another name of the same machine.
-  const { host: address, port, user } = placementOf(execution).address;
-  return [address, port, user, where.become?.user, where.prelude];
+  const { address, environment } = placementOf(execution);
+  return [address.host, address.port, address.user, where.become?.user, exportLines(environment)];
 };
 
 const filesNamedBy = ({ context, variables, task }: Omit<TaskOnHost, 'scope'>): readonly string[] =>

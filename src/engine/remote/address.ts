@@ -7,7 +7,6 @@ import type { Scope } from '../../ansible/value/scope.ts';
 import { shlexSplit } from '../../ansible/value/text/shlex.ts';
 import { str } from '../../ansible/value/repr.ts';
 import type { Value } from '../../ansible/value/value.ts';
-import { sh } from '../../hosts/shell/sh.ts';
 import type { ConnectionDefaults } from '../options.ts';
 
 /** A keyword's templated value, or undefined when it was not written. */
@@ -135,20 +134,25 @@ export const becomes = (scope: Scope, keyword: Keyword, defaults: ConnectionDefa
 export const becomeOf = (scope: Scope, keyword: Keyword, defaults: ConnectionDefaults, address: Address): Become | undefined => {
   // Ansible's connection plugins become other users by themselves.
   if (address.connection === 'plugin' || !becomes(scope, keyword, defaults)) return undefined;
-  const user = text(first(scope, 'ansible_become_user', 'ansible_sudo_user') ?? keyword('becomeUser') ?? defaults.becomeUser) ?? 'root';
   const method = methodOf(methodNamed(scope, keyword, defaults));
+  if (method === undefined) return undefined;
+  // Of several spellings, Ansible takes the last that its plugin lists.
+  const variable = (option: string): Value | undefined => first(scope, `ansible_${method}_${option}`, `ansible_become_${option}`);
+  const user = text(variable('user') ?? keyword('becomeUser') ?? defaults.becomeUser ?? defaults[`${method}User`]) ?? 'root';
   const login = address.connection === 'local' ? controllerUser() : address.user;
-  if ((user === login && defaults.becomeSameUser !== true) || method === undefined) return undefined;
-  const password = text(first(scope, 'ansible_become_password', 'ansible_become_pass', 'ansible_sudo_pass') ?? defaults.becomePassword);
-  const flags = text(first(scope, 'ansible_become_flags') ?? keyword('becomeFlags') ?? defaults.becomeFlags);
+  if (user === login && defaults.becomeSameUser !== true) return undefined;
+  const password = text(variable('pass') ?? first(scope, 'ansible_become_password') ?? defaults.becomePassword);
+  const flags = text(variable('flags') ?? keyword('becomeFlags') ?? defaults[`${method}Flags`] ?? defaults.becomeFlags);
+  const exe = text(variable('exe') ?? keyword('becomeExe') ?? defaults[`${method}Exe`] ?? defaults.becomeExe)?.trim();
   return {
     method,
-    user,
-    ...(password !== undefined && { password }),
-    ...(flags !== undefined && flags !== '' && { flags }),
+    user: user || 'root',
+    ...(password !== undefined && password !== '' && { password }),
+    ...(flags !== undefined && { flags }),
+    ...(exe !== undefined && exe !== '' && { exe }),
   };
 };
 
-/** `export` lines for a task's environment, in the order Ansible merges them (outermost first). */
-export const exportsOf = (environment: ReadonlyMap<string, Value>): string =>
-  [...environment].map(([name, value]) => `export ${name}=${sh`${str(value)}`}\n`).join('');
+/** A task's environment as programs get it. */
+export const environmentOf = (environment: ReadonlyMap<string, Value>): ReadonlyMap<string, string> =>
+  new Map([...environment].map(([name, value]) => [name, str(value)]));

@@ -2,6 +2,7 @@ import { randomBytes } from 'node:crypto';
 import type { Output } from '../../model/module.ts';
 import type { Confirmation } from '../../model/probe.ts';
 import { sh } from '../../hosts/shell/sh.ts';
+import { IS_SHELL_CURRENT } from '../../hosts/shell/startup-files.ts';
 
 /** One task or loop item as it is sent to the host. */
 export interface SentLink {
@@ -42,7 +43,9 @@ const FIELDS = 4;
 export const chainScript = (links: readonly SentLink[]): { readonly script: string; read(whole: Output): readonly AnsweredLink[] } => {
   const mark = `kplay-${randomBytes(12).toString('hex')}`;
   const functions = new Set(links.flatMap(({ confirmations }) => confirmations.flatMap(one => one.functions ?? [])));
-  const lines = links.flatMap(({ confirmations, act }) => [
+  const lines = links.flatMap(({ confirmations, act }, at) => [
+    // The change before may be one that a new shell would show, such as a umask in sudoers.
+    ...(links[at - 1]?.act === undefined ? [] : [`${IS_SHELL_CURRENT} || exit 0`]),
     ...confirmations.map(({ test }) => `${test} || exit 0`),
     sh`kplay_link ${act === undefined ? [] : [act]}`,
   ]);

@@ -55,7 +55,7 @@ export const guardClient = ({ inventory, scopeOf, contextOf: reach, reset, run, 
     if (error instanceof KplayError && error.code === 'E_INTERRUPTED') throw error;
   };
   /** `aside`: do not wait for an action that is running on the host. */
-  const runOn = async (host: string, script: string, more: Pick<Request, 'timeoutMs' | 'aside'> = {}): Promise<Response> => {
+  const runOn = async (host: string, script: string, more: Pick<Request, 'timeoutMs' | 'aside' | 'lock'> = {}): Promise<Response> => {
     const { target, become } = await contextOf(host);
     try {
       return await target.connection.run({ script, timeoutMs: SCRIPT_MS, signal, ...(become && { become }), ...more });
@@ -72,9 +72,9 @@ export const guardClient = ({ inventory, scopeOf, contextOf: reach, reset, run, 
     return credentials.get(login);
   };
   /** What a host prints; undefined where it cannot be reached, or the script fails. */
-  const runScript = async (host: string, script: string, aside = false): Promise<string | undefined> => {
+  const runScript = async (host: string, script: string, more: Pick<Request, 'aside' | 'lock'> = {}): Promise<string | undefined> => {
     try {
-      const { rc, stdout } = await runOn(host, script, { aside });
+      const { rc, stdout } = await runOn(host, script, more);
       return rc === 0 ? stdout.toString() : undefined;
     } catch (error) {
       return unlessInterrupted(error);
@@ -110,14 +110,16 @@ export const guardClient = ({ inventory, scopeOf, contextOf: reach, reset, run, 
         return noViewAfter(error);
       }
     },
-    hasFiles: async (host, paths) => (await runScript(host, sh`for path in ${paths}; do [ -e "$path" ] || exit; done`, true)) !== undefined,
+    hasFiles: async (host, paths) =>
+      (await runScript(host, sh`for path in ${paths}; do [ -e "$path" ] || exit; done`, { aside: true })) !== undefined,
     isLocked: async (host, permit) => (await runScript(host, isLockedScript(permit))) === 'yes\n',
     async lock(host, permit, acting) {
-      const printed = await runScript(host, lockScript(permit, { run, by, acting }));
+      const printed = await runScript(host, lockScript(permit, { run, by, acting }), { lock: { name: permit, isHeld: true } });
       return printed === undefined ? undefined : parseLocks(printed, run);
     },
     // A lock that cannot be removed becomes invalid with the shell that made it.
-    unlock: async (host, permit, ended) => void (await runScript(host, unlockScript(permit, ended))),
+    unlock: async (host, permit, ended) =>
+      void (await runScript(host, unlockScript(permit, ended), { lock: { name: permit, isHeld: false } })),
   };
 };
 

@@ -1,7 +1,8 @@
 import { KplayError } from '../../model/errors.ts';
 import { type AnyPlan, type Changes, changesOf, type PredictedState, type Output } from '../../model/module.ts';
 import { mapProbes, type Probe, type Probes, probesIn, type ProbeTree } from '../../model/probe.ts';
-import type { Response } from '../../model/session.ts';
+import type { Request, Response } from '../../model/session.ts';
+import { STALE_STATUS } from '../../hosts/shell/startup-files.ts';
 import { probeScript } from './probe-script.ts';
 import type { Act, ObservationCache, Stamp } from './observation-cache.ts';
 import type { LookAheadPolicy } from '../look-ahead-policy.ts';
@@ -145,7 +146,7 @@ export class Observer {
     const { script, read } = probeScript([...missing, ...along]);
     const alone = along.length === 0 || !this.#policy.withoutEffects;
     if (!alone && script.length > SPECULATION_BUDGET_BYTES) return this.#runProbes(where, missing, []);
-    const options = { signal: this.#signal, ...(!alone && { timeoutMs: SPECULATION_BUDGET_MS }), explains: alone };
+    const options = { signal: this.#signal, task: where.task, ...(!alone && { timeoutMs: SPECULATION_BUDGET_MS }), explains: alone };
     try {
       const results = read(done(await where.measure({ on: 'look' }, () => run(where, script, options))));
       if (!alone && missing.some(probe => results.get(probe) instanceof Error)) return await this.#runProbes(where, missing, []);
@@ -200,13 +201,14 @@ export class Observer {
     const { script, read } = probeScript(fresh);
     if (script.length > SPECULATION_BUDGET_BYTES && this.#policy.withoutEffects) return;
     const stamp = this.#observations.stamp(where.target.machine.id, behind);
-    const options = { signal: this.#signal, timeoutMs: SPECULATION_BUDGET_MS, explains: false };
+    const options = { signal: this.#signal, timeoutMs: SPECULATION_BUDGET_MS, speculative: true, explains: false };
     const response = await where
       .measure({ on: 'ahead' }, () => run(where, script, options))
       .catch((error: unknown) => {
         excludeFromPrefetch(where, fresh);
         throw error;
       });
+    if (response.rc === STALE_STATUS) return;
     for (const [probe, seen] of read(done(response)))
       if (!(seen instanceof Error)) this.#observations.put(observationScope(where), probe, stamp, seen);
   }
@@ -227,7 +229,7 @@ const observationScope = ({ target, identity }: ExecutionContext): { target: str
 const run = async (
   { target, become, prelude, aside }: ExecutionContext,
   script: string,
-  { explains, ...options }: { readonly signal: AbortSignal; readonly timeoutMs?: number; readonly explains: boolean },
+  { explains, ...options }: Pick<Request, 'signal' | 'timeoutMs' | 'task' | 'speculative'> & { readonly explains: boolean },
 ): Promise<Response> => {
   const request = { script: prelude + script, ...(become && { become }), ...(aside && { aside }), ...options };
   const answer = await target.connection.run({ ...request, quiet: true });

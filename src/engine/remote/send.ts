@@ -30,6 +30,7 @@ export const send = async (
     ...(step.account !== undefined && { account: step.account }),
     ...(timeoutMs !== undefined && { timeoutMs }),
     signal: runtime.signal,
+    task: where.task,
     ...(where.aside && { aside: true }),
   };
   const answer = where.measure({ on: 'act' }, () => where.target.connection.run(request));

@@ -58,6 +58,8 @@ export interface ExecutionContext {
   readonly identity: string;
   /** Measures work for the host whose task it is, also where it is delegated. */
   readonly measure: Measure;
+  /** Identifies the task execution, which starts in a shell that is equal to a new one. */
+  readonly task: object;
   /** Work in this context does not take the machine's lock. */
   readonly aside?: boolean;
 }
@@ -68,7 +70,8 @@ export const withoutMachineLock = (where: ExecutionContext): ExecutionContext =>
 export const withMachineLock = <T>({ aside, target }: ExecutionContext, work: () => Promise<T>): Promise<T> =>
   aside === true ? work() : target.machine.exclusive(work);
 
-export const becomeKey = (become: Become | undefined): string => (become ? `${become.method}:${become.user}:${become.flags ?? ''}` : '');
+export const becomeKey = (become: Become | undefined): string =>
+  become ? JSON.stringify([become.method, become.user, become.flags, become.exe]) : '';
 
 /** The connection type and login user: another user may observe something different. */
 export const loginOf = ({ connection, user = '' }: Address): string => `${connection}:${user}`;

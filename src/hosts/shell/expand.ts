@@ -1,3 +1,4 @@
+import { taskVariable } from './environment.ts';
 import { quote } from './sh.ts';
 
 /** Variables that a shell sets for itself. They are not in the environment, so Python would leave `$IFS` as it is written. */
@@ -42,7 +43,7 @@ const toShellWord = (text: string, quoteText: (part: string) => string, quotes: 
   const rest = splitAtVariables(text.slice(tilde.length)).map(part =>
     typeof part === 'string'
       ? quoteText(part)
-      : `${quotes}$\{${part.name}-${quotes === '' ? quote(part.written) : part.written.replace(/[$}]/g, '\\$&')}}${quotes}`,
+      : quotes + taskVariable(part.name, quotes === '' ? quote(part.written) : part.written.replace(/[$}]/g, '\\$&')) + quotes,
   );
   return homeDirectory(tilde, quotes) + rest.join('');
 };

@@ -23,7 +23,7 @@ export const TEMP_FILE_CLEANUP: readonly string[] = [
   // Called before the first request that may change something. The note `act` says that there are such requests, and holds the process at our end of the
   // link. When that process is gone and a request still runs, nobody waits for it any more.
   '_kj() { _ka $$; _ko=.kplay.$$.$_ks; _kg=$_kc; trap "_kw 2>/dev/null" EXIT;',
-  'while _ka "$_kg"; do case $_kx in *"(su"* | *"(sh)"*) _kg=$_kc ;; *) break ;; esac; done; [ -d "/proc/$_kg" ] || _kg=$$;',
+  'while _ka "$_kg"; do case $_kx in *"(su"* | *"(sh)"* | *"(script)"*) _kg=$_kc ;; *) break ;; esac; done; [ -d "/proc/$_kg" ] || _kg=$$;',
   `for _kf in ${DIRECTORIES.join(' ')}; do [ -w "$_kf" ] && break; done; _kf=$_kf/$_ko.; echo "$_kg" >"\${_kf}act"; };`,
   `_kw() { set --; _ki=0; for _kk in ${LEFT}; do [ -w "$_kk" ] || continue;`,
   '_kb=${_kk##*/.kplay.}; _kp=${_kb%%.*}; _kb=${_kb#*.}; _kb=${_kb%%.*};',

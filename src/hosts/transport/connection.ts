@@ -1,7 +1,10 @@
 import { randomBytes } from 'node:crypto';
 import { unlessAborted } from '../../model/abort.ts';
 import type { Clock } from '../../model/clock.ts';
+import { KplayError } from '../../model/errors.ts';
 import type { Become, Connection, Request, Response } from '../../model/session.ts';
+import { STALE_STATUS } from '../shell/startup-files.ts';
+import { type ChangeCounter, ReplaceableShell } from './replaceable-shell.ts';
 import { type ShellLauncher, startShell } from './shell/handshake.ts';
 import { LinkLost } from './shell/link-lost.ts';
 import { forwardThroughProgram, isForwardingForbidden } from './shell/tcp-relay.ts';
@@ -30,27 +33,32 @@ export interface ReusableConnection extends Connection {
 /** The shell of one user, from when it is first needed. */
 interface ShellSlot {
   readonly become: Become | undefined;
-  readonly opening: Promise<Shell>;
-  shell?: Shell;
+  readonly opening: Promise<ReplaceableShell>;
+  opened?: ReplaceableShell;
 }
 
-const keyOf = (become: Become | undefined): string => JSON.stringify([become?.method, become?.user, become?.password, become?.flags]);
+const keyOf = (become: Become | undefined): string =>
+  JSON.stringify([become?.method, become?.user, become?.password, become?.flags, become?.exe]);
 const LOGIN_USER = keyOf(undefined);
+const DECLINED: Response = { rc: STALE_STATUS, stdout: Buffer.alloc(0), stderr: Buffer.alloc(0) };
 
 /** A connection over a link. The login user's shell is started at once, because it tells which machine this is; the others when they are needed. */
 export const connectionOver = async (link: Link): Promise<ReusableConnection> => {
   const { host, clock } = link;
   const slots = new Map<string, ShellSlot>();
+  const needTerminal = new Set<string>();
+  const changes: ChangeCounter = { count: 0 };
   let target = '';
   let closed: string | undefined;
   let hasLostShell = false;
 
   const start = async (become: Become | undefined): Promise<Shell> => {
-    const { channel, ready } = await startShell(link, become).catch((error: unknown) => {
+    const { channel, ready, hasTerminal } = await startShell(link, become, needTerminal.has(keyOf(become))).catch((error: unknown) => {
       const lost = target === '' ? undefined : link.lostReason();
       throw lost === undefined ? error : new LinkLost(host, lost, false);
     });
     target ||= ready.target;
+    if (hasTerminal) needTerminal.add(keyOf(become));
     const runInNewShell = async (script: () => string): Promise<string> => {
       const shell = await start(become);
       try {
@@ -63,17 +71,31 @@ export const connectionOver = async (link: Link): Promise<ReusableConnection> =>
     return new Shell({ host, clock, channel, ready, nonce: randomBytes(16).toString('hex'), runInNewShell });
   };
 
-  const shellOf = async (become: Become | undefined): Promise<Shell> => {
+  const startReplaceable = async (become: Become | undefined): Promise<ReplaceableShell> =>
+    new ReplaceableShell(await start(become), become, changes);
+
+  const replace = async (stale: ReplaceableShell, become: Become | undefined): Promise<ReplaceableShell> => {
+    await stale.shell.retire();
+    // sshd counts a closed session toward MaxSessions until it has handled all the packets that arrived with the last one.
+    return startReplaceable(become).catch((error: unknown) => {
+      if (error instanceof KplayError && error.code === 'E_CONNECT') return startReplaceable(become);
+      throw error;
+    });
+  };
+
+  /** `stale` is replaced, unless another request has already done that. */
+  const shellOf = async (become: Become | undefined, stale?: ReplaceableShell): Promise<ReplaceableShell> => {
     const key = keyOf(become);
     const known = slots.get(key);
-    if (known && !known.shell?.isLost) return known.opening;
-    hasLostShell ||= known !== undefined;
+    const replaces = stale !== undefined && known?.opened === stale;
+    if (known && !replaces && !known.opened?.shell.isLost) return known.opening;
+    hasLostShell ||= known !== undefined && !replaces;
     const lost = closed ?? link.lostReason();
     if (lost !== undefined) throw new LinkLost(host, lost, false);
     const slot: ShellSlot = {
       become,
-      opening: start(become).then(
-        shell => (slot.shell = shell),
+      opening: (replaces ? replace(stale, become) : startReplaceable(become)).then(
+        opened => (slot.opened = opened),
         (error: unknown) => {
           if (slots.get(key) === slot) slots.delete(key);
           throw error;
@@ -84,15 +106,15 @@ export const connectionOver = async (link: Link): Promise<ReusableConnection> =>
     return slot.opening;
   };
 
-  const spares = new SpareShells(start, link.mostAside);
+  const spares = new SpareShells(startReplaceable, link.mostAside);
   const closeSlots = async (keys: readonly string[]): Promise<void> => {
     const closing = keys.map(key => slots.get(key)!.opening);
     for (const key of keys) slots.delete(key);
-    await Promise.allSettled(closing.map(async opening => (await opening).close()));
+    await Promise.allSettled(closing.map(async opening => (await opening).shell.close()));
   };
 
-  const run = async (request: Request): Promise<Response> => {
-    if (request.aside === true && closed === undefined)
+  const run = async (request: Request, stale?: ReplaceableShell): Promise<Response> => {
+    if (request.aside === true && request.speculative !== true && closed === undefined)
       return spares.run(keyOf(request.become), request, () => run({ ...request, aside: false }));
     const { account } = request;
     if (account !== undefined && account !== request.become?.user)
@@ -101,14 +123,13 @@ export const connectionOver = async (link: Link): Promise<ReusableConnection> =>
         closeSlots([...slots].filter(([, { become }]) => become?.user === account).map(([key]) => key)),
       ]);
     // Opening a shell may wait for sudo, which the user does not want to wait for after an interrupt.
-    const shell = await unlessAborted(shellOf(request.become), request.signal, () => interrupted(host));
-    try {
-      return await shell.run(request);
-    } catch (error) {
+    const shell = await unlessAborted(shellOf(request.become, stale), request.signal, () => interrupted(host));
+    const response = await shell.run(request, stale !== undefined).catch((error: unknown) => {
       // The shell ended before it was sent any of this request, and the link is still up: another shell runs it.
       if (error instanceof LinkLost && !error.started && (closed ?? link.lostReason()) === undefined) return run(request);
       throw error;
-    }
+    });
+    return response ?? (request.speculative === true ? DECLINED : run(request, shell));
   };
 
   try {
@@ -119,7 +140,7 @@ export const connectionOver = async (link: Link): Promise<ReusableConnection> =>
   }
 
   const isReusable = (): boolean =>
-    !hasLostShell && !spares.hasLostOne && [...slots.values()].every(({ shell }) => shell?.isLost === false);
+    !hasLostShell && !spares.hasLostOne && [...slots.values()].every(({ opened }) => opened?.shell.isLost === false);
   const end = async (keys: readonly string[]): Promise<void> => void (await Promise.all([spares.close(), closeSlots(keys)]));
 
   return {
@@ -129,7 +150,7 @@ export const connectionOver = async (link: Link): Promise<ReusableConnection> =>
         if (isForwardingForbidden(error)) return forwardThroughProgram(host, link.start, to, port);
         throw error;
       }),
-    run,
+    run: request => run(request),
     async prepareForReuse() {
       const reusable = isReusable();
       await end([...slots.keys()].filter(key => key !== LOGIN_USER));

@@ -6,7 +6,7 @@ import { escapeGlob, expandedWord } from '../../hosts/shell/expand.ts';
 import { quote } from '../../hosts/shell/sh.ts';
 import { any, bool, list, optional, path, str } from '../arguments/args.ts';
 import { definePrepared, type Definition } from '../arguments/define.ts';
-import { changeDir, FIND_PROGRAM, programStep, parseProgramOutput, shellCommand, outputFields, timingFields } from '../program.ts';
+import { changeDir, FIND_PROGRAM, programStep, parseProgramOutput, userShellCommand, outputFields, timingFields } from '../program.ts';
 import { shlexJoin, shlexSplit } from '../../ansible/value/text/shlex.ts';
 
 const common = {
@@ -45,8 +45,8 @@ interface Seen {
 
 /** Relative globs start in the directory that the command runs in. */
 const globProbe = (pattern: string | undefined, chdir: string | undefined) => {
-  if (pattern === undefined) return undefined;
-  const relative = chdir !== undefined && !/^[/~$]/.test(pattern);
+  if (!pattern) return undefined;
+  const relative = chdir && !/^[/~$]/.test(pattern);
   return { kind: glob, subject: relative ? `${escapeGlob(chdir)}/${pattern}` : pattern };
 };
 
@@ -77,10 +77,7 @@ const settings = {
     creates: globProbe(creates, chdir),
     removes: globProbe(removes, chdir),
     // Otherwise the program itself tells. Without a directory it is the way to the host that is tried, become and all.
-    chdir:
-      check || (chdir !== undefined && (creates ?? removes) !== undefined)
-        ? { kind: glob, subject: `${escapeGlob(chdir ?? '')}/.` }
-        : undefined,
+    chdir: check || (chdir && (creates || removes)) ? { kind: glob, subject: `${escapeGlob(chdir ?? '')}/.` } : undefined,
   }),
 
   analyze(ready, seen) {
@@ -94,7 +91,7 @@ const settings = {
   },
 
   act({ args, argvScript }) {
-    const prepare = [argvScript, ...(args.chdir === undefined ? [] : [changeDir(expandedWord(args.chdir))]), FIND_PROGRAM].join('\n');
+    const prepare = [argvScript, ...(args.chdir ? [changeDir(expandedWord(args.chdir))] : []), FIND_PROGRAM].join('\n');
     if (args.stdin === undefined || args.stdin === '') return [programStep(prepare)];
     return [programStep(prepare, Buffer.from(args.stdin_add_newline ? `${args.stdin}\n` : args.stdin))];
   },
@@ -133,7 +130,7 @@ const programResult = ({ args, cmd, displayText }: Prepared, output: Output): Fi
   return {
     changed: true,
     cmd,
-    rc: ran.rc,
+    rc: ran.signal === undefined ? ran.rc : -ran.signal,
     ...timingFields(output),
     ...outputFields(strip(ran.stdout), strip(ran.stderr)),
     msg: ran.rc === 0 ? '' : 'non-zero return code',
@@ -150,12 +147,9 @@ export const command = definePrepared<Seen, Prepared>()({
     const line = commandIn(args);
     const cmd = typeof line === 'string' ? shlexSplit(line) : line;
     const spell = args.expand_argument_vars ? expandedWord : quote;
-    const warnings =
-      args.executable === undefined
-        ? []
-        : [
-            `As of Ansible 2.4, the parameter 'executable' is no longer supported with the 'command' module. Not using '${args.executable}'.`,
-          ];
+    const warnings = !args.executable
+      ? []
+      : [`As of Ansible 2.4, the parameter 'executable' is no longer supported with the 'command' module. Not using '${args.executable}'.`];
     return { args, check, cmd, argvScript: `set -- ${cmd.map(spell).join(' ')}`, displayText: shlexJoin(cmd), warnings };
   },
 });
@@ -170,7 +164,7 @@ export const shell = definePrepared<Seen, Prepared>()({
       throw new KplayError('E_ARGS', 'Unsupported parameters for (shell) module: expand_argument_vars');
     const cmd = commandIn(args);
     const line = typeof cmd === 'string' ? cmd : shlexJoin(cmd);
-    const displayText = args.executable === undefined ? line : shlexJoin([args.executable, '-c', line]);
-    return { args, check, cmd, argvScript: shellCommand(line, args.executable), displayText, warnings: [] };
+    const displayText = args.executable ? shlexJoin([args.executable, '-c', line]) : line;
+    return { args, check, cmd, argvScript: userShellCommand(line, args.executable), displayText, warnings: [] };
   },
 });

@@ -1,6 +1,6 @@
 import { argsOf, optional, str } from '../arguments/args.ts';
 import { defineModule } from '../arguments/define.ts';
-import { programStep, parseProgramOutput, shellCommand, outputFields } from '../program.ts';
+import { programStep, parseProgramOutput, userShellCommand, outputFields } from '../program.ts';
 
 const args = argsOf(() => ({
   free_form: str.describe("The command line, passed unchanged to the host's login shell."),
@@ -12,12 +12,13 @@ export const raw = defineModule<undefined>()({
   summary: 'Run a command line unchanged, without requiring any programs on the host.',
   args,
   freeForm: 'free_form',
+  isRaw: true,
   reach: 'world',
   aside: true,
   checkMode: 'skip',
   observe: () => undefined,
   analyze: ({ free_form }) => [{ key: 'command', before: null, after: free_form }],
-  act: ({ free_form, executable }) => [programStep(shellCommand(free_form, executable))],
+  act: ({ free_form, executable }) => [programStep(userShellCommand(free_form, executable))],
   result(_args, _seen, _changes, outputs) {
     const [output] = outputs ?? [];
     if (output === undefined) return { changed: false, skipped: true };

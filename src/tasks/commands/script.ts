@@ -3,9 +3,9 @@ import type * as z from 'zod';
 import { readFile } from '../../model/files/reads.ts';
 import { KplayError } from '../../model/errors.ts';
 import { glob } from '../../hosts/probes/glob.ts';
-import { escapeGlob } from '../../hosts/shell/expand.ts';
+import { escapeGlob, expandedWord } from '../../hosts/shell/expand.ts';
 import { trackHostTempDirectory, TEMP_PREFIX } from '../../hosts/shell/temp-files.ts';
-import { quote, sh } from '../../hosts/shell/sh.ts';
+import { quote } from '../../hosts/shell/sh.ts';
 import { argsOf, bool, optional, path, str } from '../arguments/args.ts';
 import { definePrepared } from '../arguments/define.ts';
 import { programStep, parseProgramOutput, outputFields } from '../program.ts';
@@ -67,7 +67,7 @@ export const script = definePrepared<Seen, Prepared>()({
     const text = params.cmd?.trim() ?? '';
     const [first] = shlexWords(text);
     if (first === undefined) throw new KplayError('E_ARGS', 'one of the following is required: _raw_params, cmd');
-    if (params.chdir !== undefined && !params.chdir.startsWith('/'))
+    if (params.chdir && !params.chdir.startsWith('/'))
       throw new KplayError('E_ARGS', `chdir ${params.chdir} must be an absolute path for a Unix-aware remote node`);
     const found = controller.find(first.value, 'files');
     return {
@@ -79,15 +79,15 @@ export const script = definePrepared<Seen, Prepared>()({
   },
 
   observe: ({ args: { creates, removes } }) => ({
-    creates: creates === undefined ? undefined : { kind: glob, subject: escapeGlob(creates) },
-    removes: removes === undefined ? undefined : { kind: glob, subject: escapeGlob(removes) },
+    creates: creates ? { kind: glob, subject: escapeGlob(creates) } : undefined,
+    removes: removes ? { kind: glob, subject: escapeGlob(removes) } : undefined,
   }),
 
   analyze: (ready, seen) => (skipReason(ready, seen) === undefined ? [{ key: 'script', before: null, after: ready.args.cmd! }] : []),
 
   act({ args: { chdir, executable }, file, content, argumentText }) {
-    const directory = chdir === undefined ? '' : sh`cd ${chdir} && `;
-    const line = `${directory}${executable === undefined ? '' : `${executable} `}"$0"${argumentText}`;
+    const directory = chdir ? `cd ${expandedWord(chdir)} && ` : '';
+    const line = `${directory}${executable ? `${executable} ` : ''}"$0"${argumentText}`;
     return [programStep(`${upload(file)}\nset -- /bin/sh -c ${quote(line)} "$kplay_file"`, content)];
   },
 
@@ -96,7 +96,7 @@ export const script = definePrepared<Seen, Prepared>()({
     if (why !== undefined) return { changed: false, skipped: true, msg: why };
     const [output] = outputs ?? [];
     if (output === undefined) {
-      const conditional = ready.args.creates !== undefined || ready.args.removes !== undefined;
+      const conditional = ready.args.creates || ready.args.removes;
       return conditional ? { changed: true } : { changed: false, skipped: true, msg: 'Check mode is not supported for this task.' };
     }
     const ran = parseProgramOutput(output);

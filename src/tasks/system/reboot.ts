@@ -27,7 +27,7 @@ const rebootScript = ({ reboot_command, search_paths, pre_reboot_delay, msg }: A
   const usual = sh`if command -v shutdown >/dev/null; then shutdown -r ${minutes} ${msg}; else reboot; fi`;
   return sh`PATH=$PATH:${search_paths.join(':')}; export PATH
 exec </dev/null
-${raw(reboot_command === undefined ? usual : sh`(${raw(EXEC_IN_SESSION)} sh -c ${reboot_command})`)}`;
+${raw(reboot_command === undefined ? usual : sh`(${raw(EXEC_IN_SESSION)} /bin/sh -c ${reboot_command})`)}`;
 };
 
 /** ansible.builtin.reboot: reboots the host and waits until it is back. */
@@ -53,7 +53,7 @@ export const reboot = defineModule<string>()({
     delayMs: Math.max(0, params.post_reboot_delay) * 1000,
     ...(params.connect_timeout !== undefined && { connectTimeoutMs: params.connect_timeout * 1000 }),
     look: {
-      script: `${bootScript(params.boot_time_command ?? '')}\nprintf '\\0'\n${sh`(${raw(EXEC_IN_SESSION)} sh -c ${params.test_command}) </dev/null`}`,
+      script: `${bootScript(params.boot_time_command ?? '')}\nprintf '\\0'\n${sh`(${raw(EXEC_IN_SESSION)} /bin/sh -c ${params.test_command}) </dev/null`}`,
       timeoutMs: 60_000,
     },
     isBack({ rc, stdout }) {

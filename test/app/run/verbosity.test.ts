@@ -5,7 +5,6 @@ import { folder, kplay } from '../../cli/_kplay.ts';
 
 const PLAY = `- hosts: all
   gather_facts: false
-  environment: { PATH: '{{ playbook_dir }}/bin:/usr/bin:/bin' }
   tasks:
     - file: { path: etc, state: directory }
     - copy: { dest: 'etc/{{ item }}', content: one, mode: '0755' }
@@ -20,7 +19,9 @@ const programsOf = async (...options: readonly string[]): Promise<string> => {
   const wrappers = PROGRAMS.map(name => [`bin/${name}`, `#!/bin/sh\necho "${name} $*" >>"\${0%/*}/log"\nexec /usr/bin/${name} "$@"\n`]);
   const dir = folder({ 'play.yml': PLAY, ...Object.fromEntries(wrappers) });
   for (const name of PROGRAMS) chmodSync(join(dir, 'bin', name), 0o755);
-  const { code } = await kplay(dir, ['run', 'play.yml', '-i', 'localhost,', '-c', 'local', ...options]);
+  const { code } = await kplay(dir, ['run', 'play.yml', '-i', 'localhost,', '-c', 'local', ...options], {
+    PATH: `${dir}/bin:/usr/bin:/bin`,
+  });
   expect([code, existsSync(join(dir, 'etc/c'))]).toEqual([0, true]);
   return readFileSync(join(dir, 'bin/log'), 'utf8').replaceAll(/\.kplay\S*/g, 'TEMP');
 };

@@ -27,7 +27,10 @@ export interface Habits {
   readonly hasOwnEtc?: boolean;
 }
 
-/** Two machines, `m1` and `m2`, that are real shells in folders of their own. What follows a dot in an address is one more name; `here` is the controller. */
+/**
+ * Two machines, `m1` and `m2`, that are real shells in folders of their own. Their `bin` is first on PATH.
+ * What follows a dot in an address is one more name; `here` is the controller.
+ */
 export class Machines {
   readonly clock = new FakeClock();
   readonly folder = tempFolder();
@@ -66,7 +69,7 @@ export class Machines {
       const connection = await connectBy(command => [
         ...ownEtc,
         ...login,
-        ...argv(`${sh`cd ${this.folder}/${machine}; umask ${umask}`}; ${command}`),
+        ...argv(`${sh`cd ${this.folder}/${machine}; umask ${umask}; PATH=$PWD/bin:$PATH`}; ${command}`),
       ]);
       return {
         ...connection,

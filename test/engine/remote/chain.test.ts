@@ -185,7 +185,7 @@ describe('in a row of edits or new files', () => {
 [ $# -lt 4 ] || /bin/mv "$@"; [ -z "$failed" ] || { echo "mv: no space" >&2; exit 1; }`;
     const before = [sh`mkdir d bin; printf '%s\n' '#!/bin/sh' ${mv} >bin/mv; chmod +x bin/mv`];
     const tasks = ['v', 'w', 'x', 'bad', 'y'].map(name => write(`d/${name}`));
-    const machines = await sameAsStrict({ options, before, play: { environment: { PATH: 'bin:/usr/bin:/bin' } }, tasks });
+    const machines = await sameAsStrict({ options, before, tasks });
     expect([machines.chains[0], machines.on('m1', 'ls -A d')]).toEqual([5, 'v\nw\nx\n']);
   });
 });

@@ -10,14 +10,14 @@ type Data = Readonly<Record<string, unknown>>;
 const isRoot = process.getuid?.() === 0;
 
 const run = (machines: Machines, tasks: readonly Data[], options: Options = {}) =>
-  runOn(machines, [{ hosts: 'all', gather_facts: false, environment: { PATH: 'bin:/usr/bin:/bin' }, tasks }], {
+  runOn(machines, [{ hosts: 'all', gather_facts: false, tasks }], {
     isReal: true,
     hosts: { a: 'm1' },
     ...options,
   });
 const statusesOf = ({ outcomes }: Awaited<ReturnType<typeof run>>): readonly string[] =>
   outcomes.flatMap(line => / (ok|changed|failed|skipped) \{/.exec(line)?.[1] ?? []);
-/** Shell text that puts a program on the tasks' PATH. */
+/** Shell text that puts a program on the machine's PATH. */
 const program = (
   name: string,
   text: string,

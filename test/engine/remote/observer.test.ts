@@ -33,6 +33,7 @@ const host = (answer: Answer = () => ({ rc: 0, stdout: Buffer.alloc(0), stderr: 
     target,
     identity: '',
     prelude: '',
+    task: {},
     measure: (_spent: unknown, work: () => unknown) => work(),
   } as unknown as ExecutionContext;
   const observer = new Observer(new ObservationCache(new FakeClock(), LOOK_AHEAD_POLICY), LOOK_AHEAD_POLICY, new AbortController().signal);

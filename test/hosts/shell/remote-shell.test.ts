@@ -30,7 +30,7 @@ test('announces itself after whatever greets before, and runs what it is sent', 
 test('is not ready before its whole announcement is there', () => {
   const whole = Buffer.from('motd\n\nm ready 12 a:b:c\n');
   for (let i = 0; i < whole.length; i++) expect(findReady(whole.subarray(0, i), 'm')).toBeUndefined();
-  expect(findReady(whole, 'm')).toEqual({ pid: 12, target: 'a:b:c', missing: [], hasGzip: true });
+  expect(findReady(whole, 'm')).toEqual({ pid: 12, target: 'a:b:c', missing: [], hasGzip: true, seesSudoers: true });
 });
 
 test('says which tools it misses', () => {

@@ -10,7 +10,7 @@ export const PASSWORDS = { root: 'the root of it', ops: `ops-${randomUUID()}`, f
 /**
  * Runs a program where /etc/passwd, shadow, group and sudoers are ours, in a private mount namespace: logins, sudo and su are real, and
  * the machine's own users are never touched.
- * `su` may be replaced by another program.
+ * All other changes to /etc stay in that namespace too. `su` may be replaced by another program.
  */
 export const withUsers = (su?: string): readonly string[] => {
   const dir = tempFolder();
@@ -33,7 +33,9 @@ export const withUsers = (su?: string): readonly string[] => {
     join(dir, 'group'),
     lines(name => `${name}:x:${id(name)}:`, 'nogroup:x:65534:'),
   );
-  writeFileSync(join(dir, 'sudoers'), 'root ALL=(ALL) ALL\nops ALL=(ALL) ALL\nfree ALL=(ALL) NOPASSWD: ALL\n', { mode: 0o440 });
+  writeFileSync(join(dir, 'sudoers'), 'root ALL=(ALL) ALL\nops ALL=(ALL) ALL\nfree ALL=(ALL) NOPASSWD: ALL\n@includedir /etc/sudoers.d\n', {
+    mode: 0o440,
+  });
   for (const name of names.filter(each => each !== 'root')) {
     mkdirSync(home(name));
     spawnSync('chown', [`${id(name)}:${id(name)}`, home(name)]);
@@ -42,7 +44,12 @@ export const withUsers = (su?: string): readonly string[] => {
     copyFileSync(su, join(dir, 'su'));
     chmodSync(join(dir, 'su'), 0o4755);
   }
-  const mounts = ['passwd', 'shadow', 'group', 'sudoers'].map(file => `mount --bind ${dir}/${file} /etc/${file}`);
+  const mounts = [
+    `mkdir -p ${dir}/etc && mount -t tmpfs none ${dir}/etc && mkdir ${dir}/etc/upper ${dir}/etc/work`,
+    `mount -t overlay none -o lowerdir=/etc,upperdir=${dir}/etc/upper,workdir=${dir}/etc/work /etc`,
+    `cp ${dir}/passwd ${dir}/shadow ${dir}/group ${dir}/sudoers /etc`,
+    'mount -t tmpfs -o mode=755 none /etc/sudoers.d',
+  ];
   if (su !== undefined) mounts.push(`mount --bind ${dir}/su /usr/bin/su`);
   const script = [...mounts, 'mkdir -p /run/sudo', 'mount -t tmpfs none /run/sudo', 'exec "$@"'].join(' && ');
   return ['unshare', '-m', '/bin/sh', '-c', script, 'sh'];

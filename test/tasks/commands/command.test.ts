@@ -139,6 +139,26 @@ describe.for(shells)('in $name', shellHere => {
     expect(await run(shell, { cmd: 'kill -9 $$' })).toMatchObject({ failed: true, stderr: '' });
   });
 
+  test.each([
+    ['kill -TERM $$', -15],
+    ['kill -KILL $$', -9],
+    ['kill -HUP $$', -1],
+    ['kill -USR1 $$', -10],
+    ['exit 143', 143],
+    ['echo text >&2; exit 137', 137],
+  ])('the status of `%s` is %i', async (cmd, rc) => {
+    expect(await run(shell, { cmd })).toMatchObject({ rc, failed: true, msg: 'non-zero return code' });
+  });
+
+  test('SIGPIPE gives the status that a shell reports', async () => {
+    expect(await run(shell, { cmd: 'kill -PIPE $$' })).toMatchObject({ rc: 141 });
+  });
+
+  test('an empty argument is like none', async () => {
+    const result = await run(shell, { cmd: 'echo ran', chdir: '', creates: '', removes: '', executable: '' });
+    expect(result).toMatchObject({ changed: true, stdout: 'ran' });
+  });
+
   test('raw prints as it is', async () => {
     const { result } = await runOnce(raw, { free_form: 'echo "a  b"; exit 3' }, { shell: shellHere });
     expect(result).toEqual({
@@ -168,6 +188,11 @@ describe.for(shells)('in $name', shellHere => {
     const read = await runOnce(script, { cmd: `'${file}' x`, executable: 'cat' }, options);
     expect(read.result['stdout']).toContain('#!/bin/sh');
   });
+});
+
+test('script expands ~ in creates', async () => {
+  const { result } = await runOnce(script, { cmd: '/bin/true', creates: '~' }, { controller: { find: (name: string) => name } });
+  expect(result).toMatchObject({ skipped: true, msg: '~ exists, matching creates option' });
 });
 
 test('check mode answers creates and skips the rest', async () => {

@@ -1,5 +1,6 @@
 import { readdirSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
+import { environmentPrelude } from '../../../src/hosts/shell/environment.ts';
 import { sh } from '../../../src/hosts/shell/sh.ts';
 import type { Output } from '../../../src/model/module.ts';
 import { programStep, parseProgramOutput } from '../../../src/tasks/program.ts';
@@ -9,7 +10,7 @@ describe.each(shells)("users' programs on $name", ({ argv }) => {
   test('run with a PATH of their own that has none of our programs', async () => {
     const dir = tempFolder();
     const connection = await connectBy(argv);
-    const prelude = sh`PATH=/nowhere TMPDIR=${dir}; export PATH TMPDIR`;
+    const prelude = environmentPrelude(new Map(Object.entries({ PATH: '/nowhere', TMPDIR: dir })));
     const { rc, stdout, stderr } = await connection.run({ script: `${prelude}\n${programStep('set -- /bin/echo hello').script}` });
     expect([rc, stdout.toString(), stderr.toString()]).toEqual([0, 'ran\nhello\n', '']);
     expect(readdirSync(dir)).toEqual([]);

@@ -161,6 +161,17 @@ export const privilegeEscalation = group(
       ansible: ['privilege_escalation', 'become_flags', 'ANSIBLE_BECOME_FLAGS'],
       docs: 'arguments for sudo or su',
     },
+    becomeExe: {
+      type: type.text,
+      ansible: ['privilege_escalation', 'become_exe', 'ANSIBLE_BECOME_EXE'],
+      docs: 'the command to run instead of sudo or su',
+    },
+    sudoUser: { type: type.text, ansible: ['sudo_become_plugin', 'user', 'ANSIBLE_SUDO_USER'], docs: '`become_user` for sudo' },
+    sudoFlags: { type: type.text, ansible: ['sudo_become_plugin', 'flags', 'ANSIBLE_SUDO_FLAGS'], docs: '`become_flags` for sudo' },
+    sudoExe: { type: type.text, ansible: ['sudo_become_plugin', 'executable', 'ANSIBLE_SUDO_EXE'], docs: '`become_exe` for sudo' },
+    suUser: { type: type.text, ansible: ['su_become_plugin', 'user', 'ANSIBLE_SU_USER'], docs: '`become_user` for su' },
+    suFlags: { type: type.text, ansible: ['su_become_plugin', 'flags', 'ANSIBLE_SU_FLAGS'], docs: '`become_flags` for su' },
+    suExe: { type: type.text, ansible: ['su_become_plugin', 'executable', 'ANSIBLE_SU_EXE'], docs: '`become_exe` for su' },
     becomeSameUser: {
       type: type.yesNo,
       ansible: ['privilege_escalation', 'become_allow_same_user', 'ANSIBLE_BECOME_ALLOW_SAME_USER'],

@@ -4,7 +4,8 @@ import type { Fields, Mode, Output, Step } from '../../../model/module.ts';
 import type { Address } from '../../../model/session.ts';
 import type { ActionPlugin, ActionPluginTask, SendOptions, ThirdPartyJob } from '../../../model/third-party.ts';
 import type { ConnectionDefaults } from '../../options.ts';
-import { becomes, exportsOf } from '../../remote/address.ts';
+import { environmentPrelude } from '../../../hosts/shell/environment.ts';
+import { becomes, environmentOf } from '../../remote/address.ts';
 import { type AsyncJob, type AsyncOptions, registerJob, startSteps, timeoutError } from '../../remote/async-job.ts';
 import { acting, type Converged, type ModuleRuntime } from '../../remote/converge.ts';
 import { recordWrites } from '../../remote/disk-sync.ts';
@@ -93,7 +94,7 @@ class LazyHost {
     const { become, ...login } = (this.#reached = await this.#where);
     return {
       ...withoutMachineLock(login),
-      prelude: exportsOf(environment as ReadonlyMap<string, Value>),
+      prelude: environmentPrelude(environmentOf(environment as ReadonlyMap<string, Value>)),
       ...(isOther && become && { become }),
     };
   }
@@ -150,6 +151,7 @@ const describe = (execution: ModuleExecution): ((mode: Mode) => TaskDescription)
     ['become_user', keyword('becomeUser', defaults.becomeUser)],
     ['become_method', keyword('becomeMethod', defaults.becomeMethod ?? 'sudo')],
     ['become_flags', keyword('becomeFlags', defaults.becomeFlags)],
+    ['become_exe', keyword('becomeExe', defaults.becomeExe)],
   ];
   return ({ check, diff }) => ({
     args: new Map(Object.entries(args)),

@@ -2,6 +2,8 @@ import type { AnyModule } from '../../../model/catalog.ts';
 import { type AsyncOptions, registerJob, startJob } from '../../remote/async-job.ts';
 import { converge, type Converged, type Invocation, type ModuleRuntime } from '../../remote/converge.ts';
 import { syncDisks } from '../../remote/disk-sync.ts';
+import type { ExecutionContext } from '../../remote/targets.ts';
+import { placementOf } from '../../state/task-on-host.ts';
 import { failureText, type Result } from '../../result/result.ts';
 import { returnedDiff } from '../../result/returned-diff.ts';
 import type { ModuleExecution, TaskExecution } from '../execution.ts';
@@ -13,7 +15,8 @@ import { awaitHostCall, isBackground, openHostCall, resultOfCall, withInvocation
 export const runNativeModule = async (execution: ModuleExecution, module: AnyModule, asyncOptions?: AsyncOptions): Promise<Result> => {
   const { context, args } = execution;
   const call = await openHostCall(execution, asyncOptions);
-  const invocation = { ...call.invocation, module };
+  const { where } = call.invocation;
+  const invocation = { ...call.invocation, module, ...(module.isRaw === true && { where: rawContext(execution, where) }) };
   // A reboot may power the host off without syncing.
   if (module.reconnection) await syncDisks(context, invocation.where.target.address.name);
   if (asyncOptions && isBackground(asyncOptions))
@@ -26,6 +29,12 @@ export const runNativeModule = async (execution: ModuleExecution, module: AnyMod
       ? skippedInCheckMode(converged)
       : resultOfCall(isCommand && context.mode.adHoc === true ? { changes, result: fields } : converged, asyncOptions);
   return withInvocation(execution, { ...result, ...returnedDiff(module.name, args, fields, changes) });
+};
+
+const rawContext = (execution: ModuleExecution, where: ExecutionContext): ExecutionContext => {
+  const { environment, rawPrelude } = placementOf(execution);
+  if (environment.size > 0) execution.context.templating.warn?.('raw module does not support the environment keyword');
+  return { ...where, prelude: rawPrelude };
 };
 
 const skippedInCheckMode = ({ result }: Converged): Result => {

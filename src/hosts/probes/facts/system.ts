@@ -1,3 +1,4 @@
+import { APPLY_ENVIRONMENT } from '../../shell/environment.ts';
 import type { Plain } from '../../../model/module.ts';
 import { type Collector, splitLines, strip, splitWords } from './collector.ts';
 import { FILES_FIRST } from './names.ts';
@@ -113,7 +114,7 @@ esac || { [ -n "$name" ] && entry "$name"; } || entry "$(id -u)"`,
 export const env: Collector = {
   name: 'env',
   ids: [],
-  run: { env: 'cat /proc/self/environ' },
+  run: { env: `(set -- \${kplay_env+"$(command -v cat)"}; ${APPLY_ENVIRONMENT}; exec "\${1-cat}" /proc/self/environ)` },
   read: host => ({
     env: Object.fromEntries(
       host

@@ -4,7 +4,7 @@ import { KplayError } from '../../../model/errors.ts';
 import type { Become } from '../../../model/session.ts';
 import type { Channel } from '../../shell/channel.ts';
 import { findReady, type ShellGreeting, remoteShellCommand } from '../../shell/remote-shell.ts';
-import { asksPassword, becomeCommand, becomeFailure, withoutPrompts } from './become.ts';
+import { asksPassword, becomeCommand, becomeFailure, needsTerminal, readsPasswordFromStdin, withoutPrompts } from './become.ts';
 
 /** What is needed to start a remote shell. */
 export interface ShellLauncher {
@@ -15,17 +15,30 @@ export interface ShellLauncher {
   readonly start: (command: string) => Promise<Channel>;
 }
 
-/** Starts the remote shell of one user and waits until it is ready. Fails with E_BECOME, or with E_CONNECT for the login user. */
-export const startShell = async (
-  launcher: ShellLauncher,
-  become: Become | undefined,
-): Promise<{ channel: Channel; ready: ShellGreeting }> => {
+interface StartedShell {
+  readonly channel: Channel;
+  readonly ready: ShellGreeting;
+  readonly hasTerminal: boolean;
+}
+
+/**
+ * Starts the remote shell of one user and waits until it is ready. If sudo asks for a terminal, it is run again with one; `hasTerminal` skips the first
+ * attempt. Fails with E_BECOME, or with E_CONNECT for the login user.
+ */
+export const startShell = (launcher: ShellLauncher, become: Become | undefined, hasTerminal = false): Promise<StartedShell> =>
+  attempt(launcher, become, hasTerminal).catch((error: unknown) => {
+    const isRefused = error instanceof KplayError && error.code === 'E_BECOME';
+    if (hasTerminal || !isRefused || !needsTerminal(error.detail ?? '')) throw error;
+    return attempt(launcher, become, true);
+  });
+
+const attempt = async (launcher: ShellLauncher, become: Become | undefined, hasTerminal: boolean): Promise<StartedShell> => {
   const marker = `kplay-${randomBytes(9).toString('hex')}`;
   const prompt = `[kplay ${randomBytes(9).toString('hex')}] password: `;
-  const channel = await launcher.start(become ? becomeCommand(become, prompt, marker) : remoteShellCommand(marker));
+  const channel = await launcher.start(become ? becomeCommand(become, prompt, marker, hasTerminal) : remoteShellCommand(marker));
   try {
-    const ready = await waitUntilReady(launcher, channel, become, { marker, prompt });
-    if (ready.missing.length === 0) return { channel, ready };
+    const ready = await waitUntilReady(launcher, channel, become, { marker, prompt, hasTerminal });
+    if (ready.missing.length === 0) return { channel, ready, hasTerminal };
     const message = `${launcher.host} lacks programs that kplay requires: ${ready.missing.join(', ')}.`;
     throw new KplayError('E_CONNECT', message, { hint: 'Install coreutils and util-linux, or busybox.' });
   } catch (error) {
@@ -41,7 +54,7 @@ const waitUntilReady = async (
   { host, clock, timeoutMs }: ShellLauncher,
   channel: Channel,
   become: Become | undefined,
-  { marker, prompt }: { readonly marker: string; readonly prompt: string },
+  { marker, prompt, hasTerminal }: { readonly marker: string; readonly prompt: string; readonly hasTerminal: boolean },
 ): Promise<ShellGreeting> => {
   const { promise, resolve, reject } = Promise.withResolvers<ShellGreeting>();
   const stop = new AbortController();
@@ -57,12 +70,16 @@ const waitUntilReady = async (
   const onData = (stream: 'out' | 'err', chunk: Buffer): void => {
     output[stream] = Buffer.concat([output[stream], chunk]);
     const ready = stream === 'out' ? findReady(output.out, marker) : undefined;
+    // The first line of input is for the terminal (terminal.ts).
+    if (ready && hasTerminal && !isAnswered) channel.stdin.write('\n');
     if (ready) return resolve(ready);
-    if (become?.password === undefined || !asksPassword(become, prompt, output[stream].toString('utf8', answeredAt[stream]))) return;
+    const printed = output[stream].toString('utf8', answeredAt[stream]);
+    if (become === undefined || !asksPassword(become, prompt, printed)) return;
+    if (become.password === undefined) return /password[^\n]*: ?$/i.test(printed) ? fail('a password was requested') : undefined;
     if (isAnswered) return fail('the password was requested again', true);
     isAnswered = true;
     answeredAt[stream] = output[stream].length;
-    channel.stdin.write(`${become.password}\n`);
+    channel.stdin.write(`${hasTerminal && readsPasswordFromStdin(become) ? '\n' : ''}${become.password}\n`);
   };
   const onStdout = (chunk: Buffer): void => onData('out', chunk);
   const onStderr = (chunk: Buffer): void => onData('err', chunk);

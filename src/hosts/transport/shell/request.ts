@@ -13,6 +13,7 @@ export class PendingRequest {
   readonly stdin: Input;
   readonly isGzipped: boolean;
   readonly quiet: boolean;
+  readonly mustBeCurrent: boolean;
   readonly timeoutMs: number | undefined;
   readonly response: Promise<Response>;
   /** Resolves with the request's process on the host, once it has started. */
@@ -29,13 +30,19 @@ export class PendingRequest {
   readonly #settle: PromiseWithResolvers<Response>;
   readonly #streams: { out?: Buffer; err?: Buffer } = {};
 
-  constructor(id: number, { script, stdin = NOTHING, gzipped, quiet = false, timeoutMs }: Request, hasGzip: boolean) {
+  constructor(
+    id: number,
+    { script, stdin = NOTHING, gzipped, quiet = false, timeoutMs }: Request,
+    hasGzip: boolean,
+    mustBeCurrent: boolean,
+  ) {
     const smaller = hasGzip ? gzipped?.() : undefined;
     this.id = id;
     this.script = script;
     this.stdin = smaller ?? stdin;
     this.isGzipped = smaller !== undefined;
     this.quiet = quiet;
+    this.mustBeCurrent = mustBeCurrent;
     if (quiet) this.#streams.err = NOTHING;
     this.timeoutMs = timeoutMs;
     this.#settle = Promise.withResolvers();

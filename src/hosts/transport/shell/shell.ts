@@ -14,6 +14,8 @@ import { inputChunks, inputSize, PendingRequest } from './request.ts';
 const MAX_IN_FLIGHT = 2;
 /** How long it may take to end a request before its shell is given up. Of that, the host itself takes about 4 s. */
 const KILL_TIMEOUT_MS = 20_000;
+/** How long to wait for a shell's channel to close. A daemon that inherited it keeps it open. */
+const EXIT_TIMEOUT_MS = 1_000;
 
 interface ShellOptions {
   /** What messages call the host. */
@@ -55,12 +57,17 @@ export class Shell {
     return this.#lostReason !== undefined;
   }
 
-  async run(request: Request): Promise<Response> {
+  get ready(): ShellGreeting {
+    return this.#options.ready;
+  }
+
+  /** With `mustBeCurrent`, a stale shell runs nothing and answers with STALE_STATUS. */
+  async run(request: Request, mustBeCurrent = false): Promise<Response> {
     const { host, ready } = this.#options;
     const { signal } = request;
     if (signal?.aborted) throw interrupted(host);
     if (this.#lostReason !== undefined) throw new LinkLost(host, this.#lostReason, false);
-    const pending = new PendingRequest(this.#nextId++, request, ready.hasGzip);
+    const pending = new PendingRequest(this.#nextId++, request, ready.hasGzip, mustBeCurrent);
     const onAbort = (): void => this.#stop(pending, interrupted(host));
     signal?.addEventListener('abort', onAbort, { once: true });
     this.#queued.push(pending);
@@ -80,6 +87,17 @@ export class Shell {
     this.#giveUp('closed');
   }
 
+  /** Lets the requests finish, then ends the shell. Waits for its channel, because sshd may allow no further one (MaxSessions). */
+  async retire(): Promise<void> {
+    const { channel, clock } = this.#options;
+    await Promise.allSettled([...this.#inFlight, ...this.#queued].map(request => request.response));
+    if (!this.isLost) {
+      channel.stdin.end();
+      await Promise.race([channel.closed, clock.wait(EXIT_TIMEOUT_MS, this.#lost.signal).catch(() => undefined)]);
+    }
+    this.#giveUp('closed');
+  }
+
   /** Sends requests, whole and in order, until enough are in flight. */
   async #sendQueued(): Promise<void> {
     if (this.#isSending) return;
@@ -96,9 +114,9 @@ export class Shell {
 
   async #send(request: PendingRequest): Promise<void> {
     const { host, nonce } = this.#options;
-    const { id, script, stdin, isGzipped, quiet } = request;
+    const { id, script, stdin, quiet } = request;
     try {
-      await this.#write(requestFrame(nonce, id, this.#scriptCache.cut(script), quiet ? 'quiet' : inputSize(stdin), isGzipped));
+      await this.#write(requestFrame(nonce, id, this.#scriptCache.cut(script), quiet ? 'quiet' : inputSize(stdin), request));
       for await (const chunk of inputChunks(stdin)) await this.#write(chunk);
       request.isSent = true;
     } catch (cause) {

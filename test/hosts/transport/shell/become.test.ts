@@ -3,18 +3,20 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { Become, Connection } from '../../../../src/model/session.ts';
 import { sh } from '../../../../src/hosts/shell/sh.ts';
-import { becomeCommand } from '../../../../src/hosts/transport/shell/become.ts';
+import { becomePrefix } from '../../../../src/hosts/transport/shell/become.ts';
 import { isAlive, canUnshare, tempFolder } from '../_shells.ts';
 import { addressOf, canRunSshd, type Sshd, startSshd, connectorTo } from '../_sshd.ts';
 import { withUsers, PASSWORDS } from '../_users.ts';
 
 test.each<[string, Become, string]>([
-  ['without a password never asks', { method: 'sudo', user: 'root' }, 'exec sudo -H -S -n -u root -- '],
-  ['with one reads it from stdin', { method: 'sudo', user: 'root', password: 'x' }, `exec sudo -H -S -p 'ask: ' -u root -- `],
-  ['takes flags', { method: 'sudo', user: 'app', flags: '-H -S -n -E' }, 'exec sudo -H -E -S -n -u app -- '],
-  ['drops -n for a password', { method: 'sudo', user: 'app', password: 'x', flags: '-n -i' }, `exec sudo -i -S -p 'ask: ' -u app -- `],
+  ['without a password never asks', { method: 'sudo', user: 'root' }, 'sudo -H -S -n -u root'],
+  ['with one reads it from stdin', { method: 'sudo', user: 'root', password: 'x' }, `sudo -H -S -p 'ask: ' -u root`],
+  ['takes flags', { method: 'sudo', user: 'app', flags: '-H -S -n -E' }, 'sudo -H -E -S -n -u app'],
+  ['drops -n for a password', { method: 'sudo', user: 'app', password: 'x', flags: '-n -i' }, `sudo -i -S -p 'ask: ' -u app`],
+  ['drops -n from a group', { method: 'sudo', user: 'app', password: 'x', flags: '-Hn -g adm' }, `sudo -H -g adm -S -p 'ask: ' -u app`],
+  ['gives a wrapper only the flags that are set', { method: 'sudo', user: 'app', exe: 'doas', flags: '' }, 'doas -u app'],
 ])('sudo %s', (_how, become, command) => {
-  expect(becomeCommand(become, 'ask: ', 'marker').replaceAll(/ +/g, ' ')).toContain(command);
+  expect(becomePrefix(become, 'ask: ').replaceAll(/ +/g, ' ')).toBe(command);
 });
 
 describe.runIf(canRunSshd && canUnshare)('becoming', () => {

@@ -58,7 +58,7 @@ const through = async (sudo: Sudo, become: Become, { packet = 4096, attempts = 3
   };
   const exit = (text: string): Promise<string> => print(text).then(() => 'exit status 1');
   const run = async (command: string): Promise<string> => {
-    const prompt = / -p '([^']+)'/.exec(command)?.[1];
+    const prompt = / -p ['"]+([^'"]+)'/.exec(command)?.[1];
     if (prompt === undefined) return exit(sudo.mayNotAsk);
     while (read.at(-1) !== `${PASSWORD}\n`) {
       if (read.length === attempts) return exit(sudo.givesUp);
