@@ -16,7 +16,7 @@ import { preconnect } from './ssh/dial.ts';
 import { type HostKeyPolicy, HostKeys } from './ssh/host-keys.ts';
 import { JumpLogins } from './ssh/jumps.ts';
 import { createLoginContext, type LoginContext } from './ssh/login.ts';
-import { connectOpenssh } from './ssh/openssh.ts';
+import { connectOpenssh } from './openssh/connect.ts';
 import { type RouteOptions, routeTo } from './ssh/route.ts';
 import { connectSsh } from './ssh/ssh.ts';
 import { type SessionListener, withSessionLog } from './session-log.ts';

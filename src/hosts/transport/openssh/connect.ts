@@ -7,7 +7,7 @@ import { KplayError } from '../../../model/errors.ts';
 import { failureReason } from '../../../model/text/reason.ts';
 import type { Address, Connection } from '../../../model/session.ts';
 import { connectionOver } from '../connection.ts';
-import type { HostKeyPolicy } from './host-keys.ts';
+import type { HostKeyPolicy } from '../ssh/host-keys.ts';
 import { parseSshArgs } from '../ssh-config/args.ts';
 import { spawnChannel, spawnStream } from '../shell/process.ts';
 
