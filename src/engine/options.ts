@@ -135,6 +135,9 @@ export interface ConnectionDefaults {
   readonly port?: number;
   /** Defaults for ansible_ssh_args, ansible_ssh_common_args and ansible_ssh_extra_args, in that order. */
   readonly sshArgs?: readonly string[];
+  readonly sshExecutable?: string;
+  readonly sshpassPrompt?: string;
+  readonly pkcs11Provider?: string;
   readonly become: boolean;
   readonly becomeUser?: string;
   readonly becomeMethod?: string;

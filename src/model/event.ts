@@ -100,8 +100,8 @@ export type Event = { readonly time: string } & (
   | { readonly type: 'no-hosts'; readonly play: number; readonly name: string; readonly why: 'no match' | 'none left' }
   | { readonly type: 'task-start'; readonly task: TaskInfo; readonly hosts: readonly string[] }
   | { readonly type: 'host-start'; readonly task: TaskInfo; readonly host: string }
-  /** A shell was started on a host, through ssh or become. The command contains no passwords. */
-  | { readonly type: 'session'; readonly host: string; readonly command: string }
+  /** A shell was started on a host, through ssh or become. The command contains no passwords. `client` is the SSH client, and why it is used. */
+  | { readonly type: 'session'; readonly host: string; readonly command: string; readonly client?: string }
   /** What a host is waiting for: a permit, a retry, a pause. */
   | {
       readonly type: 'host-wait';

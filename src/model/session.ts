@@ -14,6 +14,12 @@ export interface Address {
   readonly privateKeyFile?: string;
   readonly passphrase?: string;
   readonly sshArgs?: SshArgs;
+  /** A program to run instead of `ssh`. */
+  readonly sshExecutable?: string;
+  /** A part of the prompt that the password answers, if that is not the host's password prompt. */
+  readonly passwordPrompt?: string;
+  /** Overrides the run's setting. */
+  readonly hostKeyChecking?: boolean;
   readonly timeoutMs: number;
 }
 
@@ -84,6 +90,8 @@ export interface Response {
 export interface Connection {
   /** Identifies the machine, whatever name leads to it: machine-id, boot id and root file system. */
   readonly target: string;
+  /** What programs get from this login, such as variables or a forwarded agent. Logins are interchangeable only if it is equal. */
+  readonly features?: string;
   run(request: Request): Promise<Response>;
   /** A TCP stream opened from the target (ssh's direct-tcpip). */
   forward(host: string, port: number): Promise<NodeJS.ReadWriteStream>;

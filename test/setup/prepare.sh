@@ -16,6 +16,8 @@ packages=(
 [ "${1:-}" = lab ] || packages+=(
   # tests on this machine itself: an sshd on the loopback, users and their rights
   openssh-server sudo acl cron
+  # another SSH server, and a smart card in software
+  dropbear-bin softhsm2
   # completion, and the manual page
   zsh fish mandoc man-db
   # scripts/lint-scripts.sh

@@ -15,6 +15,7 @@ export const E2E_ONLY: readonly string[] = [
   'test/app/converge/converge.lab.test.ts', // Waits for cron and timers. Faster: converge.test.ts.
   'test/app/run/kills.lab.test.ts', // Faster: app/run/journal/kills.test.ts, shell/temp-files.test.ts.
   'test/app/scenario/scenarios.lab.test.ts', // Boots labs of its own.
+  'test/cli/openssh.test.ts', // Faster: hosts/transport/clients.test.ts.
   'test/cluster/preflight/preflight.lab.test.ts', // Faster: preflight.test.ts, inspection.test.ts.
   'test/cluster/traffic.lab.test.ts',
   'test/engine/task/lookahead.lab.test.ts', // Faster: lookahead.test.ts, chain.test.ts.
@@ -28,6 +29,7 @@ export const E2E_ONLY: readonly string[] = [
   'test/cluster/kubernetes/kubectl.lab.test.ts', // Faster: kubeconfig.test.ts.
   'test/cluster/kubernetes/sets.lab.test.ts',
   'test/cluster/kubernetes/watched.lab.test.ts',
+  'test/hosts/transport/openssh/link.test.ts', // Faster: clients.test.ts, ssh/login.test.ts.
   'test/lab/kubernetes.lab.test.ts', // The clusters in test/cluster run these images.
   'test/lab/lifecycle.lab.test.ts', // Every lab test boots the lab.
   'test/lab/mirror/mirror.lab.test.ts', // servers.lab.test.ts installs from the mirror.

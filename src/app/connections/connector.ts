@@ -15,7 +15,9 @@ export const connectorOf = (settings: Settings, { emit, terminal, daemon }: Pick
     clock: realClock,
     hostKeyPolicy: hostKeyPolicy(settings),
     keepaliveMs: 15_000,
-    tell: (host, command) => emit({ type: 'session', host, command }),
+    tell: (host, command, client) => emit({ type: 'session', host, command, ...(client !== undefined && { client }) }),
+    warn: message => emit({ type: 'warning', message }),
+    ...(terminal.stderr && { ask: prompt => terminal.ask(prompt, true) }),
     daemon: {
       createClient: daemon?.createClient ?? socketClient(emit),
       ...(settings.keepMs !== undefined && { keepMs: settings.keepMs }),

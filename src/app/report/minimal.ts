@@ -30,6 +30,8 @@ export const minimalReport = (write: Write, options: ResultOptions): Report => {
         oneLine ? [lineOf(event.outcome, verbosity, paint)] : outcomeText(event.outcome, verbosity, diff, paint),
         true,
       );
+    if (event.type === 'session' && event.client !== undefined && verbosity >= 2)
+      write(`${paint('faint', `<${event.host}> SSH client: ${event.client}`)}\n`);
     if (event.type === 'host-wait') warn(paint('faint', `waiting: ${event.host}: ${event.reason}\n`));
     if (event.type === 'warning') warnings.print(warningText(event));
   };

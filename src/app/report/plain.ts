@@ -107,6 +107,8 @@ class PlainLines {
         this.#heading(event.task);
         return this.#print([this.#paint('skipped', includedLine(event))]);
       case 'session':
+        if (event.client !== undefined && this.#options.verbosity >= 2)
+          this.#print([this.#paint('faint', `<${event.host}> SSH client: ${event.client}`)]);
         return this.#options.verbosity < 3 ? undefined : this.#print([this.#paint('faint', `<${event.host}> EXEC ${event.command}`)]);
       case 'notified':
         return this.#notified(event);

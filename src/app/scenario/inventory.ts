@@ -64,7 +64,7 @@ const quoted = (text: string): string =>
  */
 export const restrictToLab =
   (hosts: readonly HostSpec[], lab: Lab) =>
-  (address: Address): Address => {
+  ({ sshExecutable: _mayLeadElsewhere, ...address }: Address): Address => {
     const { name, connection, plugin = connection, host, port = 22 } = address;
     const isOfScenario = hosts.some(one => one.name === name);
     if (plugin === 'local' && !isOfScenario && ['localhost', '127.0.0.1', '::1'].includes(name)) return address;

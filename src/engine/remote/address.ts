@@ -7,6 +7,7 @@ import type { Scope } from '../../ansible/value/scope.ts';
 import { shlexSplit } from '../../ansible/value/text/shlex.ts';
 import { str } from '../../ansible/value/repr.ts';
 import type { Value } from '../../ansible/value/value.ts';
+import { sh } from '../../hosts/shell/sh.ts';
 import type { ConnectionDefaults } from '../options.ts';
 
 /** A keyword's templated value, or undefined when it was not written. */
@@ -70,18 +71,32 @@ const statedOf = (
   const password = text(first(scope, 'ansible_password', 'ansible_ssh_pass', 'ansible_ssh_password') ?? defaults.password);
   const privateKeyFile = text(first(scope, 'ansible_ssh_private_key_file', 'ansible_private_key_file') ?? defaults.privateKeyFile);
   const passphrase = text(first(scope, 'ansible_ssh_private_key_passphrase'));
-  const args = SSH_ARGS.map((name, index) => text(first(scope, name)) ?? defaults.sshArgs?.[index] ?? '');
   return {
     name: host,
     ...connectionOf(scope, keyword, defaults, delegation),
     host: text(first(scope, 'ansible_host', 'ansible_ssh_host')) ?? host,
-    timeoutMs: defaults.timeoutMs,
     ...(port !== undefined && { port: Number(port) }),
     ...(user !== undefined && { user }),
     ...(password !== undefined && { password }),
     ...(privateKeyFile !== undefined && { privateKeyFile }),
     ...(passphrase !== undefined && { passphrase }),
-    sshArgs: args,
+    ...sshSettingsOf(scope, defaults),
+  };
+};
+
+const sshSettingsOf = (scope: Scope, defaults: ConnectionDefaults): Omit<Stated, 'name' | 'connection' | 'host'> => {
+  const args = SSH_ARGS.map((name, index) => text(first(scope, name)) ?? defaults.sshArgs?.[index] ?? '');
+  const sshExecutable = text(first(scope, 'ansible_ssh_executable') ?? defaults.sshExecutable) || 'ssh';
+  const provider = text(first(scope, 'ansible_ssh_pkcs11_provider') ?? defaults.pkcs11Provider);
+  const passwordPrompt = text(first(scope, 'ansible_sshpass_prompt') ?? defaults.sshpassPrompt) || (provider && 'Enter PIN for ');
+  const checking = first(scope, 'ansible_ssh_host_key_checking', 'ansible_host_key_checking');
+  return {
+    timeoutMs: Number(first(scope, 'ansible_ssh_timeout')) * 1000 || defaults.timeoutMs,
+    sshArgs: provider ? args.with(0, `${sh`-I ${provider}`} ${args[0]}`) : args,
+    ...(sshExecutable !== 'ssh' && { sshExecutable }),
+    ...(passwordPrompt && { passwordPrompt }),
+    // Only a clear "no" turns the check off.
+    ...(checking !== undefined && { hostKeyChecking: !/^(0|no|false|off|n|f)$/i.test(String(checking)) }),
   };
 };
 /** By the names of Ansible's connection plugins, old ones included. */

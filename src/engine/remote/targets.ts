@@ -152,7 +152,7 @@ export class Targets {
 
   async #connect(address: Address, usedBy: Set<string>): Promise<Target> {
     const connection = await this.#connector.connect(address, this.#signal);
-    const login = `${connection.target}\0${loginOf(address)}`;
+    const login = `${connection.target}\0${loginOf(address)}\0${connection.features ?? ''}`;
     const known = this.#byLogin.get(login);
     if (known) {
       for (const host of usedBy) known.usedBy.add(host);

@@ -1,5 +1,5 @@
 import type { Connection } from '../../model/session.ts';
-import type { AskPassphrase } from './ssh/credentials.ts';
+import type { AskPassphrase } from './ssh/key-ring.ts';
 import type { Route } from './ssh/route.ts';
 
 /** Connects through the connection daemon, which keeps SSH logins open for later runs. */

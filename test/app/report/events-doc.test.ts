@@ -20,7 +20,7 @@ const FIELDS: Documented = {
   'no-hosts': { play: '', name: '', why: '' },
   'task-start': { task: '', hosts: '' },
   'host-start': { task: '', host: '' },
-  session: { host: '', command: '' },
+  session: { host: '', command: '', client: '?' },
   'host-wait': { task: '', host: '', reason: '', retriesLeft: '?' },
   job: { task: '', host: '', id: '', state: '' },
   spent: { host: '', on: '', joined: '?', durationMs: '' },

@@ -7,7 +7,7 @@ import type { Channel } from '../../../hosts/shell/channel.ts';
 import { connectionOver, withTimeout } from '../../../hosts/transport/connection.ts';
 import { LinkLost } from '../../../hosts/transport/shell/link-lost.ts';
 import { interrupted } from '../../../hosts/transport/shell/shell.ts';
-import type { AskPassphrase } from '../../../hosts/transport/ssh/credentials.ts';
+import type { AskPassphrase } from '../../../hosts/transport/ssh/key-ring.ts';
 import type { Route } from '../../../hosts/transport/ssh/route.ts';
 import { openSocket } from './location.ts';
 import {

@@ -2,7 +2,7 @@ import type { Socket } from 'node:net';
 import type { Clock } from '../../../model/clock.ts';
 import { KplayError } from '../../../model/errors.ts';
 import type { Connection } from '../../../model/session.ts';
-import type { AskPassphrase } from '../../../hosts/transport/ssh/credentials.ts';
+import type { AskPassphrase } from '../../../hosts/transport/ssh/key-ring.ts';
 import type { Route } from '../../../hosts/transport/ssh/route.ts';
 import { ClientSession, DaemonGone } from './client-session.ts';
 import { connectToDaemon, ensurePrivateDirectory, type DaemonLocation, startDaemon } from './location.ts';

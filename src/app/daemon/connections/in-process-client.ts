@@ -14,10 +14,9 @@ export class InProcessDaemonClient implements DaemonClient {
   readonly #pool: ConnectionPool;
   readonly #context: LoginContext;
   readonly #jumpLogins = new JumpLogins();
-  readonly #poolKeys: PoolKeys;
+  readonly #poolKeys = new PoolKeys();
   constructor(pool: ConnectionPool, context: LoginContext) {
     this.#pool = pool;
-    this.#poolKeys = new PoolKeys(context.ssh2);
     this.#context = context;
   }
 

@@ -1,7 +1,7 @@
 import { hash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
-import { readAgentKeys, type Ssh2 } from '../../../hosts/transport/ssh/credentials.ts';
-import type { Hop } from '../../../hosts/transport/ssh/hop.ts';
+import { listAgentKeys } from '../../../hosts/transport/ssh/agent.ts';
+import { type Hop, keyFilesOf } from '../../../hosts/transport/ssh/hop.ts';
 import type { Route } from '../../../hosts/transport/ssh/route.ts';
 
 /**
@@ -10,13 +10,9 @@ import type { Route } from '../../../hosts/transport/ssh/route.ts';
  * part of it, because they are verified again.
  */
 export class PoolKeys {
-  readonly #ssh2: Ssh2;
   /** Reads that have not finished. Most hosts are reached with the same keys and at the same time. */
   readonly #digests = new Map<string, Promise<string>>();
-  readonly #agentKeys = new Map<string, Promise<readonly string[]>>();
-  constructor(ssh2: Ssh2) {
-    this.#ssh2 = ssh2;
-  }
+  readonly #agentKeys = new Map<string, Promise<readonly Buffer[]>>();
 
   async keyOf({ target, jumps }: Route): Promise<string> {
     const hops = [...jumps, target];
@@ -24,12 +20,12 @@ export class PoolKeys {
     return hash('sha256', JSON.stringify([hops, credentials]), 'base64');
   }
 
-  async #credentialsOf({ keyFile, keyFiles, agentSocket }: Hop): Promise<readonly string[]> {
-    const files = keyFile === undefined ? keyFiles : [keyFile, ...keyFiles];
-    const digests = await Promise.all(files.map(file => sharePending(this.#digests, file, digestOf)));
+  async #credentialsOf(hop: Hop): Promise<readonly string[]> {
+    const { agentSocket, timeoutMs } = hop;
+    const digests = await Promise.all(keyFilesOf(hop).map(file => sharePending(this.#digests, file, digestOf)));
     const agentKeys =
-      agentSocket === undefined ? [] : await sharePending(this.#agentKeys, agentSocket, socket => readAgentKeys(socket, this.#ssh2));
-    return [...digests, ...agentKeys];
+      agentSocket === undefined ? [] : await sharePending(this.#agentKeys, agentSocket, socket => listAgentKeys(socket, timeoutMs));
+    return [...digests, ...agentKeys.map(key => key.toString('base64'))];
   }
 }
 

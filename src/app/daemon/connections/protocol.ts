@@ -1,5 +1,6 @@
 import type { Socket } from 'node:net';
-import { type ErrorCode, KplayError } from '../../../model/errors.ts';
+import { KplayError } from '../../../model/errors.ts';
+import { LoginError, type LoginFailure } from '../../../hosts/transport/ssh/login-errors.ts';
 import type { Route } from '../../../hosts/transport/ssh/route.ts';
 
 /**
@@ -46,17 +47,19 @@ export interface ProgramEnd {
 }
 
 /** A KplayError without its cause, or the stack of another error, which is a bug in the daemon. */
-type SerializedError = Pick<KplayError, 'code' | 'message' | 'at' | 'detail' | 'hint'> | { readonly bug: string };
+type SerializedError =
+  | (Pick<KplayError, 'code' | 'message' | 'at' | 'detail' | 'hint'> & { readonly failure?: LoginFailure })
+  | { readonly bug: string };
 
 export const serializeError = (error: unknown): SerializedError => {
   if (!(error instanceof KplayError)) return { bug: error instanceof Error ? (error.stack ?? error.message) : String(error) };
   const { code, message, at, detail, hint } = error;
-  return { code, message, at, detail, hint };
+  return { code, message, at, detail, hint, ...(error instanceof LoginError && { failure: error.failure }) };
 };
 export const deserializeError = (error: SerializedError): Error => {
   if ('bug' in error) return new Error(`in the connection daemon: ${error.bug}`);
-  const { code, message, ...facts } = error;
-  return new KplayError(code satisfies ErrorCode, message, facts as ConstructorParameters<typeof KplayError>[2]);
+  const { code, message, failure, ...facts } = error;
+  return failure ? new LoginError(code, message, failure, facts) : new KplayError(code, message, facts);
 };
 
 export const toLine = (message: object): string => `${JSON.stringify(message)}\n`;

@@ -1,6 +1,6 @@
 import type { Socket } from 'node:net';
 import type { Clock } from '../../../model/clock.ts';
-import type { Ssh2 } from '../../../hosts/transport/ssh/credentials.ts';
+import type { Ssh2 } from '../../../hosts/transport/ssh/key-ring.ts';
 import { JumpLogins, type LoginHandle, loginOverRoute } from '../../../hosts/transport/ssh/jumps.ts';
 import { createLoginContext, type LoginContext } from '../../../hosts/transport/ssh/login.ts';
 import type { Route } from '../../../hosts/transport/ssh/route.ts';
@@ -35,14 +35,13 @@ export class ServerSession {
   readonly #context: LoginContext;
   readonly #pool: ConnectionPool;
   readonly #jumpLogins = new JumpLogins();
-  readonly #poolKeys: PoolKeys;
+  readonly #poolKeys = new PoolKeys();
   readonly #leases = new Map<number, Lease>();
   readonly #passphraseRequests = new Map<string, (passphrase: string | undefined) => void>();
 
   constructor(socket: Socket, { ssh2, clock, pool }: ServerSessionOptions) {
     this.#socket = socket;
     this.#pool = pool;
-    this.#poolKeys = new PoolKeys(ssh2);
     const askPassphrase = (file: string): Promise<string | undefined> =>
       new Promise(resolve => {
         this.#passphraseRequests.set(file, resolve);

@@ -4,7 +4,7 @@ import { readlinkSync, renameSync, rmSync, symlinkSync } from 'node:fs';
 import { createServer, type Socket } from 'node:net';
 import { join } from 'node:path';
 import type { Clock } from '../../../model/clock.ts';
-import type { AskPassphrase } from '../../../hosts/transport/ssh/credentials.ts';
+import type { AskPassphrase } from '../../../hosts/transport/ssh/key-ring.ts';
 import { createLoginContext } from '../../../hosts/transport/ssh/login.ts';
 import type { DaemonClient, CreateDaemonClient } from '../../../hosts/transport/daemon-client.ts';
 import { ConnectionPool } from './connection-pool.ts';

@@ -40,7 +40,7 @@ export const connection = group(
     connection: {
       type: type.text,
       flag: '-c, --connection <type>',
-      help: "connection type: ssh (built-in client), openssh (the system's ssh) or local",
+      help: "connection type: ssh, openssh (always the system's ssh) or local",
       ansible: ['defaults', 'transport', 'ANSIBLE_TRANSPORT'],
     },
     askPass: {
@@ -66,6 +66,7 @@ export const connection = group(
       type: type.yesNo,
       config: 'host_key_checking',
       ansible: ['defaults', 'host_key_checking', 'ANSIBLE_HOST_KEY_CHECKING'],
+      ansibleFallback: ['ssh_connection', 'host_key_checking'],
       docs: 'reject hosts whose SSH host key is unknown',
       default: true,
     },
@@ -103,6 +104,21 @@ export const connection = group(
       help: 'additional SSH arguments',
       ansible: ['ssh_connection', 'ssh_extra_args', 'ANSIBLE_SSH_EXTRA_ARGS'],
       docs: 'additional SSH arguments, like `ansible_ssh_extra_args`',
+    },
+    sshExecutable: {
+      type: type.text,
+      ansible: ['ssh_connection', 'ssh_executable', 'ANSIBLE_SSH_EXECUTABLE'],
+      docs: 'program to run instead of the built-in SSH client, like `ansible_ssh_executable`',
+    },
+    sshpassPrompt: {
+      type: type.text,
+      ansible: ['ssh_connection', 'sshpass_prompt', 'ANSIBLE_SSHPASS_PROMPT'],
+      docs: 'part of the prompt that the SSH password answers, like `ansible_sshpass_prompt`',
+    },
+    pkcs11Provider: {
+      type: type.text,
+      ansible: ['ssh_connection', 'pkcs11_provider', 'ANSIBLE_PKCS11_PROVIDER'],
+      docs: 'PKCS#11 library of a smart card whose PIN is the SSH password, like `ansible_ssh_pkcs11_provider`',
     },
     sftpExtraArgs: {
       type: type.text,

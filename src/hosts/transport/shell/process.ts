@@ -2,13 +2,23 @@ import { spawn } from 'node:child_process';
 import { Duplex } from 'node:stream';
 import type { Channel } from '../../shell/channel.ts';
 
+interface SpawnOptions {
+  readonly env?: Readonly<Record<string, string | undefined>>;
+  /** Ends the process and its children. */
+  readonly signal?: AbortSignal;
+}
+
 /** Starts a child process of the controller as a channel. It leads its own session, so that Ctrl-C reaches it only through kplay. */
-export const spawnChannel = (argv: readonly string[]): Promise<Channel> => {
+export const spawnChannel = (argv: readonly string[], { env, signal }: SpawnOptions = {}): Promise<Channel> => {
   const [file = '', ...args] = argv;
-  const child = spawn(file, args, { stdio: ['pipe', 'pipe', 'pipe'], detached: true });
+  const child = spawn(file, args, { stdio: ['pipe', 'pipe', 'pipe'], detached: true, env });
+  signal?.addEventListener('abort', () => {
+    // Until Node.js has seen the exit, the process group exists.
+    if (child.pid !== undefined && child.exitCode === null && child.signalCode === null) process.kill(-child.pid);
+  });
   const closed = new Promise<string>(resolve => {
     child.once('error', error => resolve(error.message));
-    child.once('close', (code, signal) => resolve(signal ? `killed by ${signal}` : `exit status ${code}`));
+    child.once('close', (code, killer) => resolve(killer ? `killed by ${killer}` : `exit status ${code}`));
   });
   const close = (): void => {
     child.stdin.end();

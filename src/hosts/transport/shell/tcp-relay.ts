@@ -4,10 +4,13 @@ import { KplayError } from '../../../model/errors.ts';
 import type { Channel } from '../../shell/channel.ts';
 import { sh } from '../../shell/sh.ts';
 
-/** SSH_OPEN_ADMINISTRATIVELY_PROHIBITED (RFC 4254, 5.1): sshd_config(5) has AllowTcpForwarding no, or a PermitOpen without this address. */
-const PROHIBITED = 1;
+/**
+ * SSH_OPEN_ADMINISTRATIVELY_PROHIBITED and SSH_OPEN_UNKNOWN_CHANNEL_TYPE (RFC 4254, 5.1): sshd_config(5) has AllowTcpForwarding no or a PermitOpen
+ * without this address, or the server has no forwarding at all.
+ */
+const FORBIDDEN: readonly unknown[] = [1, 3];
 export const isForwardingForbidden = (error: unknown): boolean =>
-  error instanceof Error && error.cause instanceof Error && 'reason' in error.cause && error.cause.reason === PROHIBITED;
+  error instanceof Error && error.cause instanceof Error && 'reason' in error.cause && FORBIDDEN.includes(error.cause.reason);
 
 /**
  * Programs that connect their standard streams to a TCP address. They print a marker once the connection is open. nc itself does not tell when that is, so
@@ -62,7 +65,7 @@ export const forwardThroughProgram = async (
 };
 
 /** A program's stdin and stdout as one stream. The end of the program is the end of the stream, not an error, as with a socket. */
-const duplexOf = ({ stdin, stdout, close }: Channel): Duplex => {
+export const duplexOf = ({ stdin, stdout, close }: Channel): Duplex => {
   const stream = new Duplex({
     read: () => void stdout.resume(),
     write: (chunk, _encoding, done) => void stdin.write(chunk, done),

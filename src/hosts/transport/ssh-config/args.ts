@@ -8,43 +8,77 @@ export interface ParsedSshArgs {
   readonly file?: string;
 }
 
-/** The options that decide where a connection leads, as settings. `true` stands for the option's value. */
-const SETTINGS: Readonly<Record<string, readonly [keyword: string, value: string | true]>> = {
-  4: ['addressfamily', 'inet'],
-  6: ['addressfamily', 'inet6'],
-  b: ['bindaddress', true],
-  B: ['bindinterface', true],
-  i: ['identityfile', true],
-  J: ['proxyjump', true],
-  l: ['user', true],
-  P: ['tag', true],
-  p: ['port', true],
+/** One option of ssh's command line. */
+export interface SshOption {
+  readonly letter: string;
+  readonly value?: string;
+}
+
+type Settings = Readonly<Record<string, Readonly<Record<string, string | true>>>>;
+
+/** Options as settings, of which the first value counts. `true` stands for the option's value. */
+const SETTINGS: Settings = {
+  D: { dynamicforward: true },
+  i: { identityfile: true },
+  J: { proxyjump: true },
+  L: { localforward: true },
+  l: { user: true },
+  P: { tag: true },
+  p: { port: true },
+  R: { remoteforward: true },
+};
+
+/** Options that override `-o` and earlier options. */
+const OVERRIDES: Settings = {
+  4: { addressfamily: 'inet' },
+  6: { addressfamily: 'inet6' },
+  A: { forwardagent: 'yes' },
+  a: { forwardagent: 'no' },
+  B: { bindinterface: true },
+  b: { bindaddress: true },
+  c: { ciphers: true },
+  I: { pkcs11provider: true },
+  K: { gssapiauthentication: 'yes', gssapidelegatecredentials: 'yes' },
+  k: { gssapidelegatecredentials: 'no' },
+  m: { macs: true },
+  S: { controlpath: true },
+  w: { tunnel: 'yes' },
+  X: { forwardx11: 'yes' },
+  x: { forwardx11: 'no' },
+  Y: { forwardx11: 'yes' },
 };
 
 /** The options with which ssh still starts a shell on the host, as kplay needs it. */
 const OPTIONS = /^-([46AaCfgKkMnqTtvXxYy]*)(?:([BbcDEeFIiJLlmoPpRSw])(.*))?$/s;
 
-/** Reads the words of ssh's command line, without the host. `earlier` holds the settings of the words before them. */
-const parseWords = (words: readonly string[], earlier: readonly ConfigLine[] = []): ParsedSshArgs => {
-  const lines: ConfigLine[] = [];
-  let file: string | undefined;
+/** Splits the words of ssh's command line, without the host, into options. */
+export const splitOptions = (words: readonly string[] = []): readonly SshOption[] => {
+  const options: SshOption[] = [];
   const left = [...words];
   for (let word = left.shift(); word !== undefined; word = left.shift()) {
     const [, flags = '', letter, attached] = OPTIONS.exec(word) ?? [];
     if (flags === '' && letter === undefined) throw unexpectedWord(word);
-    lines.push(...[...flags].flatMap(flag => optionSetting(flag, '')));
+    options.push(...[...flags].map(flag => ({ letter: flag })));
     if (letter === undefined) continue;
     const value = attached || left.shift();
     if (value === undefined) throw configError(`the ssh option -${letter} requires a value`, undefined);
+    options.push({ letter, value });
+  }
+  return options;
+};
+
+/** `earlier` holds the settings of the options before these. */
+const settingsOf = (options: readonly SshOption[], earlier: readonly ConfigLine[] = []): readonly ConfigLine[] => {
+  const lines: ConfigLine[] = [];
+  for (const { letter, value = '' } of options) {
     if (letter === 'J' && [...earlier, ...lines].some(({ keyword }) => /^proxy(jump|command)$/.test(keyword)))
       throw configError(`-J ${value} conflicts with an earlier ProxyJump or ProxyCommand`, undefined, {
         hint: 'Separate several jump hosts with commas: -J first,second.',
       });
-    if (letter === 'F') file = value;
-    else if (letter === 'p' && !isPort(value)) throw configError(`invalid port: ${value}`, undefined);
-    else lines.push(...(letter === 'o' ? parseOptionO(value) : optionSetting(letter, value)));
+    if (letter === 'p' && !isPort(value)) throw configError(`invalid port: ${value}`, undefined);
+    lines.push(...(letter === 'o' ? parseOptionO(value) : linesOf(SETTINGS, { letter, value })));
   }
-  return { lines, ...(file !== undefined && { file }) };
+  return lines;
 };
 
 /** Orders settings as Ansible's command line does: `ssh_args`, then the address itself, then `ssh_common_args` and `ssh_extra_args`. */
@@ -56,23 +90,28 @@ export const parseSshArgs = ({
   sshArgs,
 }: Partial<Address>): ParsedSshArgs & { readonly host: string } => {
   const [, userOfHost, host = ''] = /^(?:(.+)@)?(.*)$/s.exec(destination) ?? [];
-  const before = parseWords(sshArgs?.before ?? []);
-  const after = parseWords(sshArgs?.after ?? [], before.lines);
+  const [first, last] = [splitOptions(sshArgs?.before), splitOptions(sshArgs?.after)];
+  const lastFirst = [...first, ...last].toReversed();
+  const before = settingsOf(first);
   const ofAddress = Object.entries({ port, user, connecttimeout: timeoutMs && timeoutMs / 1000 });
   const lines = ofAddress.flatMap(([keyword, value]) => (value === undefined ? [] : [{ keyword, words: [String(value)] }]));
   if (port !== undefined && !isPort(String(port))) throw configError(`invalid port: ${port}`, undefined);
-  const file = after.file ?? before.file;
+  const file = lastFirst.find(({ letter }) => letter === 'F')?.value;
   return {
     host,
-    lines: [...before.lines, ...lines, ...after.lines, ...(userOfHost === undefined ? [] : optionSetting('l', userOfHost))],
+    lines: [
+      ...lastFirst.flatMap(option => linesOf(OVERRIDES, option)),
+      ...before,
+      ...lines,
+      ...settingsOf(last, before),
+      ...(userOfHost === undefined ? [] : [{ keyword: 'user', words: [userOfHost] }]),
+    ],
     ...(file !== undefined && { file }),
   };
 };
 
-const optionSetting = (letter: string, given: string): readonly ConfigLine[] => {
-  const [keyword, value] = SETTINGS[letter] ?? [];
-  return keyword === undefined ? [] : [{ keyword, words: [value === true ? given : String(value)] }];
-};
+const linesOf = (settings: Settings, { letter, value = '' }: SshOption): readonly ConfigLine[] =>
+  Object.entries(settings[letter] ?? {}).map(([keyword, word]) => ({ keyword, words: [word === true ? value : word] }));
 
 const parseOptionO = (text: string): readonly ConfigLine[] => {
   const line = parseLine(text);

@@ -4,11 +4,11 @@ import { join } from 'node:path';
 import type { ParsedSshArgs } from './args.ts';
 import { ConfigFiles } from './files.ts';
 import { KEYWORDS } from './keywords.ts';
-import { configError, type ConfigLine, type HostConfig } from './line.ts';
-import { type MatchContext, matchesCriteria } from './match.ts';
+import { configError, type ConfigLine, type HostConfig, isNone } from './line.ts';
+import { type MatchContext, matchesCriteria, UnknownCriterion } from './match.ts';
 import { matchesPattern, matchesPatterns } from '../../../model/host-names.ts';
 import { ConfigPrograms } from './program.ts';
-import { type Destination, destinationOf, expandPath, expandTokens, isNone, type LocalUser } from './tokens.ts';
+import { type Destination, destinationOf, expandPath, expandTokens, type LocalUser } from './tokens.ts';
 
 /**
  * Gives a function that finds the settings of a host. `file` replaces the user's and the system's configuration, and `-F` on the host's own command line
@@ -23,12 +23,18 @@ export const sshConfig = (user: LocalUser, file?: string): ((host: string, args:
   ];
   return async (host, args) => {
     refuseUnsafeNames(host, args);
-    const only = args.file ?? file;
-    if (only === undefined) return readHostConfig(host, args.lines, defaults, context);
-    if (only === 'none') return readHostConfig(host, args.lines, [], context);
-    const path = only.replace(/^~(?=\/)/, user.home);
-    if (!existsSync(path)) throw configError(`${path} does not exist`, undefined);
-    return readHostConfig(host, args.lines, [{ file: path, base: userDirectory }], context);
+    const only = (args.file ?? file)?.replace(/^~(?=\/)/, user.home);
+    if (only !== undefined && only !== 'none' && !existsSync(only)) throw configError(`${only} does not exist`, undefined);
+    const sources = only === undefined ? defaults : only === 'none' ? [] : [{ file: only, base: userDirectory }];
+    try {
+      return await readHostConfig(host, args.lines, sources, context);
+    } catch (error) {
+      if (!(error instanceof UnknownCriterion)) throw error;
+      const resolved = await context.programs.resolve(host, args.lines, only);
+      if (resolved === undefined) throw error;
+      // `match` selects OpenSSH, which reads all the other settings itself.
+      return new Map([...resolved, ['match', [error.criterion]]]);
+    }
   };
 };
 
@@ -58,10 +64,7 @@ const readHostConfig = async (
   context: ReaderContext,
 ): Promise<HostConfig> => {
   const reader = new HostConfigReader(host, context);
-  for (const line of args) {
-    if (!KEYWORDS.has(line.keyword)) await reader.checkKeyword(line);
-    reader.apply(line);
-  }
+  for (const line of args) if (KEYWORDS.has(line.keyword) || (await reader.isKnownToSsh(line))) reader.apply(line);
   for (const source of sources) await reader.read(source);
   if (await reader.useFinalName()) for (const source of sources) await reader.read(source);
   return reader.settings;
@@ -100,9 +103,9 @@ class HostConfigReader {
         const names = words.flatMap(word => this.#context.files.glob(expandPath(word, this.#destination(), this.#context), base));
         for (const name of names) await this.read({ file: name, base }, applies, depth + 1);
       } else {
-        // A misspelt keyword is an error in any block.
-        if (!KEYWORDS.has(keyword)) await this.checkKeyword(line);
-        if (applies) this.apply(line);
+        // A misspelled keyword is an error in any block.
+        const isKnown = KEYWORDS.has(keyword) || (await this.isKnownToSsh(line));
+        if (applies && isKnown) this.apply(line);
       }
     }
   }
@@ -132,9 +135,15 @@ class HostConfigReader {
   }
 
   /** Fails for a keyword that neither IgnoreUnknown nor the installed ssh knows. */
-  async checkKeyword(line: ConfigLine): Promise<void> {
+  async isKnownToSsh(line: ConfigLine): Promise<boolean> {
     const ignored = this.settings.get('ignoreunknown')?.[0]?.toLowerCase() ?? '';
-    if (!matchesPatterns(line.keyword, ignored.split(','))) await this.#context.programs.checkLine(line);
+    try {
+      await this.#context.programs.checkLine(line);
+      return true;
+    } catch (error) {
+      if (matchesPatterns(line.keyword, ignored.split(','))) return false;
+      throw error;
+    }
   }
 
   #destination(): Destination {

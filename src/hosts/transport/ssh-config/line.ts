@@ -23,7 +23,19 @@ const SINGLE_VALUE = new Set(
   'addressfamily bindaddress bindinterface hostkeyalias hostname identityagent identityfile port tag user'.split(' '),
 );
 /** Older names of keywords, which ssh still accepts. */
-const ALIASES: Readonly<Record<string, string>> = { identityfile2: 'identityfile' };
+const ALIASES: Readonly<Record<string, string>> = {
+  challengeresponseauthentication: 'kbdinteractiveauthentication',
+  dsaauthentication: 'pubkeyauthentication',
+  hostbasedkeytypes: 'hostbasedacceptedalgorithms',
+  identityfile2: 'identityfile',
+  keepalive: 'tcpkeepalive',
+  protocolkeepalives: 'serveraliveinterval',
+  pubkeyacceptedkeytypes: 'pubkeyacceptedalgorithms',
+  setuptimeout: 'connecttimeout',
+  skeyauthentication: 'kbdinteractiveauthentication',
+  smartcarddevice: 'pkcs11provider',
+  tisauthentication: 'kbdinteractiveauthentication',
+};
 
 /** Reads `Keyword value`, `Keyword=value` and `Keyword = "value"`; undefined for an empty line or a comment. */
 export const parseLine = (text: string, at?: LinePosition): ConfigLine | undefined => {
@@ -38,6 +50,11 @@ export const parseLine = (text: string, at?: LinePosition): ConfigLine | undefin
   if (keyword === 'port' && !isPort(words[0]!)) throw configError(`invalid port: ${words[0]}`, at);
   return { keyword, words, ...(at && { at }) };
 };
+
+/** `none` turns a setting off, also for the files that are read later. */
+export const isNone = (words: readonly string[]): boolean => words[0]?.toLowerCase() === 'none';
+export const isOn = (config: HostConfig, keyword: string): boolean => /^(yes|true)$/i.test(config.get(keyword)?.[0] ?? '');
+export const isOff = (config: HostConfig, keyword: string): boolean => /^(no|false)$/i.test(config.get(keyword)?.[0] ?? '');
 
 export const isPort = (text: string): boolean => /^\d+$/.test(text) && Number(text) > 0 && Number(text) < 65_536;
 

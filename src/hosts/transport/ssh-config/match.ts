@@ -1,5 +1,6 @@
 import { BlockList } from 'node:net';
 import { networkInterfaces } from 'node:os';
+import { KplayError } from '../../../model/errors.ts';
 import { matchesPatterns } from '../../../model/host-names.ts';
 import { type LinePosition, configError } from './line.ts';
 
@@ -17,6 +18,15 @@ export interface MatchContext {
   /** Called when a line has to be read once more with the final host name. */
   requestSecondPass(): void;
   exec(command: string): Promise<boolean>;
+}
+
+/** A criterion that is misspelled, or known to a newer ssh. */
+export class UnknownCriterion extends KplayError {
+  readonly criterion: string;
+  constructor(criterion: string, at: LinePosition | undefined) {
+    super('E_ROUTE', configError(`Match ${criterion} is not supported`, at).message);
+    this.criterion = criterion;
+  }
 }
 
 type Criterion = (wanted: string, context: MatchContext) => boolean | Promise<boolean>;
@@ -45,7 +55,7 @@ export const matchesCriteria = async (words: readonly string[], context: MatchCo
     const criterion = CRITERIA[name];
     const wanted = criterion && (attached ?? left.shift());
     if (criterion && !wanted && (wanted === undefined || !MAY_BE_EMPTY.has(name))) throw configError(`Match ${name} requires a value`, at);
-    if (!criterion && !WITHOUT_VALUE.has(name)) throw configError(`Match ${name} is not supported`, at);
+    if (!criterion && !WITHOUT_VALUE.has(name)) throw new UnknownCriterion(name, at);
     if (name === 'final') context.requestSecondPass();
     if (!allHold) continue;
     const isMet = criterion ? await criterion(wanted as string, context) : name === 'all' || context.isFinal;

@@ -1,9 +1,13 @@
 import { execFile, spawn } from 'node:child_process';
-import { type HostConfig, type ConfigLine, type LinePosition, configError } from './line.ts';
-import { isNone } from './tokens.ts';
+import { type HostConfig, type ConfigLine, type LinePosition, configError, isNone } from './line.ts';
 
 /** A program that runs longer is ended. */
 const TIMEOUT_MS = 30_000;
+
+const RESOLVED = new Set(
+  `batchmode connecttimeout forkafterauthentication hostkeyalias hostname port proxycommand proxyjump remotecommand serveraliveinterval sessiontype
+  stdinnull stricthostkeychecking user`.split(/\s+/),
+);
 
 /** The shell that ssh runs commands with. */
 export const userShell = (): string => process.env['SHELL'] || '/bin/sh';
@@ -20,6 +24,21 @@ export class ConfigPrograms {
   /** Fails unless the installed ssh accepts a line that kplay does not know. */
   async checkLine({ keyword, words, at }: ConfigLine): Promise<void> {
     await this.#once(`${keyword} ${words.join(' ')}`, () => runSshG(new Map([[keyword, words]]), 'host', at));
+  }
+
+  /** The settings that kplay needs to start ssh for a host, as ssh itself reads them. Undefined if ssh rejects the configuration or is missing. */
+  resolve(host: string, lines: readonly ConfigLine[], file: string | undefined): Promise<HostConfig | undefined> {
+    const options = lines.flatMap(({ keyword, words }) => [
+      '-o',
+      `${keyword} ${keyword === 'proxycommand' ? words[0] : words.map(quoted).join(' ')}`,
+    ]);
+    const args = ['-G', ...(file === undefined ? [] : ['-F', file]), ...options, '--', host];
+    return new Promise(resolve => {
+      execFile('ssh', args, { timeout: TIMEOUT_MS }, (error, stdout) => {
+        const settings = [...stdout.matchAll(/^(\S+) (.*)$/gm)].map(([, keyword = '', value = '']) => [keyword, [value]] as const);
+        resolve(error ? undefined : new Map(settings.filter(([keyword]) => RESOLVED.has(keyword))));
+      });
+    });
   }
 
   /** The name that CanonicalizeHostname gives a host. */

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { controllerHost, controllerUser } from '../../../model/identity.ts';
-import { type HostConfig, configError } from './line.ts';
+import { type HostConfig, configError, isNone } from './line.ts';
 
 /** Where a connection leads, as far as the settings tell so far. */
 export interface Destination {
@@ -45,9 +45,6 @@ export const destinationOf = (original: string, config: HostConfig, localUser: L
     ...(jump && !isNone(jump) && { jump: jump[0]!.replace(/^.*[,@]/s, '').replace(/^\[|\]?(:\d+)?$/g, '') }),
   };
 };
-
-/** `none` turns a setting off, also for the files that are read later. */
-export const isNone = (words: readonly string[]): boolean => words[0]?.toLowerCase() === 'none';
 
 /** Replaces the tokens of ssh_config(5). Fails for a token that does not exist there. */
 export const expandTokens = (text: string, destination: Destination, user: LocalUser): string =>

@@ -1,116 +1,147 @@
 import { existsSync } from 'node:fs';
-import { readFile } from 'node:fs/promises';
 import type { AnyAuthMethod, BaseAgent, IdentityCallback, KeyboardInteractiveAuthMethod, ParsedKey } from 'ssh2';
-import type { Hop } from './hop.ts';
+import { isShortRsaKey } from './algorithms.ts';
+import { type Hop, keyFilesOf } from './hop.ts';
+import type { KeyProblem, KeyRing, Ssh2 } from './key-ring.ts';
 
-/** The ssh2 library, which is loaded when the first host is about to be reached. */
-export type Ssh2 = typeof import('./ssh2.ts').ssh2;
-
-/** Asks the user for the passphrase of a key file. Resolves with undefined if there is nobody to ask. */
-export type AskPassphrase = (file: string) => Promise<string | undefined>;
-
-/** Private keys. Each is read and decrypted once for all hosts. */
-export class KeyRing {
-  readonly #ssh2: Ssh2;
-  readonly #ask: AskPassphrase | undefined;
-  readonly #keys = new Map<string, Promise<ParsedKey | string>>();
-  constructor(ssh2: Ssh2, ask: AskPassphrase | undefined) {
-    this.#ssh2 = ssh2;
-    this.#ask = ask;
-  }
-
-  /** The private key in a file, or the reason why it cannot be used. */
-  load(file: string, passphrase: string | undefined): Promise<ParsedKey | string> {
-    const id = JSON.stringify([file, passphrase]);
-    const known = this.#keys.get(id) ?? this.#read(file, passphrase);
-    this.#keys.set(id, known);
-    return known;
-  }
-
-  /** The public key from `file.pub` or from the file itself. It identifies the key in an agent, where no passphrase is needed. */
-  async publicKey(file: string): Promise<Buffer | undefined> {
-    const text = await readFile(`${file}.pub`).catch(() => readFile(file).catch(() => undefined));
-    const key = text === undefined ? undefined : this.#ssh2.utils.parseKey(text);
-    return key === undefined || key instanceof Error ? undefined : key.getPublicSSH();
-  }
-
-  async #read(file: string, passphrase: string | undefined): Promise<ParsedKey | string> {
-    let text: Buffer;
-    try {
-      text = await readFile(file);
-    } catch (cause) {
-      return (cause as NodeJS.ErrnoException).code === 'ENOENT' ? 'no such file' : (cause as Error).message;
-    }
-    const key = this.#parse(text, passphrase);
-    if (!(key instanceof Error)) return key.isPrivateKey() ? key : 'not a private key';
-    if (!/encrypted/i.test(key.message)) return passphrase === undefined ? key.message : 'wrong passphrase';
-    const answer = await this.#ask?.(file);
-    if (answer === undefined) return 'passphrase required';
-    const decrypted = this.#parse(text, answer);
-    return decrypted instanceof Error ? 'wrong passphrase' : decrypted;
-  }
-
-  #parse(text: Buffer, passphrase: string | undefined): ParsedKey | Error {
-    const key: ParsedKey | Error | ParsedKey[] = this.#ssh2.utils.parseKey(text, passphrase);
-    return Array.isArray(key) ? (key[0] ?? new Error('no key in the file')) : key;
-  }
-}
-
-/** A way to log in. If it cannot be used, there is no method, and the label says why. */
-export interface Credential {
+/** A credential that was tried or skipped. */
+interface Attempt {
   /** What messages call it. */
   readonly label: string;
-  readonly method?: AnyAuthMethod;
+  /** Why it could not be used. */
+  readonly note?: string;
+  readonly problem?: KeyProblem;
 }
 
-/** The ways to log in, in order: the inventory's key, the agent (configured keys first), configured or default key files, the password. */
-export async function* credentials(hop: Hop, keyRing: KeyRing, ssh2: Ssh2): AsyncGenerator<Credential> {
-  const { user: username, keyFile, keyFiles, passphrase, password, agentSocket, identitiesOnly } = hop;
-  const fromFile = async (file: string): Promise<Credential> => {
-    const key = await keyRing.load(file, passphrase);
-    return typeof key === 'string'
-      ? { label: `key ${file} (${key})` }
-      : { label: `key ${file}`, method: { type: 'publickey', username, key } };
-  };
-  if (keyFile !== undefined) yield fromFile(keyFile);
-  if (agentSocket !== undefined) {
-    const files = keyFile === undefined ? keyFiles : [keyFile, ...keyFiles];
-    const preferred = (await Promise.all(files.map(file => keyRing.publicKey(file)))).filter(key => key !== undefined);
-    const agent = withPreferredKeys(ssh2.createAgent(agentSocket), preferred, identitiesOnly);
-    yield { label: `agent ${agentSocket}`, method: { type: 'agent', username, agent } };
+/** How far the authentication to a host has come. */
+export interface AuthProgress {
+  readonly attempts: Attempt[];
+  /** The methods with which the host can continue; undefined while that is unknown. */
+  offered?: readonly string[] | undefined;
+  /** Whether the host accepted a credential and requires another (AuthenticationMethods of sshd_config). */
+  isPartial: boolean;
+  isPasswordRejected: boolean;
+}
+
+type Methods = Generator<AnyAuthMethod> | AsyncGenerator<AnyAuthMethod>;
+
+/** Offers a host one credential after another, in the order of PreferredAuthentications. Each is sent at most once. */
+export class Credentials {
+  readonly progress: AuthProgress = { attempts: [], isPartial: false, isPasswordRejected: false };
+  readonly #hop: Hop;
+  readonly #keyRing: KeyRing;
+  readonly #ssh2: Ssh2;
+  readonly #untried = this.#all();
+  /** sshd counts every key that it is offered against MaxAuthTries. */
+  readonly #offeredKeys: Buffer[] = [];
+  #isPasswordPending = false;
+  #hasAgentSigned = false;
+
+  constructor(hop: Hop, keyRing: KeyRing, ssh2: Ssh2) {
+    this.#hop = hop;
+    this.#keyRing = keyRing;
+    this.#ssh2 = ssh2;
   }
-  // Default keys often do not exist: not worth a message.
-  for (const file of keyFiles) if (existsSync(file)) yield fromFile(file);
-  if (password === undefined) return;
-  yield { label: 'password', method: { type: 'password', username, password } };
-  const prompt: KeyboardInteractiveAuthMethod['prompt'] = (_name, _text, _lang, prompts, finish) => finish(prompts.map(() => password));
-  yield { label: 'keyboard-interactive', method: { type: 'keyboard-interactive', username, prompt } };
-}
 
-/** Makes an agent offer the preferred keys first, or only them (IdentitiesOnly), because sshd limits how many keys it is offered. */
-const withPreferredKeys = (agent: BaseAgent, preferred: readonly Buffer[], only: boolean): BaseAgent => {
-  const getIdentities = agent.getIdentities.bind(agent);
-  const rank = (key: unknown): number => {
-    const index = preferred.findIndex(other => other.equals((key as ParsedKey).getPublicSSH()));
-    return index < 0 ? preferred.length : index;
-  };
-  return Object.assign(agent, {
-    getIdentities(callback: IdentityCallback) {
-      getIdentities((error, keys = []) => {
-        const offered = keys.filter(key => !only || rank(key) < preferred.length);
-        callback(
-          error,
-          offered.toSorted((a, b) => rank(a) - rank(b)),
-        );
-      });
-    },
-  });
-};
+  /** Takes the host's answer to the last method, and returns the next one; undefined if there is none. */
+  async next(offered: readonly string[] | null, isPartial: boolean): Promise<AnyAuthMethod | undefined> {
+    const { progress } = this;
+    // ssh2 does not pass on the answers to an agent's keys. The agent signs only with a key that the host accepts.
+    progress.offered = this.#hasAgentSigned ? undefined : (offered ?? undefined);
+    progress.isPartial ||= isPartial || this.#hasAgentSigned;
+    progress.isPasswordRejected ||= this.#isPasswordPending && !isPartial;
+    this.#isPasswordPending = this.#hasAgentSigned = false;
+    return (await this.#untried.next()).value as AnyAuthMethod | undefined;
+  }
 
-/** The public keys that an agent offers, or its error. */
-export const readAgentKeys = (socket: string, ssh2: Ssh2): Promise<readonly string[]> =>
-  new Promise(resolve => {
-    ssh2.createAgent(socket).getIdentities((error, keys = []) => {
-      resolve(error ? [error.message] : keys.map(key => (key as ParsedKey).getPublicSSH().toString('base64')));
+  async *#all(): Methods {
+    const { user: username, password, authMethods } = this.#hop;
+    // `none` makes the host list its methods, and some hosts accept it. It is free only as the first request, where keys would wait for it.
+    const none = { type: 'none', username } as const;
+    if (password !== undefined) yield none;
+    for (const method of authMethods) {
+      if (method === 'publickey') yield* this.#keys();
+      else if (password !== undefined) yield* this.#password(method, password);
+    }
+    if (password === undefined) yield none;
+  }
+
+  /** The inventory's key, the agent (configured keys first), then configured or default key files. */
+  async *#keys(): Methods {
+    const { user: username, keyFile, keyFiles, agentSocket } = this.#hop;
+    if (keyFile !== undefined) yield* this.#keyFile(keyFile);
+    if (agentSocket !== undefined && this.#attempt(`agent ${agentSocket}`, 'publickey'))
+      yield { type: 'agent', username, agent: await this.#agent(agentSocket) };
+    // Default keys often do not exist: not worth a message.
+    for (const file of keyFiles) if (existsSync(file)) yield* this.#keyFile(file);
+  }
+
+  async *#keyFile(file: string): Methods {
+    const { user: username, passphrase, isBatchMode, minRsaBits } = this.#hop;
+    const label = `key ${file}`;
+    const skip = (attempt: Omit<Attempt, 'label'>): void => void this.progress.attempts.push({ label, ...attempt });
+    if (this.progress.offered?.includes('publickey') === false) return void this.#attempt(label, 'publickey');
+    const key = await this.#keyRing.load(file, passphrase, !isBatchMode);
+    if ('kind' in key) return skip({ note: key.text, problem: key });
+    if (isShortRsaKey(key.getPublicSSH(), minRsaBits)) return skip({ note: 'shorter than RequiredRSASize' });
+    if (this.#wasOffered(key)) return;
+    this.#offeredKeys.push(key.getPublicSSH());
+    this.progress.attempts.push({ label });
+    yield { type: 'publickey', username, key };
+  }
+
+  *#password(type: 'password' | 'keyboard-interactive', password: string): Methods {
+    const { user: username } = this.#hop;
+    // Both methods usually lead to the same PAM stack, which locks an account after a few failures.
+    if (this.progress.isPasswordRejected || !this.#attempt(type, type)) return;
+    const prompt: KeyboardInteractiveAuthMethod['prompt'] = (_name, _text, _lang, prompts, finish) => {
+      this.#isPasswordPending ||= prompts.some(each => /password/i.test(each.prompt));
+      finish(prompts.map(() => password));
+    };
+    this.#isPasswordPending = type === 'password';
+    yield type === 'password' ? { type, username, password } : { type, username, prompt };
+  }
+
+  /** Records an attempt. Returns whether the host accepts its method. */
+  #attempt(label: string, method: string): boolean {
+    const { offered, attempts } = this.progress;
+    const isOffered = offered?.includes(method) ?? true;
+    attempts.push({ label, ...(!isOffered && { note: `the host accepts only ${offered?.join(', ')}` }) });
+    return isOffered;
+  }
+
+  #wasOffered(key: ParsedKey): boolean {
+    return this.#offeredKeys.some(other => other.equals(key.getPublicSSH()));
+  }
+
+  /** An agent that offers the configured keys first, or only them (IdentitiesOnly), because sshd limits how many keys it is offered. */
+  async #agent(socket: string): Promise<BaseAgent> {
+    const { identitiesOnly, minRsaBits } = this.#hop;
+    const preferred = (await Promise.all(keyFilesOf(this.#hop).map(file => this.#keyRing.publicKey(file)))).filter(
+      key => key !== undefined,
+    );
+    const rank = (key: ParsedKey): number => {
+      const index = preferred.findIndex(other => other.equals(key.getPublicSSH()));
+      return index < 0 ? preferred.length : index;
+    };
+    const isWanted = (key: ParsedKey): boolean =>
+      (!identitiesOnly || rank(key) < preferred.length) && !this.#wasOffered(key) && !isShortRsaKey(key.getPublicSSH(), minRsaBits);
+    const agent = this.#ssh2.createAgent(socket);
+    const [getIdentities, sign] = [agent.getIdentities.bind(agent), agent.sign.bind(agent)];
+    return Object.assign(agent, {
+      getIdentities: (callback: IdentityCallback) =>
+        getIdentities((error, all = []) => {
+          const keys = (all as ParsedKey[]).filter(isWanted).toSorted((a, b) => rank(a) - rank(b));
+          this.#offeredKeys.push(...keys.map(key => key.getPublicSSH()));
+          callback(error, keys);
+        }),
+      sign: (key: ParsedKey, data: Buffer, options: object, callback: (error?: Error | null, signature?: Buffer) => void) =>
+        sign(key, data, options, (error, signature) => {
+          // If the agent refuses, the key's file is still worth trying.
+          if (error) this.#offeredKeys.length = 0;
+          else this.#hasAgentSigned = true;
+          callback(error, signature);
+        }),
     });
-  });
+  }
+}

@@ -3,8 +3,10 @@ import { networkInterfaces } from 'node:os';
 import { join } from 'node:path';
 import type { Address } from '../../../model/session.ts';
 import { parseDurationMs } from '../ssh-config/control-persist.ts';
-import { configError, type HostConfig } from '../ssh-config/line.ts';
-import { type Destination, destinationOf, expandPath, isNone, type LocalUser } from '../ssh-config/tokens.ts';
+import { keywordNeeds, type OpensshNeed, SESSION_DEFAULTS } from '../ssh-config/keywords.ts';
+import { configError, type HostConfig, isNone, isOff, isOn } from '../ssh-config/line.ts';
+import { type Destination, destinationOf, expandPath, type LocalUser } from '../ssh-config/tokens.ts';
+import { type AllowedAlgorithms, allowedAlgorithms } from './algorithms.ts';
 import type { HostIdentity, HostKeyPolicy } from './host-keys.ts';
 
 /** Everything that is needed to log in to one host on the way: a jump host, or the target. */
@@ -28,9 +30,31 @@ export interface Hop {
   readonly localAddress?: string;
   /** Connect only to addresses of this kind. */
   readonly family?: 4 | 6;
-  /** Its settings ask for something that only the system's ssh can do. */
-  readonly needsSsh?: true;
+  readonly algorithms: AllowedAlgorithms;
+  readonly minRsaBits?: number;
+  /** The methods that ssh2 may use, in order. */
+  readonly authMethods: readonly AuthMethod[];
+  /** The user is not prompted. */
+  readonly isBatchMode: boolean;
+  readonly connectionAttempts: number;
+  readonly openssh: OpensshSettings;
 }
+
+const AUTH_METHODS = ['publickey', 'keyboard-interactive', 'password'] as const;
+type AuthMethod = (typeof AUTH_METHODS)[number];
+
+/** The settings that only matter to OpenSSH. */
+interface OpensshSettings {
+  readonly needs: readonly OpensshNeed[];
+  readonly certificateFiles: readonly string[];
+  readonly hasGssapi: boolean;
+  readonly hasControlPath: boolean;
+  /** Options that undo settings with which ssh would not run a command. */
+  readonly resets: readonly string[];
+}
+
+export const loginName = ({ user, host, port }: Hop): string => `${user}@${host}:${port}`;
+export const keyFilesOf = ({ keyFile, keyFiles }: Hop): readonly string[] => (keyFile === undefined ? keyFiles : [keyFile, ...keyFiles]);
 
 /** What is the same for all hosts. */
 export interface HopOptions extends LocalUser {
@@ -41,9 +65,11 @@ export interface HopOptions extends LocalUser {
 }
 
 /** What the inventory says of a host and ssh's settings do not. */
-type InventoryFields = Pick<Address, 'name' | 'password' | 'passphrase' | 'privateKeyFile' | 'timeoutMs'>;
+type InventoryFields = Pick<Address, 'name' | 'password' | 'passphrase' | 'privateKeyFile' | 'timeoutMs' | 'hostKeyChecking'> & {
+  readonly isJump?: true;
+};
 
-const DEFAULT_KEYS = ['id_rsa', 'id_ecdsa', 'id_ed25519'];
+const DEFAULT_KEYS = ['id_rsa', 'id_ecdsa', 'id_ecdsa_sk', 'id_ed25519', 'id_ed25519_sk'];
 
 /** Puts together what ssh's settings and the inventory say of a host. */
 export const hopTo = (original: string, config: HostConfig, inventory: InventoryFields, options: HopOptions): Hop => {
@@ -53,11 +79,20 @@ export const hopTo = (original: string, config: HostConfig, inventory: Inventory
   const configuredKeys = config.get('identityfile');
   const keyFile = inventory.privateKeyFile === undefined ? undefined : path(inventory.privateKeyFile);
   const defaultKeys = keyFile === undefined ? DEFAULT_KEYS.map(name => join(options.home, '.ssh', name)) : [];
+  const agentSocket = agentSocketOf(config.get('identityagent')?.[0], path, options);
+  const { algorithms, needs } = allowedAlgorithms(config);
+  const context = {
+    config,
+    host,
+    isJump: inventory.isJump === true,
+    hasAgent: agentSocket !== undefined,
+    hasDisplay: !!options.env['DISPLAY'],
+  };
   return {
     host,
     port,
     user,
-    identity: identityOf(inventory.name, destination, config, options),
+    identity: identityOf(inventory, destination, config, options),
     keyFiles:
       configuredKeys === undefined
         ? defaultKeys
@@ -65,7 +100,12 @@ export const hopTo = (original: string, config: HostConfig, inventory: Inventory
             .filter(file => file !== 'none')
             .map(path)
             .filter(file => file !== keyFile),
-    identitiesOnly: isYes(config, 'identitiesonly'),
+    identitiesOnly: isOn(config, 'identitiesonly'),
+    algorithms,
+    authMethods: authMethodsOf(config),
+    isBatchMode: isOn(config, 'batchmode'),
+    connectionAttempts: Number(config.get('connectionattempts')?.[0]) || 1,
+    openssh: opensshSettingsOf(config, [...keywordNeeds(context), ...needs], path),
     timeoutMs: durationOf(config, 'connecttimeout') ?? inventory.timeoutMs,
     keepaliveMs: durationOf(config, 'serveraliveinterval') || options.keepaliveMs,
     keepaliveCountMax: Number(config.get('serveralivecountmax')?.[0] ?? 3),
@@ -73,16 +113,33 @@ export const hopTo = (original: string, config: HostConfig, inventory: Inventory
       password: inventory.password,
       passphrase: inventory.passphrase,
       keyFile,
-      agentSocket: agentSocketOf(config.get('identityagent')?.[0], path, options),
-      needsSsh: needsSsh(config) || undefined,
+      agentSocket,
+      minRsaBits: Number(config.get('requiredrsasize')?.[0]) || undefined,
       ...sourceOf(config, host),
     }),
   };
 };
 
-/** RevokedHostKeys may name a file in ssh's own format, and ProxyUseFdpass passes a socket instead of a stream. */
-const needsSsh = (config: HostConfig): boolean =>
-  isSet(config, 'revokedhostkeys') || (isYes(config, 'proxyusefdpass') && isSet(config, 'proxycommand'));
+const AUTH_KEYWORDS: Readonly<Record<AuthMethod, string>> = {
+  publickey: 'pubkeyauthentication',
+  'keyboard-interactive': 'kbdinteractiveauthentication',
+  password: 'passwordauthentication',
+};
+
+const authMethodsOf = (config: HostConfig): readonly AuthMethod[] =>
+  (config.get('preferredauthentications')?.[0]?.split(',') ?? AUTH_METHODS).flatMap(name =>
+    AUTH_METHODS.filter(method => method === name && !isOff(config, AUTH_KEYWORDS[method])),
+  );
+
+const opensshSettingsOf = (config: HostConfig, needs: readonly OpensshNeed[], path: (text: string) => string): OpensshSettings => ({
+  needs: isIP(config.get('bindaddress')?.[0] ?? '::') === 0 ? [...needs, { reason: 'BindAddress is a name', isRequired: true }] : needs,
+  certificateFiles: (config.get('certificatefile') ?? []).map(path),
+  hasGssapi: isOn(config, 'gssapiauthentication'),
+  hasControlPath: !isNone(config.get('controlpath') ?? ['none']),
+  resets: Object.entries(SESSION_DEFAULTS).flatMap(([keyword, value]) =>
+    config.has(keyword.toLowerCase()) ? [`${keyword}=${value}`] : [],
+  ),
+});
 
 /** Where to connect from: BindAddress, BindInterface and AddressFamily. */
 const sourceOf = (config: HostConfig, host: string): { localAddress: string | undefined; family: 4 | 6 | undefined } => {
@@ -91,13 +148,20 @@ const sourceOf = (config: HostConfig, host: string): { localAddress: string | un
   const kind = `IPv${family ?? (isIP(host) || 4)}`;
   const localAddress =
     config.get('bindaddress')?.[0] ?? (device && networkInterfaces()[device]?.find(each => each.family === kind)?.address);
-  if (localAddress === undefined ? device !== undefined : isIP(localAddress) === 0)
-    throw configError(`the controller has no ${kind} address ${localAddress ?? `on ${device}`} to connect from`, undefined);
+  if (localAddress === undefined && device !== undefined)
+    throw configError(`the controller has no ${kind} address on ${device} to connect from`, undefined);
   return { localAddress, family };
 };
 
-const identityOf = (name: string, destination: Destination, config: HostConfig, options: HopOptions): HostIdentity => {
-  const { home, hostKeyPolicy, knownHostsFiles } = options;
+const identityOf = (
+  { name, hostKeyChecking }: InventoryFields,
+  destination: Destination,
+  config: HostConfig,
+  options: HopOptions,
+): HostIdentity => {
+  const { home, knownHostsFiles } = options;
+  const checkingPolicy = options.hostKeyPolicy === 'off' ? 'strict' : options.hostKeyPolicy;
+  const hostKeyPolicy = hostKeyChecking === undefined ? options.hostKeyPolicy : hostKeyChecking ? checkingPolicy : 'off';
   const files = (keyword: string, defaults: readonly string[]): readonly string[] =>
     (config.get(keyword) ?? defaults).map(file => (file.toLowerCase() === 'none' ? '/dev/null' : expandPath(file, destination, options)));
   const userFiles = files('userknownhostsfile', [join(home, '.ssh/known_hosts'), join(home, '.ssh/known_hosts2')]);
@@ -110,7 +174,7 @@ const identityOf = (name: string, destination: Destination, config: HostConfig, 
     port: destination.port,
     policy: hostKeyPolicy === 'strict' && acceptsNew ? 'accept-new' : hostKeyPolicy,
     files: knownHostsFiles ?? [...userFiles, ...globalFiles],
-    hashNames: isYes(config, 'hashknownhosts'),
+    hashNames: isOn(config, 'hashknownhosts'),
     ...withoutUndefined({ alias: destination.alias }),
   };
 };
@@ -122,8 +186,6 @@ const agentSocketOf = (configured: string | undefined, path: (text: string) => s
   return /^\$\w+$/.test(configured) ? options.env[configured.slice(1)] : path(configured);
 };
 
-const isSet = (config: HostConfig, keyword: string): boolean => !isNone(config.get(keyword) ?? ['none']);
-const isYes = (config: HostConfig, keyword: string): boolean => /^(yes|true)$/i.test(config.get(keyword)?.[0] ?? '');
 const durationOf = (config: HostConfig, keyword: string): number | undefined => parseDurationMs(config.get(keyword)?.[0] ?? '');
 
 /** Drops the keys whose value is undefined, as exactOptionalPropertyTypes requires. */

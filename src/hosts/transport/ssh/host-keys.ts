@@ -12,7 +12,6 @@ import {
   keyType,
   type KnownHost,
   knownTypes,
-  needsCertificate,
   parseKnownHosts,
 } from './known-hosts.ts';
 
@@ -56,16 +55,27 @@ export class HostKeys {
   }
 
   /** The serverHostKey algorithms to ask for. Those of the keys on record come first. Undefined: ssh2's own order, whose offer all its connections share. */
-  async algorithms(identity: HostIdentity): Promise<readonly string[] | undefined> {
+  async algorithms(identity: HostIdentity, allowed: readonly string[] = ALGORITHMS): Promise<readonly string[] | undefined> {
     const known = new Set(knownTypes(await this.#entries(identity), nameOf(identity)).map(keyTypeOf));
     const isKnown = (algorithm: string): boolean => known.has(keyTypeOf(algorithm));
-    const order = ALGORITHMS.toSorted((a, b) => Number(isKnown(b)) - Number(isKnown(a)));
-    return order.every((algorithm, at) => algorithm === ALGORITHMS[at]) ? undefined : order;
+    const order = allowed.toSorted((a, b) => Number(isKnown(b)) - Number(isKnown(a)));
+    return allowed === ALGORITHMS && order.every((algorithm, at) => algorithm === ALGORITHMS[at]) ? undefined : order;
   }
 
-  /** Whether only a @cert-authority line vouches for this host. ssh2 cannot check that, the system's ssh can. */
-  async needsCertificate(identity: HostIdentity): Promise<boolean> {
-    return identity.policy !== 'off' && needsCertificate(await this.#entries(identity), nameOf(identity));
+  /** The entry that only OpenSSH can check for this host: a CA, or a key of a type that ssh2 lacks if there is no other. */
+  async entryForOpenssh(identity: HostIdentity): Promise<KnownHost | undefined> {
+    if (identity.policy === 'off') return undefined;
+    const entries = await this.#entries(identity);
+    const plain = entries.filter(({ marker }) => marker === undefined);
+    return (
+      entries.find(({ marker }) => marker === '@cert-authority') ??
+      (plain.some(({ type }) => ALGORITHMS.includes(type)) ? undefined : plain[0])
+    );
+  }
+
+  /** Whether any key is on record for the host. */
+  async isKnown(identity: HostIdentity): Promise<boolean> {
+    return knownTypes(await this.#entries(identity), nameOf(identity)).length > 0;
   }
 
   async #verify(identity: HostIdentity, key: Buffer): Promise<void> {
@@ -173,6 +183,6 @@ const certificateOnly = (identity: HostIdentity, entry: KnownHost): KplayError =
     `${describeHost(identity)} is trusted only through an SSH CA (@cert-authority), which the built-in SSH client cannot verify.`,
     {
       ...positionOf(entry),
-      hint: "Set ansible_connection=openssh for this host to use the system's ssh.",
+      hint: 'Install the OpenSSH client (openssh-client), which kplay then uses for this host.',
     },
   );

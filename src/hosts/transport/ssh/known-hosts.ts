@@ -68,9 +68,3 @@ export const matchesHostOnAnyPort = ({ hosts }: KnownHost, name: string): boolea
 /** The key types on record for a host. They are asked for first, because a host with several keys might otherwise present one that is not on record. */
 export const knownTypes = (entries: readonly KnownHost[], name: string): readonly string[] =>
   entries.filter(entry => entry.marker === undefined && matchesHost(entry.hosts, name)).map(entry => entry.type);
-
-/** Whether only a certificate authority vouches for the host. */
-export const needsCertificate = (entries: readonly KnownHost[], name: string): boolean => {
-  const ofHost = entries.filter(entry => matchesHost(entry.hosts, name));
-  return ofHost.some(entry => entry.marker === '@cert-authority') && !ofHost.some(entry => entry.marker === undefined);
-};

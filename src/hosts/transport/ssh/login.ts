@@ -1,12 +1,16 @@
+import { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
-import type { AnyAuthMethod, AuthHandlerMiddleware, Client, ConnectConfig, ServerHostKeyAlgorithm } from 'ssh2';
+import type { Algorithms, AnyAuthMethod, AuthHandlerMiddleware, Client, ConnectConfig } from 'ssh2';
 import type { Clock } from '../../../model/clock.ts';
+import { KplayError } from '../../../model/errors.ts';
 import { interrupted } from '../shell/shell.ts';
-import { type AskPassphrase, type Credential, credentials, KeyRing, type Ssh2 } from './credentials.ts';
+import { isShortRsaKey } from './algorithms.ts';
+import { Credentials } from './credentials.ts';
 import type { Dial } from './dial.ts';
 import type { Hop } from './hop.ts';
-import { type HostIdentity, HostKeys } from './host-keys.ts';
-import { authError, type ClientError, connectError, ConnectionDropped, timeoutError } from './login-errors.ts';
+import { describeHost, type HostIdentity, HostKeys } from './host-keys.ts';
+import { type AskPassphrase, KeyRing, type Ssh2 } from './key-ring.ts';
+import { authError, type ClientError, closedError, connectError, LoginError, timeoutError } from './login-errors.ts';
 
 /** What all logins of a run share. */
 export interface LoginContext {
@@ -44,29 +48,45 @@ interface VerifiedKey {
  */
 const PAUSES_MS = [1000, 3000, 7000];
 
-/** Connects and authenticates. `dial` gives the stream for the ssh connection: a TCP socket, or a channel of the host before. */
-export const login = async (hop: Hop, context: LoginContext, dial: Dial, signal?: AbortSignal): Promise<Login> => {
-  for (const pauseMs of PAUSES_MS) {
+/** The pause between the attempts of ConnectionAttempts. */
+const UNREACHABLE_PAUSE_MS = 1000;
+
+/** Repeats a login that the host dropped, and one that did not reach it if `attempts` is more than 1. */
+export const withRetries = async <T>(
+  attempt: () => Promise<T>,
+  attempts: number,
+  clock: Clock,
+  signal: AbortSignal | undefined,
+): Promise<T> => {
+  // The pause is random, because many hosts may be behind the same busy sshd.
+  const afterDrop = PAUSES_MS.map(pauseMs => pauseMs * (0.5 + Math.random() / 2));
+  for (let attemptsLeft = attempts; ;) {
     try {
-      return await attemptLogin(hop, context, dial, signal);
+      return await attempt();
     } catch (error) {
-      if (!(error instanceof ConnectionDropped)) throw error;
-      // The pause is random, because many hosts may be behind the same busy sshd.
-      await context.clock.wait(pauseMs * (0.5 + Math.random() / 2), signal);
+      const reason = error instanceof LoginError ? error.failure.reason : undefined;
+      const pauseMs =
+        reason === 'dropped' ? afterDrop.shift() : reason === 'unreachable' && --attemptsLeft > 0 ? UNREACHABLE_PAUSE_MS : undefined;
+      if (pauseMs === undefined) throw error;
+      await clock.wait(pauseMs, signal);
     }
   }
-  return attemptLogin(hop, context, dial, signal);
 };
 
+/** Connects and authenticates. `dial` gives the stream for the ssh connection: a TCP socket, or a channel of the host before. */
+export const login = (hop: Hop, context: LoginContext, dial: Dial, signal?: AbortSignal): Promise<Login> =>
+  withRetries(() => attemptLogin(hop, context, dial, signal), hop.connectionAttempts, context.clock, signal);
+
 const attemptLogin = async (hop: Hop, context: LoginContext, dial: Dial, signal: AbortSignal | undefined): Promise<Login> => {
-  const serverHostKey = (await context.hostKeys.algorithms(hop.identity)) as ServerHostKeyAlgorithm[] | undefined;
+  const serverHostKey = await context.hostKeys.algorithms(hop.identity, hop.algorithms.serverHostKey);
+  const algorithms = { ...hop.algorithms, ...(serverHostKey && { serverHostKey }) } as Algorithms;
   const stream = await dial();
   const client = new context.ssh2.Client();
-  const { ready, fail, timeout, config, verifiedKeys, lostReason } = startDialogue(hop, context, client);
+  const { ready, fail, timeout, config, verifiedKeys, lostReason } = startDialogue(hop, context, client, stream);
   const onAbort = (): void => fail(interrupted(hop.identity.inventoryName));
   signal?.addEventListener('abort', onAbort, { once: true });
   try {
-    client.connect({ ...config, sock: stream, ...(serverHostKey && { algorithms: { serverHostKey } }) });
+    client.connect({ ...config, sock: stream, algorithms });
     if (signal?.aborted) onAbort();
     timeout.start();
     await ready;
@@ -106,31 +126,45 @@ interface LoginDialogue extends Pick<Login, 'verifiedKeys' | 'lostReason'> {
 }
 
 /** Our side of a login: whether to trust the host, which credentials to offer, and what to make of errors and silence. */
-const startDialogue = (hop: Hop, { ssh2, hostKeys, keyRing, clock }: LoginContext, client: Client): LoginDialogue => {
+const startDialogue = (hop: Hop, { ssh2, hostKeys, keyRing, clock }: LoginContext, client: Client, stream: Duplex): LoginDialogue => {
   const { promise, resolve, reject } = Promise.withResolvers<void>();
-  const tried: string[] = [];
-  const untried = credentials(hop, keyRing, ssh2);
-  const timeout = createTimeout(clock, hop.timeoutMs, () => reject(timeoutError(hop)));
+  const credentials = new Credentials(hop, keyRing, ssh2);
+  const { progress } = credentials;
+  const timeout = createTimeout(clock, hop.timeoutMs, () => reject(timeoutError(hop, !(stream instanceof Socket && stream.connecting))));
   const verifiedKeys: VerifiedKey[] = [];
   let lostReason: string | undefined;
 
   client.on('ready', resolve);
   client.on('error', (error: ClientError) => {
     // After an error of the agent, ssh2 continues with the next credential.
-    if (error.level === 'agent') return void tried.push(`agent (${error.message})`);
+    if (error.level === 'agent') return void progress.attempts.push({ label: 'agent', note: error.message });
     lostReason ??= error.message || 'connection failed';
-    reject(connectError(hop, error, tried));
+    reject(connectError(hop, error, progress));
   });
   client.on('close', () => {
     lostReason ??= 'closed by the host';
-    reject(connectError(hop, Object.assign(new Error('connection closed by the host'), { code: 'ECONNRESET' }), tried));
+    reject(closedError(hop, 'the login was not complete', progress));
   });
-  client.on('change password', () => reject(authError(hop, [...tried, 'password (expired: change it first)'])));
+  client.on('change password', () => {
+    const attempts = [...progress.attempts, { label: 'password', note: 'expired: change it first' }];
+    reject(authError(hop, { ...progress, attempts, isPasswordRejected: true }));
+  });
 
+  const verifyHostKey = async (key: Buffer): Promise<void> => {
+    if (isShortRsaKey(key, hop.minRsaBits))
+      throw new KplayError(
+        'E_HOST_KEY',
+        `The RSA host key of ${describeHost(hop.identity)} is shorter than RequiredRSASize (${hop.minRsaBits}).`,
+        {
+          hint: 'Generate a longer key on the host.',
+        },
+      );
+    await hostKeys.verify(hop.identity, key);
+  };
   const hostVerifier = (key: Buffer, verify: (trusted: boolean) => void): void => {
     // ssh2 asks again at each rekeying. It must be answered at once: what ssh2 sends while it waits for an answer is garbled.
     if (verifiedKeys.some(each => each.key.equals(key))) return verify(true);
-    hostKeys.verify(hop.identity, key).then(
+    verifyHostKey(key).then(
       () => {
         verifiedKeys.push({ identity: hop.identity, key });
         verify(true);
@@ -141,9 +175,9 @@ const startDialogue = (hop: Hop, { ssh2, hostKeys, keyRing, clock }: LoginContex
       },
     );
   };
-  const authHandler: AuthHandlerMiddleware = (accepted, _partial, next) => {
+  const authHandler: AuthHandlerMiddleware = (offered, isPartial, next) => {
     timeout.stop();
-    nextMethod(untried, tried, accepted).then(method => {
+    credentials.next(offered, isPartial === true).then(method => {
       timeout.start();
       // `false` ends the login; the types do not know that.
       next(method ?? (false as unknown as AnyAuthMethod));
@@ -152,22 +186,6 @@ const startDialogue = (hop: Hop, { ssh2, hostKeys, keyRing, clock }: LoginContex
   const { user: username, keepaliveMs: keepaliveInterval, keepaliveCountMax } = hop;
   const config = { username, readyTimeout: 0, keepaliveInterval, keepaliveCountMax, hostVerifier, authHandler };
   return { ready: promise, fail: reject, verifiedKeys, lostReason: () => lostReason, timeout, config };
-};
-
-/** The next credential that the host accepts the kind of; undefined if there is none. Adds the credentials it took from `untried` to `tried`. */
-const nextMethod = async (
-  untried: AsyncGenerator<Credential>,
-  tried: string[],
-  accepted: readonly string[] | null,
-): Promise<AnyAuthMethod | undefined> => {
-  for (;;) {
-    const { value, done } = await untried.next();
-    if (done) return undefined;
-    const { label, method } = value;
-    const isRefused = method && accepted && !accepted.includes(method.type === 'agent' ? 'publickey' : method.type);
-    tried.push(isRefused ? `${label} (the host accepts only ${accepted.join(', ')})` : label);
-    if (method && !isRefused) return method;
-  }
 };
 
 /** Says goodbye to the host, but does not wait for one that no longer reads. */

@@ -1,8 +1,8 @@
 import type { Address } from '../../../model/session.ts';
 import { type ParsedSshArgs, parseSshArgs } from '../ssh-config/args.ts';
-import { configError, type HostConfig } from '../ssh-config/line.ts';
+import { configError, type HostConfig, isNone } from '../ssh-config/line.ts';
 import { matchesPattern } from '../../../model/host-names.ts';
-import { type Destination, destinationOf, expandTokens, isNone } from '../ssh-config/tokens.ts';
+import { type Destination, destinationOf, expandTokens } from '../ssh-config/tokens.ts';
 import { type Hop, type HopOptions, hopTo } from './hop.ts';
 
 /** The target and the way there: the jump hosts in order. The first host of all may be reached through a command's stdin and stdout. */
@@ -36,7 +36,8 @@ const envOf = (config: HostConfig, { env, sentEnv }: RouteOptions): Record<strin
   const sent = sentEnv?.get(key) ?? Object.entries(env).filter(([name]) => patterns.some(pattern => matchesPattern(pattern, name)));
   sentEnv?.set(key, sent);
   const set = (config.get('setenv') ?? []).map(pair => [pair.replace(/=.*/s, ''), pair.replace(/^[^=]*=/, '')]);
-  return Object.fromEntries([...sent, ...set]) as Record<string, string>;
+  // Of several values for one name, ssh sends the first.
+  return Object.fromEntries([...sent, ...set.toReversed()]) as Record<string, string>;
 };
 
 /** What jump hosts inherit from the address that they lead to. */
@@ -76,7 +77,7 @@ const findJumps = async (
     const { host, lines } = parseJump(spec.trim());
     const jumpConfig = await options.config(host, { lines, ...(inherited.file !== undefined && { file: inherited.file }) });
     if (jumps.length === 0) first = await findJumps(host, jumpConfig, path, inherited, options);
-    jumps.push(hopTo(host, jumpConfig, { name: host, timeoutMs: inherited.timeoutMs }, options));
+    jumps.push(hopTo(host, jumpConfig, { name: host, timeoutMs: inherited.timeoutMs, isJump: true }, options));
   }
   return { ...first, jumps: [...first.jumps, ...jumps] };
 };

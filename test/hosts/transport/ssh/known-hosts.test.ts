@@ -4,14 +4,8 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { hashName, matchesHost } from '../../../../src/model/host-names.ts';
-import {
-  fingerprint,
-  hostName,
-  checkHostKey,
-  keyType,
-  needsCertificate,
-  parseKnownHosts,
-} from '../../../../src/hosts/transport/ssh/known-hosts.ts';
+import { fingerprint, hostName, checkHostKey, keyType, parseKnownHosts } from '../../../../src/hosts/transport/ssh/known-hosts.ts';
+import { HostKeys } from '../../../../src/hosts/transport/ssh/host-keys.ts';
 import { tempFolder } from '../_shells.ts';
 import { keygen } from '../_keys.ts';
 
@@ -90,10 +84,17 @@ describe('known_hosts', () => {
     expect(says(`[web1]:2222 ${second.text}\nweb1 ${first.text}`, hostName('web1', 2222), first.key)).toBe('changed');
   });
 
-  test('knows when only a certificate will do', () => {
+  test('knows which entry only OpenSSH can check', async () => {
     const authority = `@cert-authority web* ${second.text}\n`;
-    expect(needsCertificate(parseKnownHosts(authority, 'f'), 'web1')).toBe(true);
-    expect(needsCertificate(parseKnownHosts(`${authority}web1 ${first.text}\n`, 'f'), 'web1')).toBe(false);
-    expect(needsCertificate(parseKnownHosts(authority, 'f'), 'db1')).toBe(false);
+    const entryFor = async (text: string, host: string, port = 22): Promise<number | undefined> => {
+      const files = [join(tempFolder(), 'known_hosts')];
+      writeFileSync(files[0]!, text);
+      return (await new HostKeys().entryForOpenssh({ inventoryName: host, host, port, policy: 'strict', files, hashNames: false }))?.line;
+    };
+    expect(await entryFor(authority, 'web1')).toBe(1);
+    expect(await entryFor(`web1 ${first.text}\n${authority}`, 'web1', 2222)).toBe(2);
+    expect(await entryFor(authority, 'db1')).toBeUndefined();
+    expect(await entryFor('web1 ssh-dss AAAA\n', 'web1')).toBe(1);
+    expect(await entryFor(`web1 ssh-dss AAAA\nweb1 ${first.text}\n`, 'web1')).toBeUndefined();
   });
 });

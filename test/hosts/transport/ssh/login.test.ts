@@ -77,7 +77,8 @@ describe.runIf(canRunSshd)('logging in', () => {
   test('that fails lists everything that was tried', async () => {
     const key = stranger('stranger');
     const failed = enter({ privateKeyFile: key, password: 'guess' }, { agentSocket: agent.socket });
-    const tried = `Tried: key ${key}, agent ${agent.socket}, password (the host accepts only publickey)`;
+    const refused = '(the host accepts only publickey)';
+    const tried = `Tried: key ${key}, agent ${agent.socket}, keyboard-interactive ${refused}, password ${refused}`;
     await expect(failed).rejects.toMatchObject({ code: 'E_AUTH', detail: expect.stringContaining(tried) });
     const missing = enter({ privateKeyFile: join(sshd.dir, 'nowhere') });
     await expect(missing).rejects.toMatchObject({ code: 'E_AUTH', detail: expect.stringContaining('no such file') });

@@ -32,7 +32,7 @@ test('without any settings goes where ssh would', async () => {
     host: 'web',
     port: 22,
     user: userInfo().username,
-    keyFiles: ['id_rsa', 'id_ecdsa', 'id_ed25519'].map(name => join(home, '.ssh', name)),
+    keyFiles: ['id_rsa', 'id_ecdsa', 'id_ecdsa_sk', 'id_ed25519', 'id_ed25519_sk'].map(name => join(home, '.ssh', name)),
     identity: { policy: 'strict', files: expect.arrayContaining([join(home, '.ssh/known_hosts'), '/etc/ssh/ssh_known_hosts']) },
   });
 });
@@ -213,6 +213,6 @@ test('leaves from the address that is named', async () => {
 });
 
 test.each(['RevokedHostKeys /etc/revoked', 'ProxyUseFdpass yes\nProxyCommand pass %h'])('the system ssh follows %s', async text => {
-  expect((await route(text)).target.needsSsh).toBe(true);
-  expect((await route('ProxyUseFdpass yes')).target.needsSsh).toBeUndefined();
+  expect((await route(text)).target.openssh.needs).toMatchObject([{ isRequired: true }]);
+  expect((await route('ProxyUseFdpass yes')).target.openssh.needs).toEqual([]);
 });
