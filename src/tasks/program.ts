@@ -1,4 +1,5 @@
 import { randomBytes } from 'node:crypto';
+import { textFromBytes } from '../model/text/bytes-as-text.ts';
 import { LIMITS, limitError } from '../model/limits/limits.ts';
 import { KplayError } from '../model/errors.ts';
 import type { Fields, Input, Output, Step } from '../model/module.ts';
@@ -149,7 +150,7 @@ interface ProgramResult {
 export const parseProgramOutput = (output: Output): ProgramResult => {
   const end = output.stdout.indexOf('\n');
   const [word, errno] = output.stdout.subarray(0, end).toString().split(/ (.*)/s);
-  const rest = output.stdout.subarray(end + 1).toString();
+  const rest = textFromBytes(output.stdout.subarray(end + 1));
   if (word === 'refused') return { startError: rest, rc: Number(errno), stdout: '', stderr: '', output };
   if (word === 'endless') throw limitError('E_LIMIT', 'output', 'The command was killed: its output', { fields: { changed: true } });
   if (word === 'cut')
@@ -160,7 +161,7 @@ export const parseProgramOutput = (output: Output): ProgramResult => {
     rc: output.rc,
     ...(word === 'killed' && { signal: output.rc - 128 }),
     stdout: end < 0 ? '' : rest,
-    stderr: output.stderr.toString(),
+    stderr: textFromBytes(output.stderr),
     output,
   };
 };

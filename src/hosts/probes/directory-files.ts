@@ -1,4 +1,5 @@
 import { hash } from 'node:crypto';
+import { textFromBytes } from '../../model/text/bytes-as-text.ts';
 import { KplayError } from '../../model/errors.ts';
 import type { ProbeKind } from '../../model/probe.ts';
 import { shellPath } from '../shell/path.ts';
@@ -38,7 +39,8 @@ ${subjects.map(subject => `look ${shellPath(subject).text}`).join('\n')}`,
       const own = fields.splice(0, end + 1);
       return Array.from({ length: (own.length - 1) / FIELDS }, (_, i) => i * FIELDS).flatMap(at => {
         const bytes = own.slice(at, at + FIELDS).map(field => Buffer.from(field, 'latin1'));
-        const [path = '', target = '', about = '', text = ''] = bytes.map(String);
+        const [path = '', target = '', about = ''] = bytes.slice(0, -1).map(textFromBytes);
+        const text = String(bytes.at(-1));
         const sha256 = hash('sha256', bytes.at(-1)!.subarray(0, -1));
         const node = parseNode(about);
         return node === undefined ? [] : [{ path, realPath: target || path, node, text: text.slice(0, -1), sha256 }];

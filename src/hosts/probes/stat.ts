@@ -1,4 +1,6 @@
+import { isUtf8 } from 'node:buffer';
 import { dirname, isAbsolute, join } from 'node:path/posix';
+import { textFromBytes } from '../../model/text/bytes-as-text.ts';
 import type { Confirmation, ProbeKind } from '../../model/probe.ts';
 import { KplayError } from '../../model/errors.ts';
 import { interned } from '../../model/text/interned.ts';
@@ -212,12 +214,15 @@ export const stat: ProbeKind<Stat> = {
 /** Decodes each field by itself: a slice of one long string would keep all of it in memory. */
 const fieldsOf = (bytes: Buffer): string[] => {
   const fields: string[] = [];
+  const isText = isUtf8(bytes);
+  const decode = (start: number, end?: number): string =>
+    isText ? bytes.toString('utf8', start, end) : textFromBytes(bytes.subarray(start, end));
   let from = 0;
   for (let to = bytes.indexOf(0); to >= 0; to = bytes.indexOf(0, from)) {
-    fields.push(bytes.toString('utf8', from, to));
+    fields.push(decode(from, to));
     from = to + 1;
   }
-  fields.push(bytes.toString('utf8', from));
+  fields.push(decode(from));
   return fields;
 };
 

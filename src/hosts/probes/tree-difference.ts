@@ -1,3 +1,4 @@
+import { textFromBytes } from '../../model/text/bytes-as-text.ts';
 import { KplayError } from '../../model/errors.ts';
 import type { ProbeKind } from '../../model/probe.ts';
 import { raw, sh } from '../shell/sh.ts';
@@ -62,7 +63,7 @@ printf '\\0'`;
       })
       .join('\n'),
   parse: (stdout, subjects) => {
-    const records = stdout.toString().split('\0');
+    const records = textFromBytes(stdout).split('\0');
     return subjects.map((subject): readonly Difference[] | undefined | Error => {
       const end = records.indexOf('');
       if (end < 0 || end === records.length - 1) return new KplayError('E_PROBE', `cannot compare ${subject}`);

@@ -1,4 +1,5 @@
 import { randomUUID } from 'node:crypto';
+import { textFromBytes } from '../../model/text/bytes-as-text.ts';
 import { KplayError } from '../../model/errors.ts';
 import type { ProbeKind } from '../../model/probe.ts';
 import { raw, sh } from '../shell/sh.ts';
@@ -54,7 +55,7 @@ echo ${boundary}`;
     return [`echo ${boundary}`, ...looks].join('\n');
   },
   parse: (stdout, subjects) => {
-    const text = stdout.toString();
+    const text = textFromBytes(stdout);
     const boundary = text.slice(0, text.indexOf('\n'));
     const answers = text.slice(boundary.length + 1).split(`${boundary}\n${boundary}\n`);
     return subjects.map((subject, i) => {

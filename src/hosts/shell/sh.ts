@@ -1,5 +1,13 @@
 /** One POSIX sh word, whatever the text holds (NUL excepted: no shell word can). */
-export const quote = (value: string): string => (/^[\w@%+=:,./-]+$/.test(value) ? value : `'${value.replaceAll("'", `'\\''`)}'`);
+export const quote = (value: string): string => {
+  if (/^[\w@%+=:,./-]+$/.test(value)) return value;
+  const quoted = `'${value.replaceAll("'", `'\\''`)}'`;
+  return quoted.isWellFormed() ? quoted : quoted.replaceAll(/[\udc80-\udcff]+/gu, printedBytes);
+};
+
+/** Scripts travel as UTF-8, so the shell has to produce the bytes that are not (see model/text/bytes-as-text.ts). */
+const printedBytes = (surrogates: string): string =>
+  `'"$(printf '${[...surrogates].map(one => `\\${(one.charCodeAt(0) - 0xdc00).toString(8)}`).join('')}')"'`;
 
 /** Shell text that is already safe: made by `sh`, never from data. */
 export class Sh {

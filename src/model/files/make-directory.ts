@@ -1,3 +1,5 @@
+import { fsPath } from '../text/bytes-as-text.ts';
+
 // Not imported: the start-up code uses this, and an import of node:fs would load its streams.
 const { mkdirSync, statSync } = process.getBuiltinModule('node:fs');
 
@@ -18,10 +20,10 @@ export const makeDirectory = (path: string, mode = 0o777): boolean => {
 
 const makeLast = (path: string, mode: number): boolean => {
   try {
-    mkdirSync(path, mode);
+    mkdirSync(fsPath(path), mode);
     return true;
   } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === 'EEXIST' && statSync(path, { throwIfNoEntry: false })?.isDirectory()) return false;
+    if ((error as NodeJS.ErrnoException).code === 'EEXIST' && statSync(fsPath(path), { throwIfNoEntry: false })?.isDirectory()) return false;
     throw error;
   }
 };

@@ -1,6 +1,7 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import * as fs from 'node:fs';
 import * as promises from 'node:fs/promises';
+import { fsPath } from '../text/bytes-as-text.ts';
 
 /*
  * Node's functions that read the controller's disk, for everything that is an input of a playbook. They report each path to the listener of
@@ -25,8 +26,9 @@ export const reportRead: ReadListener = (kind, path) => listeners.getStore()?.(k
 const reporting = <Read extends (...args: never[]) => unknown>(kind: ReadKind, read: Read): Read =>
   new Proxy(read, {
     apply(target, self, args: unknown[]) {
-      if (typeof args[0] === 'string') reportRead(kind, args[0]);
-      return Reflect.apply(target, self, args);
+      if (typeof args[0] !== 'string') return Reflect.apply(target, self, args);
+      reportRead(kind, args[0]);
+      return Reflect.apply(target, self, args.with(0, fsPath(args[0])));
     },
   });
 

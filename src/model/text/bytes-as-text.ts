@@ -17,6 +17,9 @@ export const textFromBytes = (bytes: Buffer): string =>
           found.length === 1 ? String.fromCharCode(0xdc00 + found.charCodeAt(0)) : Buffer.from(found, 'latin1').toString(),
         );
 
+/** A path as Node's file functions need it: they would replace half surrogates. */
+export const fsPath = (path: string): string | Buffer => (path.isWellFormed() ? path : bytesFromText(path));
+
 export const bytesFromText = (text: string): Buffer =>
   text.isWellFormed()
     ? Buffer.from(text)

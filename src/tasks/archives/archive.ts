@@ -1,5 +1,6 @@
 import { posix } from 'node:path';
 import type * as z from 'zod';
+import { textFromBytes } from '../../model/text/bytes-as-text.ts';
 import { KplayError } from '../../model/errors.ts';
 import type { Changes, Fields } from '../../model/module.ts';
 import type { ProbeKind } from '../../model/probe.ts';
@@ -74,7 +75,7 @@ done
 ${looks.join('\n')}`;
   },
   parse(stdout, subjects) {
-    const fields = stdout.toString().split('\0');
+    const fields = textFromBytes(stdout).split('\0');
     let at = 0;
     return subjects.map((subject): Targets | Error => {
       const targets: Target[] = [];

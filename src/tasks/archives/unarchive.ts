@@ -1,4 +1,5 @@
 import type * as z from 'zod';
+import { textFromBytes } from '../../model/text/bytes-as-text.ts';
 import { KplayError } from '../../model/errors.ts';
 import type { Controller, Fields } from '../../model/module.ts';
 import { differenceSubject, difference } from '../../hosts/probes/tree-difference.ts';
@@ -233,7 +234,7 @@ export const unarchive = definePrepared<Seen, Ready>()({
     const stdout = printed && (source === undefined && src === undefined ? parseResponse(printed).saved : printed);
     if (stdout === undefined)
       return { changed: false, skipped: true, msg: 'remote module (unarchive) does not support check mode when using gtar' };
-    const [changed = '', handler = '', directory = '', names = ''] = stdout.toString().split('\0');
+    const [changed = '', handler = '', directory = '', names = ''] = textFromBytes(stdout).split('\0');
     const resolved = `Relative destination path '${dest.path}' was resolved to absolute path '${directory}'.`;
     return {
       changed: changed === '1',

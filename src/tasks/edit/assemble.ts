@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import type * as z from 'zod';
+import { bytesFromText, textFromBytes } from '../../model/text/bytes-as-text.ts';
 import { readdirSync } from '../../model/files/reads.ts';
 import { KplayError } from '../../model/errors.ts';
 import { fileAt, isFolder } from '../../model/files/file-at.ts';
@@ -75,7 +76,7 @@ ${subjects.map(subject => `look ${shellPath(subject).text}`).join('\n')}`,
     let from = 0;
     const field = (): string => {
       const end = stdout.indexOf(0, from);
-      const text = stdout.toString('utf8', from, end < 0 ? from : end);
+      const text = textFromBytes(stdout.subarray(from, end < 0 ? from : end));
       from = end < 0 ? stdout.length : end + 1;
       return text;
     };
@@ -96,7 +97,7 @@ ${subjects.map(subject => `look ${shellPath(subject).text}`).join('\n')}`,
 const localFragments = async ({ src, decrypt }: Args, controller: Controller): Promise<readonly Fragment[]> => {
   const directory = controller.find(src, 'files');
   if (!isFolder(directory)) throw new KplayError('E_FILE', `Source (${directory}) is not a directory`);
-  const names = readdirSync(directory).filter(name => fileAt(join(directory, name))?.isFile() === true);
+  const names = readdirSync(directory, 'buffer').map(textFromBytes).filter(name => fileAt(join(directory, name))?.isFile() === true);
   const fragments: Fragment[] = [];
   for (const name of names) {
     const { input } = await readSource(join(directory, name), controller, decrypt);
@@ -115,7 +116,7 @@ const joined = ({ delimiter, regexp, ignore_hidden, remote_src }: Args, fragment
   const line = between === '' || (remote_src && between.endsWith('\n')) ? between : `${between}\n`;
   const used = fragments
     .filter(({ name }) => pattern?.test(name) !== false && !(ignore_hidden && name.startsWith('.')))
-    .toSorted((a, b) => Buffer.compare(Buffer.from(a.name), Buffer.from(b.name)));
+    .toSorted((a, b) => Buffer.compare(bytesFromText(a.name), bytesFromText(b.name)));
   return Buffer.concat(
     used.flatMap(({ bytes }, i) => {
       const before = used[i - 1]?.bytes;

@@ -1,5 +1,6 @@
 import { hash } from 'node:crypto';
 import { posix } from 'node:path';
+import { bytesFromText } from '../../model/text/bytes-as-text.ts';
 import { KplayError } from '../../model/errors.ts';
 import type { Change, Changes, Fields, SimulatedState, PredictedState, Mode, Output, Step } from '../../model/module.ts';
 import type { ProbeKind } from '../../model/probe.ts';
@@ -189,5 +190,5 @@ export const backupPathOf = (params: EditArgs, { after }: EditPlan, outputs: rea
   params.backup && after !== undefined && outputs?.[0] ? backupPathIn(outputs[0].stdout) : undefined;
 
 /** Bytes as text with one character a byte, as Python's patterns for bytes see them; and back. */
-export const latin1Text = (text: string | Buffer): string => Buffer.from(text).toString('latin1');
+export const latin1Text = (text: string | Buffer): string => (typeof text === 'string' ? bytesFromText(text) : text).toString('latin1');
 export const latin1Bytes = (text: string): Buffer => Buffer.from(text, 'latin1');

@@ -1,5 +1,6 @@
 import { isUtf8 } from 'node:buffer';
 import * as z from 'zod';
+import { bytesFromText } from '../../model/text/bytes-as-text.ts';
 import { KplayError } from '../../model/errors.ts';
 import { argsOf, bool, choice, list, listOf, optional, str } from '../arguments/args.ts';
 import { defineModule } from '../arguments/define.ts';
@@ -76,7 +77,7 @@ const editing =
     };
     const { lines, msg } = editIni(edit, old);
     const isSame = before !== undefined && lines === old && text.endsWith('\n');
-    return { after: isSame ? before : Buffer.from(lines.map(line => `${line}\n`).join('')), msg, fields: { msg } };
+    return { after: isSame ? before : bytesFromText(lines.map(line => `${line}\n`).join('')), msg, fields: { msg } };
   };
 
 const seenBy = (params: Args, seen: EditSeen): EditSeen => replacingLink(seen, editing(params), params.follow);

@@ -1,6 +1,7 @@
 import { isUtf8 } from 'node:buffer';
 import { createHash, randomBytes } from 'node:crypto';
 import { posix } from 'node:path';
+import { bytesFromText, textFromBytes } from '../../model/text/bytes-as-text.ts';
 import { KplayError } from '../../model/errors.ts';
 import type { Fields, Input, Output, Step } from '../../model/module.ts';
 import type { Node } from '../../hosts/probes/stat.ts';
@@ -250,10 +251,10 @@ export const writeTextFile = (
   oldFile?: Node,
   unsafeWrites = false,
 ): Step => {
-  const from = Buffer.from(text);
+  const from = typeof text === 'string' ? bytesFromText(text) : Buffer.from(text);
   const sha256 = createHash('sha256').update(from).digest('hex');
   return atomicWrite({ path, from, sizeBytes: from.length, sha256, precondition, oldFile, attributes: {}, bits: 0o644, unsafeWrites });
 };
 
 /** The path of the backup in the output of `atomicWrite`; undefined if there was none. */
-export const backupPathIn = (stdout: Buffer): string | undefined => stdout.toString().split('\0')[0] || undefined;
+export const backupPathIn = (stdout: Buffer): string | undefined => textFromBytes(stdout).split('\0')[0] || undefined;

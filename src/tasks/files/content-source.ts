@@ -1,6 +1,7 @@
 import { createHash, hash } from 'node:crypto';
 import type { BigIntStats } from 'node:fs';
 import { join } from 'node:path';
+import { textFromBytes } from '../../model/text/bytes-as-text.ts';
 import { open, readdir, readFile, readFileSync, readlink, realpath, stat, statSync } from '../../model/files/reads.ts';
 import { extendError, KplayError } from '../../model/errors.ts';
 import type { Controller, Input } from '../../model/module.ts';
@@ -115,24 +116,27 @@ interface ControllerTree {
   readonly links: readonly { readonly target: string; readonly to: string }[];
 }
 
+const resolved = async (path: string): Promise<string> => textFromBytes(await realpath(path, 'buffer'));
+
 /** Everything below `root`, sorted by name, what is right in a directory before what is below it. A symlink to one of its own parent directories stays a symlink. */
 export const walkTree = async (root: string, follow = true): Promise<ControllerTree> => {
   const tree = { files: [] as { from: string; to: string }[], directories: [] as string[], links: [] as { target: string; to: string }[] };
   const into = async (directory: string, prefix: string, parents: readonly string[]): Promise<void> => {
-    const entries = await readdir(directory, { withFileTypes: true });
-    entries.sort((a, b) => Number(a.isDirectory()) - Number(b.isDirectory()) || (a.name < b.name ? -1 : 1));
+    const entries = await readdir(directory, { withFileTypes: true, encoding: 'buffer' });
+    entries.sort((a, b) => Number(a.isDirectory()) - Number(b.isDirectory()) || Buffer.compare(a.name, b.name));
     for (const entry of entries) {
-      const [from, to] = [join(directory, entry.name), prefix + entry.name];
+      const name = textFromBytes(entry.name);
+      const [from, to] = [join(directory, name), prefix + name];
       const link = entry.isSymbolicLink();
-      const real = link ? await realpath(from).catch(() => undefined) : from;
+      const real = link ? await resolved(from).catch(() => undefined) : from;
       const what = link ? real !== undefined && (await stat(real)) : entry;
-      if (link && (!follow || !what || real === undefined || parents.includes(real))) tree.links.push({ target: await readlink(from), to });
+      if (link && (!follow || !what || real === undefined || parents.includes(real))) tree.links.push({ target: textFromBytes(await readlink(from, 'buffer')), to });
       else if (what && what.isDirectory()) {
         tree.directories.push(to);
-        await into(real ?? from, `${to}/`, [...parents, await realpath(from)]);
+        await into(real ?? from, `${to}/`, [...parents, await resolved(from)]);
       } else tree.files.push({ from, to });
     }
   };
-  await into(root, '', [await realpath(root)]);
+  await into(root, '', [await resolved(root)]);
   return tree;
 };

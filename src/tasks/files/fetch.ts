@@ -4,6 +4,7 @@ import { homedir } from 'node:os';
 import { umask } from 'node:process';
 import { basename, dirname, join, normalize, resolve } from 'node:path';
 import type * as z from 'zod';
+import { fsPath } from '../../model/text/bytes-as-text.ts';
 import { checkLimit } from '../../model/limits/limits.ts';
 import { makeDirectory } from '../../model/files/make-directory.ts';
 import { KplayError } from '../../model/errors.ts';
@@ -31,7 +32,7 @@ const absolute = (dest: string, context: ActionContext): string => {
   return resolve(String(context.variable('playbook_dir') ?? '.'), home);
 };
 const isDirectory = async (dest: string): Promise<boolean> =>
-  statFile(dest).then(
+  statFile(fsPath(dest)).then(
     info => info.isDirectory(),
     () => false,
   );
@@ -56,7 +57,7 @@ const destination = async ({ dest, flat }: Args, source: string, context: Action
 /** The controller's present file; undefined if there is none. */
 const readIfThere = async (dest: string): Promise<Buffer | undefined> => {
   try {
-    return await readFile(dest);
+    return await readFile(fsPath(dest));
   } catch (cause) {
     if ((cause as NodeJS.ErrnoException).code === 'ENOENT') return undefined;
     throw new KplayError('E_FILE', `could not read ${dest}`, { cause });
@@ -64,10 +65,10 @@ const readIfThere = async (dest: string): Promise<Buffer | undefined> => {
 };
 /** Writes a new file beside the old one and renames it, so that an interrupted run leaves no partial file. The old file's permissions stay. */
 const replaceFile = async (dest: string, bytes: Buffer, bits: number): Promise<void> => {
-  const fresh = join(dirname(dest), `.${randomUUID()}`);
+  const fresh = fsPath(join(dirname(dest), `.${randomUUID()}`));
   try {
     makeDirectory(dirname(dest));
-    const real = await realpath(dest).catch(() => dest);
+    const real = await realpath(fsPath(dest), 'buffer').catch(() => fsPath(dest));
     const old = await statFile(real).catch(() => undefined);
     await writeFile(fresh, bytes, { mode: 0o600 });
     await chmod(fresh, old ? old.mode & 0o7777 : bits & ~umask());

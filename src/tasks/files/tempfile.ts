@@ -1,3 +1,4 @@
+import { textFromBytes } from '../../model/text/bytes-as-text.ts';
 import { KplayError } from '../../model/errors.ts';
 import { shellPath } from '../../hosts/shell/path.ts';
 import { raw, sh } from '../../hosts/shell/sh.ts';
@@ -43,7 +44,7 @@ ${raw(printNode(raw('"$name"')))}`,
   result: (_given, _seen, _changes, outputs) => {
     if (outputs === undefined) return { msg: 'remote module (tempfile) does not support check mode' };
     const { stdout } = outputs[0]!;
-    return { path: stdout.toString().split('\0', 1)[0]!, ...nodeFields(printedNode(stdout)) };
+    return { path: textFromBytes(stdout).split('\0', 1)[0]!, ...nodeFields(printedNode(stdout)) };
   },
 });
 
