@@ -9,6 +9,8 @@ export interface Case {
   readonly prepare?: (dir: string) => void;
   /** What Ansible says or does there is a mistake not to be followed; why. Only that both agree on success is compared. */
   readonly unlike?: string;
+  /** kplay skips the task in check mode, and Ansible does not. */
+  readonly skipsCheckMode?: boolean;
 }
 
 export const fileWith =

@@ -1,21 +1,24 @@
 import { spawnSync } from 'node:child_process';
-import { existsSync, lstatSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, readlinkSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { KplayError } from '../../src/model/errors.ts';
-import type { Fields } from '../../src/model/module.ts';
+import { isFields } from '../../src/model/json.ts';
+import type { Fields, Plain } from '../../src/model/module.ts';
 import { isThirdParty } from '../../src/model/catalog.ts';
 import { catalog } from '../../src/tasks/index.ts';
 import { type Case, sources } from './_cases.ts';
 import { runAction, runOnce } from './_converge.ts';
 import { moduleCases as known } from './_module-cases.ts';
+import { treeOf } from './_tree.ts';
 
 const bin = process.env['KPLAY_ORACLE'];
 const root = mkdtempSync(join(tmpdir(), 'kplay-oracle-'));
 type Run = 'check' | 'first' | 'second';
 /** Twice; some in check mode before: each of Ansible's tasks costs half a second. */
-const runsOf = (i: number): readonly Run[] => (i % 3 === 0 ? ['check', 'first', 'second'] : ['first', 'second']);
+const runsOf = (i: number): readonly Run[] =>
+  i % 3 === 0 && known[i]?.skipsCheckMode !== true ? ['check', 'first', 'second'] : ['first', 'second'];
 
 const folderOf = (who: 'ansible' | 'kplay', i: number): string => join(root, who === 'ansible' ? 'them' : 'self', String(i));
 const filled = (args: Case['args'], dir: string): Record<string, unknown> =>
@@ -26,23 +29,6 @@ interface Told {
   readonly failed: boolean;
   readonly fields: Fields;
 }
-
-/** Every path below with what it is; times and the names of backups vary. */
-const treeOf = (dir: string): unknown =>
-  readdirSync(dir, { recursive: true, encoding: 'utf8' })
-    .map(name => {
-      const path = join(dir, name);
-      const { mode, uid, gid, nlink } = lstatSync(path);
-      const about = {
-        name: name.replace(/\b(?:them|self)\b/, 'who').replace(/\.\d+\.\d{4}-\d\d-\d\d@\d\d:\d\d:\d\d~$/, '.BACKUP'),
-        mode: mode.toString(8),
-        uid,
-        gid,
-      };
-      if ((mode & 0o170000) === 0o120000) return { ...about, to: readlinkSync(path).replaceAll(dir, '') };
-      return (mode & 0o170000) === 0o040000 ? about : { ...about, nlink, content: readFileSync(path, 'latin1') };
-    })
-    .toSorted((a, b) => (a.name < b.name ? -1 : 1));
 
 const toldOf = (fields: Fields): Told => ({ changed: fields['changed'] === true, failed: fields['failed'] === true, fields });
 
@@ -90,6 +76,7 @@ import importlib, json, os, sys
 from ansible.module_utils import basic
 order = json.load(sys.stdin)
 module = importlib.import_module(order['module'])
+# With _ansible_no_log a module does not write its arguments to syslog, where it would crash on those that are not UTF-8.
 def run(args):
     basic._ANSIBLE_ARGS = json.dumps({'ANSIBLE_MODULE_ARGS': args}).encode()
     try:
@@ -106,7 +93,7 @@ for task in order['orders']:
     child = os.fork()
     if child == 0:
         os.dup2(into, 1)
-        run({**task['args'], '_ansible_check_mode': task['check'], '_ansible_remote_tmp': order['tmp']})
+        run({**task['args'], '_ansible_check_mode': task['check'], '_ansible_remote_tmp': order['tmp'], '_ansible_no_log': True})
         os._exit(0)
     os.close(into)
     with os.fdopen(out) as stream:
@@ -157,42 +144,13 @@ const kplay = async ({ module, args }: Case, i: number, run: Run): Promise<Told>
   }
 };
 
-/** Fields that any two runs agree on. */
-const FIELDS = [
-  'ansible_facts',
-  'dest',
-  'path',
-  'mode',
-  'owner',
-  'group',
-  'uid',
-  'gid',
-  'size',
-  'state',
-  'checksum',
-  'md5sum',
-  'msg',
-  'found',
-  'rc',
-  'content',
-  'matched',
-  'examined',
-  'skipped',
-  'file',
-  'cron_file',
-  'handler',
-  'jobs',
-  'envs',
-  'name',
-  'fstype',
-  'opts',
-  'dump',
-  'passno',
-  'fstab',
-  'boot',
-];
-/** Elsewhere the source is a copy that Ansible made. */
-const SOURCE: Readonly<Record<string, readonly string[]>> = { mount: ['src'] };
+/** The engine adds these, or they are compared separately. */
+const ENGINE = ['invocation', 'diff', 'changed', 'failed', 'warnings', 'deprecations', 'exception', 'action', '_ansible_no_log'];
+/** Both must return these, with values of their own: a command line, the size of an archive. */
+const OWN: Readonly<Record<string, readonly string[]>> = {
+  unarchive: ['extract_results'],
+  archive: ['size'],
+};
 /** What a failure tells besides its words, which are each tool's own. */
 const ABOUT_PATH = [
   'path',
@@ -206,25 +164,29 @@ const ABOUT_PATH = [
   'gid',
   'size',
   'checksum',
+  'expected_checksum',
   'exit_status',
   'stdout',
   'stderr',
 ];
-const VARYING = ['atime', 'mtime', 'ctime', 'inode', 'blocks', 'version', 'dev', 'attributes', 'attr_flags'];
+const VARYING = ['atime', 'mtime', 'ctime', 'inode', 'blocks', 'version', 'dev'];
 const plain = (text: string, dir: string): string => text.replaceAll(dir, '').replace(/\.\d+\.\d{4}-\d\d-\d\d@\d\d:\d\d:\d\d~/g, '.BACKUP');
-const comparable = ({ failed, fields }: Told, module: string, dir: string): unknown => {
-  // Of directories, the order in which their names are kept.
-  const files = (fields['files'] ?? []) as readonly { readonly path: string }[];
-  const ordered = { ...fields, ...(fields['files'] !== undefined && { files: files.toSorted((a, b) => (a.path < b.path ? -1 : 1)) }) };
-  const kept = Object.entries(ordered).filter(([key]) =>
-    (failed ? ABOUT_PATH : [...FIELDS, ...(SOURCE[module] ?? []), 'stat', 'files']).includes(key),
-  );
+const byPath = (a: Plain, b: Plain): number => (String(isFields(a) ? a['path'] : a) < String(isFields(b) ? b['path'] : b) ? -1 : 1);
+const comparable = ({ failed, fields }: Told, module: string, dir: string): object => {
+  // The `src` of copy is on the list of differences.
+  const kept = Object.entries(fields)
+    .filter(([key]) => (failed ? ABOUT_PATH.includes(key) : !ENGINE.includes(key) && !(module === 'copy' && key === 'src')))
+    .map(([key, value]) => {
+      if (!failed && OWN[module]?.includes(key)) return [key, 'its own'];
+      // These are in directory order.
+      return [key, ['find', 'archive'].includes(module) && Array.isArray(value) ? value.toSorted(byPath) : value];
+    });
   return JSON.parse(
     plain(
-      JSON.stringify(Object.fromEntries(kept), (key, value: unknown) => (VARYING.includes(key) ? undefined : value)),
+      JSON.stringify(Object.fromEntries(kept), (key, value: unknown) => (VARYING.includes(key) ? 'varies' : value)),
       dir,
     ),
-  );
+  ) as object;
 };
 
 const sameCase = async (one: Case, i: number, theirs: ReadonlyMap<string, Told>): Promise<void> => {
@@ -235,10 +197,11 @@ const sameCase = async (one: Case, i: number, theirs: ReadonlyMap<string, Told>)
     expect({ failed: us.failed }, said).toEqual({ failed: them.failed });
     if (one.unlike !== undefined) continue;
     expect({ run, changed: us.changed }, said).toEqual({ run, changed: them.changed });
-    const about = (told: Told, who: 'ansible' | 'kplay'): unknown => comparable(told, one.module, folderOf(who, i));
+    const about = (told: Told, who: 'ansible' | 'kplay'): object => comparable(told, one.module, folderOf(who, i));
     if (run !== 'check') expect(about(us, 'kplay'), said).toEqual(about(them, 'ansible'));
+    else expect(Object.keys(about(us, 'kplay')), said).toEqual(expect.arrayContaining(Object.keys(about(them, 'ansible'))));
   }
-  if (one.unlike === undefined) expect(treeOf(folderOf('kplay', i))).toEqual(treeOf(folderOf('ansible', i)));
+  if (one.unlike === undefined) expect(treeOf(folderOf('kplay', i), one)).toEqual(treeOf(folderOf('ansible', i), one));
 };
 
 describe.runIf(bin).for([...new Set(known.map(({ module }) => module))])('%s as Ansible does', module => {

@@ -2,12 +2,16 @@ import { chmodSync, chownSync, mkdtempSync, readFileSync, statSync, writeFileSyn
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { unarchive } from '../../src/tasks/archives/unarchive.ts';
+import { assemble } from '../../src/tasks/edit/assemble.ts';
+import { find } from '../../src/tasks/files/find.ts';
 import { copy } from '../../src/tasks/files/copy.ts';
 import { file } from '../../src/tasks/files/file.ts';
 import { lineinfile } from '../../src/tasks/edit/lineinfile.ts';
 import { slurp } from '../../src/tasks/files/slurp.ts';
 import { stat } from '../../src/tasks/files/stat.ts';
-import { converge, runOnce, type Shell, shells } from './_converge.ts';
+import { converge, runAction, runOnce, type Shell, shells } from './_converge.ts';
+import { script } from './files/_cases.ts';
 
 const NOBODY = 65_534;
 const AS = ['/usr/bin/setpriv', `--reuid=${NOBODY}`, `--regid=${NOBODY}`, '--clear-groups'];
@@ -43,6 +47,29 @@ describe.runIf(process.getuid?.() === 0).for(unprivileged)('as nobody in $name',
   test('what lies in a closed folder is no absent file', async () => {
     const path = join(place(0o700), 'secret');
     await expect(runOnce(stat, { path }, { shell })).rejects.toMatchObject({ code: 'E_STATE', message: `Permission denied: ${path}` });
+  });
+
+  test('a path far below a closed directory is not reported as absent', async () => {
+    await expect(runOnce(stat, { path: join(place(0o700), 'a/b') }, { shell })).rejects.toMatchObject({
+      fields: { msg: 'Permission denied' },
+    });
+  });
+
+  test('find skips what it may not read', async () => {
+    const [dir, closed] = [place(0o755), place(0o700)];
+    const found = await runAction(find, { paths: [dir, closed], contains: 'x' }, { shell });
+    expect(found).toMatchObject({ matched: 0, skipped_paths: { [closed]: `[Errno 13] Permission denied: '${closed}'` } });
+  });
+
+  test('assemble fails on a fragment that it may not read', async () => {
+    await expect(runOnce(assemble, { src: place(0o755), dest: join(place(0o777), 'f') }, { shell })).rejects.toThrow(/not readable/);
+  });
+
+  test("an archive of root's files is extracted once", async () => {
+    const dir = place(0o777);
+    script('echo a >a; tar -cf t a; rm a')(dir);
+    const { first, second } = await converge(unarchive, { src: join(dir, 't'), dest: dir, remote_src: true }, { shell });
+    expect([first.result['changed'], second.result['changed']]).toEqual([true, false]);
   });
 
   test('nothing is written where nothing may be', async () => {

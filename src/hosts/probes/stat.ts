@@ -76,6 +76,9 @@ const LINE =
 /** `%X %x`: seconds, then the same time as text with the fraction; old versions of busybox leave the zone out. */
 const TIME = /(-?\d+) \d+-\d+-\d+ \d+:\d+:\d+(\.\d+)?(?: [+-]\d+)?/g;
 
+/** Linux keeps the low byte of the minor number below the major number, and the rest above it. */
+const makedev = (major: number, minor: number): number => (minor % 256) + major * 256 + Math.floor(minor / 256) * 2 ** 20;
+
 /** A line of `stat -c NODE_FORMAT`; undefined for anything else. */
 export const parseNode = (line: string): Node | undefined => {
   const match = LINE.exec(line);
@@ -100,7 +103,7 @@ export const parseNode = (line: string): Node | undefined => {
     nlink: number(7),
     blocks: number(8),
     blockSize: number(10),
-    deviceType: Number.parseInt(text(11), 16) * 256 + Number.parseInt(text(12), 16),
+    deviceType: makedev(Number.parseInt(text(11), 16), Number.parseInt(text(12), 16)),
     atime,
     mtime,
     ctime,

@@ -19,9 +19,10 @@ export const epoch: ProbeKind<number> = {
 export const clock: ProbeKind<number> = {
   name: 'clock',
   looksAt: 'outside',
-  script: () => 'date +%s',
+  script: () => 'date +%s.%N',
   parse: (stdout, subjects) => {
-    const seconds = Number.parseInt(stdout.toString(), 10);
+    // busybox may not know %N.
+    const seconds = Number.parseFloat(stdout.toString());
     return subjects.map(() => (Number.isNaN(seconds) ? new KplayError('E_PROBE', "cannot read the host's clock") : seconds));
   },
 };

@@ -17,6 +17,8 @@ export interface Tree {
   readonly root: string;
   /** In find's order. */
   readonly entries: readonly Entry[];
+  /** The user may not list the directory itself. */
+  readonly isClosed?: true;
 }
 
 /**
@@ -47,8 +49,7 @@ export const tree: ProbeKind<Tree | undefined> = {
     const looks = subjects.map(subject => {
       const [, walk = 'P', depth = '', path = ''] = /^([PLF])(\d*) ([^]*)$/.exec(subject) ?? [];
       return `d=${shellPath(path).text}
-d=\${d%/}/
-if [ -d "$d" ]; then printf '%s\\n' "$d"; ${find(walk, depth, `${boundary} ${NODE_FORMAT}||%n`)}; fi
+if [ -d "$d" ]; then d=\${d%/}/; printf '%s\\n' "$d"; [ -r "$d" ] || echo ${boundary} closed; ${find(walk, depth, `${boundary} ${NODE_FORMAT}||%n`)}; fi
 echo ${boundary}
 echo ${boundary}`;
     });
@@ -65,7 +66,7 @@ echo ${boundary}`;
       if (answer === '') return undefined;
       const [line = '', ...records] = answer.split(`${boundary} `);
       const root = line.slice(0, -1);
-      return { root, entries: records.flatMap(record => entry(record, root)) };
+      return { root, entries: records.flatMap(record => entry(record, root)), ...(records[0] === 'closed\n' && { isClosed: true }) };
     });
   },
 };

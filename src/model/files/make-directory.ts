@@ -23,7 +23,8 @@ const makeLast = (path: string, mode: number): boolean => {
     mkdirSync(fsPath(path), mode);
     return true;
   } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === 'EEXIST' && statSync(fsPath(path), { throwIfNoEntry: false })?.isDirectory()) return false;
+    if ((error as NodeJS.ErrnoException).code === 'EEXIST' && statSync(fsPath(path), { throwIfNoEntry: false })?.isDirectory())
+      return false;
     throw error;
   }
 };

@@ -2,7 +2,7 @@ import { posix } from 'node:path';
 import type * as z from 'zod';
 import { textFromBytes } from '../../model/text/bytes-as-text.ts';
 import { KplayError } from '../../model/errors.ts';
-import type { Changes, Fields } from '../../model/module.ts';
+import type { Changes, Fields, Mode } from '../../model/module.ts';
 import type { ProbeKind } from '../../model/probe.ts';
 import { shellPath } from '../../hosts/shell/path.ts';
 import { type Stat, stat } from '../../hosts/probes/stat.ts';
@@ -44,7 +44,7 @@ type Args = z.output<typeof args>;
 interface Target {
   readonly path: string;
   readonly type: 'file' | 'directory' | 'missing';
-  /** All that is below a directory, as full paths. */
+  /** All that is below a directory, as full paths. Those of directories end with a slash. */
   readonly below: readonly string[];
 }
 interface Targets {
@@ -67,7 +67,8 @@ const sources: ProbeKind<Targets> = {
     return `look() {
 kind=$1; shift
 for p do
-if [ -d "$p" ]; then printf 'directory\\0%s\\0' "$p"; find "\${p%/}/" ! -path "\${p%/}/" -exec printf '%s\\0' {} +; printf '\\0'
+if [ -d "$p" ]; then printf 'directory\\0%s\\0' "$p"; find "\${p%/}/" ! -path "\${p%/}/" -type d -exec printf '%s/\\0' {} +
+find "\${p%/}/" ! -type d -exec printf '%s\\0' {} +; printf '\\0'
 elif [ -e "$p" ] || [ -L "$p" ]; then printf 'file\\0%s\\0\\0' "$p"
 elif [ $kind = path ]; then printf 'missing\\0%s\\0\\0' "$p"; fi
 done
@@ -108,31 +109,39 @@ interface Plan {
   readonly changes: Changes;
 }
 
-/** The deepest directory that holds them all, with a slash at its end. */
+/** The deepest directory that holds them all, with a slash at its end; empty for the working directory. */
 const rootOf = (paths: readonly string[]): string => {
   const directories = paths.map(one => one.slice(0, one.lastIndexOf('/') + 1).split('/'));
   const [first = []] = directories;
   const differs = first.findIndex((name, i) => directories.some(other => other[i] !== name));
-  return `${first.slice(0, differs < 0 ? first.length - 1 : differs).join('/')}/`;
+  return first
+    .slice(0, differs < 0 ? first.length - 1 : differs)
+    .map(name => `${name}/`)
+    .join('');
 };
 
 const PACK = { gz: 'gzip -c', bz2: 'bzip2 -c', xz: 'xz -c', tar: 'cat', zip: 'cat' } as const;
 const UNPACK = { gz: 'gzip -dc', bz2: 'bzip2 -dc', xz: 'xz -dc', tar: 'cat', zip: 'cat' } as const;
 
-const ZIP = `printf '%s\\n' "$@" | zip -q -X - -@`;
+/** zip refuses to write an archive without members. */
+const ZIP = `if [ $# = 0 ]; then printf 'PK\\005\\006'; head -c 18 /dev/zero; else printf '%s\\n' "$@" | zip -q -X -nw - -@; fi`;
 /** Only GNU's takes any number of names. */
 const TAR = `case $(tar --version 2>/dev/null) in
-*GNU*) printf '%s\\0' "$@" | tar -c -f - --no-recursion --null -T - ;;
+*GNU*) { [ $# = 0 ] || printf '%s\\0' "$@"; } | tar -c -f - --no-recursion --null -T - ;;
 *) tar -c -f - --no-recursion -- "$@" ;;
 esac`;
 
 /** Of the same files it makes the same bytes, so that an archive that has them already stays. */
 const script = (params: Args, { dest, root, names, targets, attributes }: Plan): string => {
   const { format, remove } = params;
+  // A file that `exclusion_patterns` kept out of the archive stays.
+  const removed = targets.filter(one => one.type === 'directory' || names?.includes(one.path.slice(root.length)) !== false);
   const old = raw(UNPACK[format]);
   const program = format === 'zip' ? 'zip' : (PACK[format].split(' ')[0] ?? '');
   const content =
-    names === undefined ? sh`cat -- ${targets[0]?.path ?? ''}` : sh`cd ${root} && set -- ${names} && ${raw(format === 'zip' ? ZIP : TAR)}`;
+    names === undefined
+      ? sh`cat -- ${targets[0]?.path ?? ''}`
+      : sh`cd ${root || '.'} && set -- ${names} && ${raw(format === 'zip' ? ZIP : TAR)}`;
   return sh`command -v ${program} >/dev/null || { echo ${`there is no ${program} on the host`} >&2; exit 1; }
 dest=${dest} changed=
 ${raw(trackTempDirectory(posix.dirname(dest)))}
@@ -146,22 +155,27 @@ if [ -e "$dest" ]; then ${raw(COPY_DEST_ATTRIBUTES)}; else chmod =rw "$new"; fi
 mv -f -- "$new" "$dest" || exit
 changed=1
 fi
+set -e
 ${raw(applyAttributes(dest, attributes))}
-${raw(remove ? sh`rm -rf -- ${targets.map(one => one.path)}` : '')}
+${raw(remove ? sh`rm -rf -- ${removed.map(one => one.path)}` : '')}
 printf %s "$changed"
 ${raw(printNode(dest))}`;
 };
 
-const planned = (params: Args, { from, without, dest: at, ...ids }: Seen): Plan => {
+const listed = ({ targets }: Targets): string => targets.map(one => one.path).join(', ');
+
+const planned = (params: Args, { from, without, dest: at, ...ids }: Seen, { check }: Mode): Plan => {
   const left = new Set(without.targets.map(one => one.path));
   const all = [...new Map(from.targets.map(one => [one.path, one])).values()]
     .filter(one => !left.has(one.path))
     .toSorted((a, b) => (a.path < b.path ? -1 : 1));
   const [first] = all;
   if (first === undefined)
-    throw new KplayError('E_STATE', 'Error, no source paths were found', { fields: { path: params.path.join(', ') } });
+    throw new KplayError('E_STATE', 'Error, no source paths were found', {
+      fields: { path: params.path.join(', '), expanded_paths: listed(from), expanded_exclude_paths: listed(without) },
+    });
   const isArchive = params.force_archive || from.isGlob || first.type === 'directory' || all.length > 1;
-  if (isArchive && at === undefined)
+  if (isArchive && !params.dest)
     throw new KplayError('E_ARGS', 'Error, must specify "dest" when archiving multiple files or trees', {
       fields: { path: params.path.join(', ') },
     });
@@ -172,7 +186,7 @@ const planned = (params: Args, { from, without, dest: at, ...ids }: Seen): Plan 
   const targets = all.filter(one => one.type !== 'missing');
   const patterns = (params.exclusion_patterns ?? []).map(fnmatch);
   const names = targets
-    .flatMap(one => (one.type === 'directory' ? one.below : [one.path]))
+    .flatMap(one => (one.type === 'directory' ? one.below.map(name => name.replace(/\/$/, '')) : [one.path]))
     .filter(name => name !== dest)
     .map(name => name.slice(root.length))
     .filter(name => !patterns.some(pattern => pattern.test(params.format === 'zip' ? root + name : name)));
@@ -186,7 +200,10 @@ const planned = (params: Args, { from, without, dest: at, ...ids }: Seen): Plan 
     pathFields(dest, node),
   );
   const settled = node === undefined ? [] : attributeChanges(params, attributes, node);
-  const packed = targets.length === 0 ? [] : [{ path: dest, key: 'archive', before: null, after: targets.map(one => one.path) }];
+  // In check mode, Ansible takes an existing archive of a single file for current.
+  const isCurrent = check && !isArchive && at?.target !== undefined;
+  const packed =
+    targets.length === 0 || isCurrent ? [] : [{ path: dest, key: 'archive', before: null, after: targets.map(one => one.path) }];
   return { targets: all, root, dest, ...(isPacked && { names: names.toSorted() }), attributes, settled, changes: [...packed, ...settled] };
 };
 
@@ -197,6 +214,11 @@ const stateOf = ({ targets, names, dest }: Plan, hasArchive: boolean): string =>
   if (names === undefined) return 'compress';
   return missing > 0 ? 'incomplete' : 'archive';
 };
+
+/** Without `dest`, a single file is compressed next to itself. */
+const destOf = ({ dest, path: [first, ...others], format }: Args): string | undefined =>
+  dest || (first === undefined || others.length > 0 ? undefined : `${first}.${format}`);
+const statOf = (subject: string | undefined) => (subject === undefined ? undefined : { kind: stat, subject });
 
 /** community.general.archive. */
 export const archive = defineModule<Seen, Plan>()({
@@ -209,8 +231,8 @@ export const archive = defineModule<Seen, Plan>()({
   observe: params => ({
     from: { kind: sources, subject: JSON.stringify(params.path) },
     without: { kind: sources, subject: JSON.stringify(params.exclude_path) },
-    dest: params.dest === undefined ? undefined : { kind: stat, subject: params.dest },
-    ...accountProbes(params),
+    dest: statOf(destOf(params)),
+    ...accountProbes({ ...params, dest: destOf(params) }),
   }),
   analyze: planned,
   act: (params, _seen, plan) => [
@@ -223,16 +245,18 @@ ${raw(printNode(plan.dest))}`
     },
   ],
 
-  result(_params, { from, without, dest: at }, plan, outputs): Fields {
+  result({ format }, { from, without, dest: at }, plan, outputs): Fields {
     const { targets, names, root, dest, settled, changes } = plan;
     const stdout = outputs?.[0]?.stdout;
     const there = targets.filter(one => one.type !== 'missing');
     const packed = names === undefined ? there.map(one => one.path) : names.map(name => root + name);
+    // Ansible does not report the directories in a zip archive.
+    const unlisted = new Set(format === 'zip' ? there.flatMap(one => one.below) : []);
     return {
       changed: stdout === undefined ? changes.length > 0 : stdout.toString().startsWith('1') || settled.length > 0,
-      archived: stdout === undefined || there.length === 0 ? [] : packed,
+      archived: stdout === undefined || there.length === 0 ? [] : packed.filter(name => !unlisted.has(`${name}/`)),
       dest,
-      dest_state: stateOf(plan, stdout !== undefined || at?.target !== undefined),
+      dest_state: stateOf(plan, there.length === 0 ? at?.target !== undefined : stdout !== undefined),
       arcroot: root,
       missing: targets.filter(one => one.type === 'missing').map(one => one.path),
       expanded_paths: from.targets.map(one => one.path),

@@ -1,4 +1,5 @@
 import type * as z from 'zod';
+import { attributing, type MemberAttributes } from './member-attributes.ts';
 import { textFromBytes } from '../../model/text/bytes-as-text.ts';
 import { KplayError } from '../../model/errors.ts';
 import type { Controller, Fields } from '../../model/module.ts';
@@ -12,6 +13,7 @@ import {
   accountProbes,
   attributeArgs,
   type AccountIds,
+  newNode,
   nodeFields,
   pathFields,
   printNode,
@@ -37,8 +39,8 @@ const args = argsOf(() => ({
   keep_newer: bool.default(false).describe('Do not replace files that are newer than those in the archive.'),
   list_files: bool.default(false).describe('Return the names in the archive as `files`.'),
   decrypt: bool.default(true).describe('Decrypt the source if it is encrypted with Ansible Vault.'),
-  validate_certs: bool.default(true).describe('Accepted and ignored.'),
-  io_buffer_size: optional(int).describe('Accepted and ignored.'),
+  validate_certs: bool.default(true).describe('Verify the TLS certificate if `src` is an HTTPS URL.'),
+  io_buffer_size: optional(int).describe("Has no effect on the result: it is the size of a read buffer in Ansible's module."),
   ...attributeArgs,
 })).superRefine(({ src, remote_src, copy, include, exclude }, context) => {
   if (remote_src !== undefined && copy !== undefined) context.addIssue('parameters are mutually exclusive: copy|remote_src');
@@ -50,6 +52,8 @@ interface Ready {
   readonly args: Args;
   /** Unset: the archive is on the host. */
   readonly source?: ContentSource;
+  /** Why the archive cannot be read, which does not matter if `creates` exists. */
+  readonly error?: KplayError;
 }
 interface Seen extends AccountIds {
   readonly dest: Stat;
@@ -60,7 +64,7 @@ interface Seen extends AccountIds {
 const isRemote = ({ remote_src, copy }: Pick<Args, 'remote_src' | 'copy'>): boolean => remote_src ?? (copy === undefined ? false : !copy);
 
 /** What `tar --diff` says of files that extracting would change: those of ansible-core's TgzArchive. */
-const differences = ({ owner, group, mode }: Args): string =>
+const differences = ({ mode }: Args): string =>
   [
     'Mod time differs$',
     '[^ ]: Warning: Cannot stat: No such file or directory$',
@@ -69,10 +73,12 @@ const differences = ({ owner, group, mode }: Args): string =>
     'Symlink differs$',
     'Contents differ$',
     'Size differs$',
-    ...(owner === undefined ? ['Uid differs$'] : []),
-    ...(group === undefined ? ['Gid differs$'] : []),
     ...(mode === undefined ? ['Mode differs$'] : []),
   ].join('|');
+
+/** Only root's tar restores owners. */
+const ownerDifferences = ({ owner, group }: Args): string =>
+  [...(owner === undefined ? ['|Uid differs$'] : []), ...(group === undefined ? ['|Gid differs$'] : [])].join('');
 
 /** The program for the archive, by its first bytes. GNU tar can compare the archive with the files; for others it is unpacked elsewhere and compared there. */
 const DETECT = `[ -s "$archive" ] || fail "Invalid archive '$archive', the file is 0 bytes"
@@ -90,6 +96,11 @@ case $handler in
   *) command -v tar >/dev/null || lacks "'gtar' or 'tar'"
     case $(tar --version 2>/dev/null) in *GNU*) kind=gnu ;; esac ;;
 esac`;
+
+/** Removes the unpacked files that `keep_newer` would not extract. */
+const DROP_OLDER = `while IFS= read -r name; do
+if [ -f "$d/x/$name" ] && [ "$dest/$name" -nt "$d/x/$name" ]; then rm -f -- "$d/x/$name"; fi
+done <"$d/names"`;
 
 const PROGRAMS = (params: Args, dest: string): string => {
   const { extra_opts, exclude, include, keep_newer, owner, group } = params;
@@ -110,37 +121,29 @@ esac; }
 [ $kind != tar ] || ${raw(needsGnu ? "fail 'exclude and keep_newer need GNU tar on the host'" : ':')}
 names() { case $kind in
 gnu) tar --list $zipped --quoting-style=literal -C "$dest" ${options} -f "$archive" ${include} ;;
-*) mkdir "$d/x" && unpack "$d/x" >&2 && (cd "$d/x" && find . ! -name . | sed 's,^\./,,') ;;
+*) mkdir "$d/x" && unpack "$d/x" >/dev/null && { members 2>/dev/null || (cd "$d/x" && find . ! -name . | sed 's,^\./,,'); } ;;
 esac; }
-unpack() { case $kind in
-gnu) tar --extract $zipped -C "$1" ${gnu} -f "$archive" ${include} ;;
-tar) tar -x $zipped ${extra_opts} -C "$1" -f "$archive" ${include} ;;
-zip) unzip ${keep_newer ? '-uo' : '-o'} -q ${extra_opts} "$archive" ${zip} -d "$1" ;;
-esac; }
+members() { ${raw(extra_opts.length > 0 ? 'false' : sh`[ $kind = zip ] && LC_ALL=C.UTF-8 unzip -Z1 "$archive" ${zip}`)}; }
+unpack() {
+case $kind in
+gnu) set -- "$(command -v tar)" --extract -C "$1" $zipped ${gnu} -f "$archive" ${include} ;;
+tar) set -- "$(command -v tar)" -x $zipped ${extra_opts} -C "$1" -f "$archive" ${include} ;;
+zip) set -- "$(command -v unzip)" ${keep_newer ? '-uo' : '-o'} ${extra_opts} "$archive" ${zip} -d "$1" ;;
+esac
+printf '%s\n' "$@" >"$d/cmd"
+if [ $kind = zip ]; then LC_ALL=C.UTF-8 "$@"; else "$@"; fi
+}
 same() {
 if [ $kind = gnu ]; then
-! tar --diff $zipped -C "$dest" ${gnu} -f "$archive" ${include} 2>&1 | grep -Eq ${differences(params)}
+owners=; [ "$(id -u)" != 0 ] || owners=${ownerDifferences(params)}
+! tar --diff $zipped -C "$dest" ${gnu} -f "$archive" ${include} 2>&1 | grep -Eq ${differences(params)}"$owners"
 else
+${raw(keep_newer ? DROP_OLDER : '')}
 [ "$( (
 ${raw(difference.script([differenceSubject('$d/x', literalPath(dest), false)]))}
 ) | tr '\0' '\n')" = / ]
 fi
 }`;
-};
-
-/** Owner, group and mode of everything that was in the archive, and of its top directories. */
-const attributing = ({ owner, group, mode }: Args): string => {
-  if (owner === undefined && group === undefined && mode === undefined) return '';
-  const id = `${owner ?? ''}${group === undefined ? '' : `:${group}`}`;
-  return sh`paths() { { cat "$d/names"; sed -n 's,/.*,,p' "$d/names"; } | sort -u | while IFS= read -r name; do
-name=${raw('${name#/}')}; name=${raw('${name%/}')}
-if [ -L "$dest/$name" ]; then [ -z "$1" ] || printf '%s\0' "$dest/$name"; elif [ -e "$dest/$name" ]; then printf '%s\0' "$dest/$name"; fi
-done; }
-facts() { paths links | xargs -0 stat -c '%n %u %g %a' --; }
-before=$(facts)
-${raw(id === '' ? '' : sh`paths links | xargs -0 chown -h -- ${id} || fail 'cannot change the owner'`)}
-${raw(mode === undefined ? '' : sh`paths '' | xargs -0 chmod -- ${mode} || fail 'cannot change the mode'`)}
-[ "$(facts)" = "$before" ] || changed=1`;
 };
 
 /** On a full disk, unpacking would stop in the middle, with old files lost and new ones cut off. So there must be room for all new files beside the old ones. */
@@ -151,14 +154,18 @@ rm -f -- "$room"
 [ -z "$full" ] || fail "failed to unpack $archive to $dest: it needs $(($1 * 4)) KiB, and there is no room for them"
 }`;
 
-const script = (params: Args, dest: string, archive: string | Sh | undefined): string => sh`umask 022
-LC_ALL=C; export LC_ALL
+const script = (
+  params: Args,
+  attributes: MemberAttributes,
+  dest: string,
+  archive: string | Sh | undefined,
+): string => sh`LC_ALL=C; export LC_ALL
 fail() { echo "$1" >&2; exit 1; }
 reason() { read -r line <"$d/said"; case $line in tar:*) line=$(command -v tar)${raw('${line#tar}')} ;; esac; printf %s "$line"; }
 lacks() { fail "Failed to find handler for \"$archive\". Make sure the required command to extract the file is installed. Unable to find required $1 binary in the path."; }
 ${raw(makeTempDirectory('d', 'large'))}
 trap 'rm -rf "$d"' EXIT; trap 'exit 143' HUP INT TERM PIPE
-dest=${dest} archive=${archive ?? ''} changed= full=
+dest=${dest} archive=${archive ?? ''} changed= unpacked= full=
 [ -n "$archive" ] || { archive=$d/source; cat >"$archive" || fail "Source failed to transfer"; }
 ${raw(DETECT)}
 ${raw(PROGRAMS(params, dest))}
@@ -170,21 +177,22 @@ names >"$d/names" 2>"$d/said" || fail "Failed to find handler for \"$archive\". 
 [ -s "$d/names" ] || fail "found no files in archive $archive"
 if ! same; then
 room "$(blocks)"
-unpack "$dest" >"$d/said" 2>&1 || fail "failed to unpack $archive to $dest: $(tail -n 1 "$d/said")"
-changed=1
+unpack "$dest" >"$d/out" 2>"$d/said" || fail "failed to unpack $archive to $dest: $(cat "$d/out" "$d/said" | tail -n 1)"
+changed=1 unpacked=1
 fi
-${raw(attributing(params))}
+${raw(attributing(attributes))}
 printf '%s\0%s\0%s\0' "$changed" "$handler" "$dest"
 cat "$d/names"
+[ -z "$unpacked" ] || for name in cmd out said; do printf '\0'; cat "$d/$name"; done
 ${raw(printNode(raw('"$dest"')))}`;
 
 /** The host fetches what a URL names, and unpacks it from where it is put. */
-const fetchedScript = (params: Args, dest: string): string =>
+const fetchedScript = (params: Args, attributes: MemberAttributes, dest: string): string =>
   httpScript(
     plainGet(params.src, params.validate_certs),
     sh`[ "$status" = 200 ] || { echo "Failure downloading $url, $(cat "$d/e" "$d/h" | head -n 1)" >&2; exit 1; }
 fetched=$d/b
-(${raw(script(params, dest, raw('$fetched')))})`,
+(${raw(script(params, attributes, dest, raw('$fetched')))})`,
     'much',
   );
 const isUrl = (src: string): boolean => src.includes('://');
@@ -203,7 +211,12 @@ export const unarchive = definePrepared<Seen, Ready>()({
 
   async prepare(params, controller: Controller): Promise<Ready> {
     if (isRemote(params)) return { args: params };
-    return { args: params, source: await readSource(controller.find(params.src, 'files'), controller, params.decrypt) };
+    try {
+      return { args: params, source: await readSource(controller.find(params.src, 'files'), controller, params.decrypt) };
+    } catch (error) {
+      if (params.creates && error instanceof KplayError) return { args: params, error };
+      throw error;
+    }
   },
   observe: ({ args: params, source }) => ({
     dest: { kind: stat, subject: params.dest },
@@ -212,8 +225,9 @@ export const unarchive = definePrepared<Seen, Ready>()({
     ...accountProbes(params),
   }),
 
-  analyze({ args: params }, { dest, src, creates, ...ids }) {
+  analyze({ args: params, error }, { dest, src, creates, ...ids }) {
     if (creates?.target !== undefined) return [];
+    if (error) throw error;
     if (dest.target?.type !== 'directory') throw new KplayError('E_STATE', `dest '${dest.path}' must be an existing dir`);
     if (src !== undefined && src.target === undefined) throw new KplayError('E_STATE', `Source '${src.path}' does not exist`);
     if (src?.access.read === false) throw new KplayError('E_STATE', `Source '${src.path}' not readable`);
@@ -222,11 +236,13 @@ export const unarchive = definePrepared<Seen, Ready>()({
     return [{ path: dest.path, key: 'archive', before: null, after: params.src }];
   },
 
-  act: ({ args: params, source }, { dest, src }) => [
-    source === undefined && src === undefined
-      ? { script: fetchedScript(params, dest.path) }
-      : { script: script(params, dest.path, src?.path), ...(source !== undefined && { stdin: source.input }) },
-  ],
+  act({ args: params, source }, { dest, src, uid, gid }) {
+    const { owner, group, seuser, serole, setype, selevel, attributes } = params;
+    const wanted = { owner, group, seuser, serole, setype, selevel, attributes };
+    const members = { ...resolveAttributes(wanted, { uid, gid }, newNode('file', 0), 0, {}), mode: params.mode };
+    if (source === undefined && src === undefined) return [{ script: fetchedScript(params, members, dest.path) }];
+    return [{ script: script(params, members, dest.path, src?.path), ...(source !== undefined && { stdin: source.input }) }];
+  },
 
   result({ args: params, source }, { dest, src, creates }, _changes, outputs): Fields {
     if (creates?.target !== undefined) return { changed: false, skipped: true, msg: `skipped, since ${params.creates} exists` };
@@ -234,15 +250,21 @@ export const unarchive = definePrepared<Seen, Ready>()({
     const stdout = printed && (source === undefined && src === undefined ? parseResponse(printed).saved : printed);
     if (stdout === undefined)
       return { changed: false, skipped: true, msg: 'remote module (unarchive) does not support check mode when using gtar' };
-    const [changed = '', handler = '', directory = '', names = ''] = textFromBytes(stdout).split('\0');
+    const [changed = '', handler = '', directory = '', names = '', cmd = '', out = '', err] = textFromBytes(stdout).split('\0');
     const resolved = `Relative destination path '${dest.path}' was resolved to absolute path '${directory}'.`;
     return {
       changed: changed === '1',
       dest: dest.path,
       src: src?.path ?? params.src,
       handler,
+      ...(err !== undefined && { extract_results: { cmd: cmd.split('\n').slice(0, -1), rc: 0, out, err } }),
       ...(!dest.path.startsWith('/') && { warnings: [resolved] }),
-      ...(params.list_files && { files: names.split('\n').filter(Boolean) }),
+      ...(params.list_files && {
+        files: names
+          .split('\n')
+          .filter(Boolean)
+          .map(name => name.replace(/^\//, '')),
+      }),
       ...nodeFields(printedNode(stdout)),
     };
   },

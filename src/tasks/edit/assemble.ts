@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import type * as z from 'zod';
+import { validationIn } from '../files/atomic-write.ts';
 import { bytesFromText, textFromBytes } from '../../model/text/bytes-as-text.ts';
 import { readdirSync } from '../../model/files/reads.ts';
 import { KplayError } from '../../model/errors.ts';
@@ -43,6 +44,7 @@ type Args = z.output<typeof args>;
 interface Fragment {
   readonly name: string;
   readonly bytes: Uint8Array;
+  readonly isUnreadable?: boolean;
 }
 interface Ready {
   readonly params: Args & { readonly path: string };
@@ -65,9 +67,11 @@ const fragmentsOf: ProbeKind<Found> = {
   script: subjects => `look() {
 if ! [ -e "$1" ]; then printf 'does not exist\\0'; return; fi
 if ! [ -d "$1" ]; then printf 'is not a directory\\0'; return; fi
+if ! [ -r "$1" ]; then printf 'is not readable\\0'; return; fi
 printf '\\0'
 for f in "$1"/* "$1"/.[!.]* "$1"/..?*; do
-if [ -f "$f" ]; then printf '%s\\0%s\\0' "\${f##*/}" "$(wc -c <"$f")"; cat -- "$f"; fi
+if [ -f "$f" ] && ! [ -r "$f" ]; then printf '%s\\0-\\0' "\${f##*/}"
+elif [ -f "$f" ]; then printf '%s\\0%s\\0' "\${f##*/}" "$(wc -c <"$f")"; cat -- "$f"; fi
 done
 printf '\\0'
 }
@@ -85,8 +89,9 @@ ${subjects.map(subject => `look ${shellPath(subject).text}`).join('\n')}`,
       if (wrong !== '') return { files: [], wrong };
       const files: Fragment[] = [];
       for (let name = field(); name !== ''; name = field()) {
-        const to = Number(field()) + from;
-        files.push({ name, bytes: Buffer.from(stdout.subarray(from, to)) });
+        const size = field();
+        const to = size === '-' ? from : Number(size) + from;
+        files.push({ name, bytes: Buffer.from(stdout.subarray(from, to)), isUnreadable: size === '-' });
         from = to;
       }
       return { files };
@@ -97,7 +102,9 @@ ${subjects.map(subject => `look ${shellPath(subject).text}`).join('\n')}`,
 const localFragments = async ({ src, decrypt }: Args, controller: Controller): Promise<readonly Fragment[]> => {
   const directory = controller.find(src, 'files');
   if (!isFolder(directory)) throw new KplayError('E_FILE', `Source (${directory}) is not a directory`);
-  const names = readdirSync(directory, 'buffer').map(textFromBytes).filter(name => fileAt(join(directory, name))?.isFile() === true);
+  const names = readdirSync(directory, 'buffer')
+    .map(textFromBytes)
+    .filter(name => fileAt(join(directory, name))?.isFile() === true);
   const fragments: Fragment[] = [];
   for (const name of names) {
     const { input } = await readSource(join(directory, name), controller, decrypt);
@@ -110,13 +117,15 @@ const localFragments = async ({ src, decrypt }: Args, controller: Controller): P
 };
 
 /** A fragment ends with its line. Of fragments on the controller, Ansible ends the delimiter with a line even where it has one. */
-const joined = ({ delimiter, regexp, ignore_hidden, remote_src }: Args, fragments: readonly Fragment[]): Buffer => {
+const joined = ({ src, delimiter, regexp, ignore_hidden, remote_src }: Args, fragments: readonly Fragment[]): Buffer => {
   const pattern = regexp === undefined ? undefined : pythonRegex(regexp);
   const between = delimiter === undefined || delimiter === '' ? '' : unescape(delimiter);
   const line = between === '' || (remote_src && between.endsWith('\n')) ? between : `${between}\n`;
   const used = fragments
     .filter(({ name }) => pattern?.test(name) !== false && !(ignore_hidden && name.startsWith('.')))
     .toSorted((a, b) => Buffer.compare(bytesFromText(a.name), bytesFromText(b.name)));
+  const closed = used.find(({ isUnreadable }) => isUnreadable);
+  if (closed) throw new KplayError('E_STATE', `fragment is not readable: ${join(src, closed.name)}`);
   return Buffer.concat(
     used.flatMap(({ bytes }, i) => {
       const before = used[i - 1]?.bytes;
@@ -156,7 +165,7 @@ export const assemble = definePrepared<Seen, Ready, EditPlan>()({
     const edit = editing(ready, seen);
     return planEdit(ready.params, replacingLink(seen, edit), edit, mode);
   },
-  act: (ready, seen, plan) => [editStep(ready.params, replacingLink(seen, editing(ready, seen)), plan)],
+  act: (ready, seen, plan) => [editStep(ready.params, replacingLink(seen, editing(ready, seen)), plan, true)],
   predict: ({ params }, seen, plan) => predictEdit(params, seen, plan),
   result(ready, seen, plan, outputs) {
     const { params } = ready;
@@ -170,6 +179,7 @@ export const assemble = definePrepared<Seen, Ready, EditPlan>()({
       checksum: sha1,
       md5sum: md5,
       msg: 'OK',
+      ...(params.remote_src && params.validate && plan.after && stdout && { validation: validationIn(stdout) }),
       ...nodeFields(stdout ? printedNode(stdout) : seen.at.node),
       ...(backup !== undefined && { backup_file: backup }),
     };

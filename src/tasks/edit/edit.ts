@@ -92,7 +92,8 @@ export const planEdit = (params: EditArgs, { at, bytes: before, ...ids }: EditSe
   const want = lenient ? { mode: params.mode } : params;
   const attributes = resolveAttributes(
     want,
-    ids,
+    // A new file does not inherit the old one's flags.
+    same ? ids : { ...ids, flags: '' },
     at.node ?? newNode('file', at.umask),
     at.umask,
     pathFields(at.path, at.target && at.node),
@@ -132,11 +133,11 @@ const contentChange = (path: string, before: Buffer | undefined, after: Buffer, 
 const sha256 = (bytes: Buffer): string => hash('sha256', bytes);
 
 /** Like Ansible, it writes the target of a symlink, but sets the owner of the symlink itself. */
-export const editStep = (params: EditArgs, { at, bytes }: EditSeen, { after, attributes }: EditPlan): Step => {
+export const editStep = (params: EditArgs, { at, bytes }: EditSeen, { after, attributes }: EditPlan, printsValidation = false): Step => {
   const link = at.node?.type === 'link';
   const real = link ? (at.realPath ?? at.path) : at.path;
   if (after === undefined)
-    return { script: ['set -e', updateAttributes(at.path, attributes), printNode(at.path)].join('\n'), writes: [at.path] };
+    return { script: ['set -e', updateAttributes(at.path, attributes, at.node), printNode(at.path)].join('\n'), writes: [at.path] };
   const step = atomicWrite({
     path: real,
     from: after,
@@ -147,7 +148,9 @@ export const editStep = (params: EditArgs, { at, bytes }: EditSeen, { after, att
     attributes: link ? {} : attributes,
     bits: newNode('file', at.umask).bits,
     backup: params.backup && at.target !== undefined,
+    ...(link && { backupOf: at.path }),
     validate: params.validate,
+    printsValidation,
     unsafeWrites: params.unsafe_writes,
     printsNode: true,
   });

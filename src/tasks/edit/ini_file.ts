@@ -72,6 +72,7 @@ const editing =
     const old = text.replace(/\n$/, '').split('\n');
     const edit = {
       ...params,
+      option: params.option || undefined,
       values: valuesOf(params),
       conditions: conditions.map(one => ({ option: one.option, values: valuesOf(one) })),
     };

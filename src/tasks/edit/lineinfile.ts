@@ -89,7 +89,7 @@ const places = (
 ): readonly [same: number, at: number] => {
   const anchor =
     insertafter !== undefined && !['EOF', 'BOF'].includes(insertafter) ? insertafter : insertbefore === 'BOF' ? undefined : insertbefore;
-  const pattern = anchor === undefined ? undefined : regex(anchor);
+  const pattern = anchor ? regex(anchor) : undefined;
   let [same, at] = [-1, -1];
   for (const [i, current] of lines.entries()) {
     if (bare(current) === line) same = i;
@@ -154,7 +154,8 @@ const editing =
     if (params.state === 'absent') return before && absent(params, before);
     if (before === undefined && !params.create)
       throw new KplayError('E_STATE', `Destination ${path} does not exist !`, { fields: MISSING_FILE_FIELDS });
-    return present(params, before);
+    // Without a line to refer to, there is nothing to create.
+    return before === undefined && params.backrefs ? undefined : present(params, before);
   };
 
 /** ansible.builtin.lineinfile. */

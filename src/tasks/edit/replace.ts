@@ -1,4 +1,6 @@
 import type * as z from 'zod';
+import { decodeText, encodeText, isKnownEncoding } from '../arguments/encoding.ts';
+import { textFromBytes } from '../../model/text/bytes-as-text.ts';
 import { extendError, KplayError } from '../../model/errors.ts';
 import { expandReplacement, pythonRegex } from '../../ansible/value/text/python-regex.ts';
 import { argsOf, optional, str } from '../arguments/args.ts';
@@ -7,8 +9,6 @@ import { writesPathIn } from '../arguments/writes.ts';
 import {
   editStep,
   backupPathOf,
-  latin1Bytes,
-  latin1Text,
   type Edit,
   editAliases,
   editArgs,
@@ -27,7 +27,7 @@ const args = argsOf(() => ({
   replace: str.default('').describe('Replacement text; \\1 … and \\g<name> refer to groups. Unset: remove the matches.'),
   after: optional(str).describe('Replace only after the first match of this regular expression.'),
   before: optional(str).describe('Replace only before the first match of this regular expression.'),
-  encoding: str.default('utf-8').describe('Encoding of the file: utf-8 or latin-1.'),
+  encoding: str.default('utf-8').describe('Encoding of the file, by its name in Python.'),
 }));
 type Args = z.output<typeof args>;
 
@@ -40,36 +40,29 @@ interface Replaced {
   readonly count: number;
 }
 
-/** Text in which bytes that are no UTF-8 survive: then every byte is a character, and so are the arguments'. */
-interface Codec {
-  readonly ascii: boolean;
-  read(bytes: Buffer): string;
-  argument(text: string): string;
-  write(text: string): Buffer;
-}
-const UTF8: Codec = { ascii: false, read: bytes => bytes.toString(), argument: text => text, write: text => Buffer.from(text) };
-const BYTES: Codec = { ascii: true, read: latin1Text, argument: latin1Text, write: latin1Bytes };
-const LATIN1: Codec = { ...BYTES, ascii: false, argument: text => text };
-
-const codecOf = (encoding: string, bytes: Buffer): Codec => {
-  const name = encoding.toLowerCase().replaceAll('_', '-');
-  if (['latin-1', 'latin1', 'iso-8859-1'].includes(name)) return LATIN1;
-  if (!['utf-8', 'utf8', 'ascii', 'us-ascii'].includes(name)) throw new KplayError('E_ARGS', `unknown encoding: ${encoding}`);
-  return Buffer.from(bytes.toString()).equals(bytes) ? UTF8 : BYTES;
+/** Bytes that are not UTF-8 survive as half surrogates. */
+const decoded = (bytes: Buffer, encoding: string, path: string): string => {
+  if (!isKnownEncoding(encoding)) throw new KplayError('E_ARGS', `unknown encoding: ${encoding}`);
+  const text = isUtf8Subset(encoding) ? textFromBytes(bytes) : decodeText(bytes, encoding);
+  if (text === undefined)
+    throw new KplayError('E_STATE', `${path} is not valid ${encoding}`, { hint: 'set `encoding` to that of the file' });
+  return text;
 };
+const encoded = (text: string, encoding: string): Buffer => Buffer.from(encodeText(text, isUtf8Subset(encoding) ? 'utf-8' : encoding));
+const isUtf8Subset = (encoding: string): boolean => /^(?:utf[-_]?8|(?:us[-_])?ascii)$/i.test(encoding);
 
 /** The part of the text between `after` and `before`; undefined if they do not match. */
-const sectionOf = ({ after = '', before = '' }: Args, text: string, codec: Codec): Section | undefined => {
+const sectionOf = ({ after = '', before = '' }: Args, text: string): Section | undefined => {
   if (after === '' && before === '') return { start: 0, end: text.length };
-  const found = pythonRegex(codec.argument(sectionPattern(after, before)), { dotAll: true, ascii: codec.ascii });
+  const found = pythonRegex(sectionPattern(after, before), { dotAll: true });
   const span = new RegExp(found.source, `${found.flags}d`).exec(text)?.indices?.groups?.['subsection'];
   return span && { start: span[0], end: span[1] };
 };
 const sectionPattern = (after: string, before: string): string => `${after}(?P<subsection>.*${after && before ? '?' : ''})${before}`;
 
-const replaced = (params: Args, text: string, codec: Codec): Replaced => {
-  const pattern = pythonRegex(codec.argument(params.regexp), { multiline: true, ascii: codec.ascii }, { global: true });
-  const replacement = codec.argument(params.replace);
+const replaced = (params: Args, text: string): Replaced => {
+  const pattern = pythonRegex(params.regexp, { multiline: true }, { global: true });
+  const replacement = params.replace;
   let count = 0;
   const result = text.replace(pattern, (...match: unknown[]) => {
     count++;
@@ -104,12 +97,13 @@ const editing =
   (params: Args): Edit =>
   (bytes, path) => {
     if (bytes === undefined) throw new KplayError('E_STATE', `Path ${path} does not exist !`, { fields: MISSING_FILE_FIELDS });
-    const codec = codecOf(params.encoding, bytes);
-    const text = codec.read(bytes);
-    const section = sectionOf(params, text, codec);
+    const text = decoded(bytes, params.encoding, path);
+    const section = sectionOf(params, text);
     if (section === undefined) return undefined;
-    const { text: inside, count } = replaced(params, text.slice(section.start, section.end), codec);
-    return { after: codec.write(text.slice(0, section.start) + inside + text.slice(section.end)), msg: `${count} replacements made` };
+    const { text: inside, count } = replaced(params, text.slice(section.start, section.end));
+    const result = text.slice(0, section.start) + inside + text.slice(section.end);
+    // Encoding it again may give other bytes, such as another byte order mark.
+    return { after: result === text ? bytes : encoded(result, params.encoding), msg: `${count} replacements made` };
   };
 
 /** ansible.builtin.replace. */

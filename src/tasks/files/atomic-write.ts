@@ -1,6 +1,7 @@
 import { isUtf8 } from 'node:buffer';
 import { createHash, randomBytes } from 'node:crypto';
 import { posix } from 'node:path';
+import { expandedWord } from '../../hosts/shell/expand.ts';
 import { bytesFromText, textFromBytes } from '../../model/text/bytes-as-text.ts';
 import { KplayError } from '../../model/errors.ts';
 import type { Fields, Input, Output, Step } from '../../model/module.ts';
@@ -30,10 +31,14 @@ export interface AtomicWrite {
   /** Permissions if neither `oldFile` nor `attributes` has them. */
   readonly bits: number;
   readonly backup?: boolean;
+  /** The backup is named after this path instead: a symlink to the file. */
+  readonly backupOf?: string;
   /** A command with `%s` for the new file's path. If it fails, the old file stays. */
   readonly validate?: string | undefined;
   /** Further fields of the result when `validate` fails, beside the command's output. */
   readonly errorFields?: Fields;
+  /** Prints the output of `validate` after the backup's path, for `validationIn`. */
+  readonly printsValidation?: boolean;
   readonly unsafeWrites?: boolean;
   /** Continues an earlier upload, and keeps what has arrived if this one breaks off. */
   readonly partial?: PartialUpload;
@@ -70,7 +75,7 @@ exec 3>&-
 ${raw(short === undefined ? verifyContent(file) : '')}
 ${raw(oldFile ? copyAttributes(oldFile) : '')}
 ${raw(applyAttributes(raw('"$new"'), { ...attributes, bits: toSet, context: undefined, flags: undefined }))}
-${raw(file.validate === undefined ? '' : validationScript(file.validate, file.errorFields ?? {}))}
+${raw(file.validate ? validationScript(file.validate, file.errorFields ?? {}) : '')}
 ${raw('path' in from ? sh`touch -r ${from.path} -- "$new"` : '')}
 ${raw(file.precondition ? lockDirectoryOf(path) : '')}
 ${raw(file.backup === true ? backupScript(file) : '')}
@@ -79,13 +84,14 @@ ${raw(file.unsafeWrites === true ? OVERWRITE : 'mv -f -- "$new" "$dest"')}
 ${raw(oldFile ? '' : restoreContexts(raw('"$dest"')))}
 ${raw(applyAttributes(raw('"$dest"'), { context: attributes.context, flags: attributes.flags }))}
 printf '%s' "$backup"
+${raw(file.validate && file.printsValidation ? PRINT_VALIDATION : '')}
 ${raw(isCertain ? (file.printsNode === true ? printNode(path) : '') : settleNewFile(path, made, file.printsNode === true))}`;
   return {
     script,
     // The backup's name is only known on the host.
     ...(file.backup !== true && { writes: [path] }),
     ...(short === undefined && !('path' in from) && { stdin: from }),
-    ...(file.validate !== undefined && { explain: validationError(file.errorFields) }),
+    ...(file.validate && { explain: validationError(file.errorFields) }),
   };
 };
 
@@ -110,7 +116,7 @@ const keepsAllAttributes = ({ oldFile, attributes }: AtomicWrite, bits: number):
 const stagingOf = (file: AtomicWrite, bits: number): keyof typeof STAGING => {
   const { validate, oldFile, attributes } = file;
   // The command may depend on the file's extension, and its output needs a place, too.
-  if (validate !== undefined) return 'folder';
+  if (validate) return 'folder';
   // Everybody may read the file in the end, and its owner does not change.
   if ((bits & 0o004) !== 0 && attributes.uid === undefined && attributes.gid === undefined) return 'readable';
   // While attributes are copied from the old file and then changed, more people could have access than in the end.
@@ -201,22 +207,25 @@ rm -f -- "$new.old"
 }`;
 const restoreContexts = (paths: Sh): string => sh`if [ -e /sys/fs/selinux/enforce ]; then restorecon -- ${paths} 2>/dev/null || :; fi`;
 /** Copies `$dest` to `$backup`, named as Ansible does, by process and time. `$$` would be the same for two tasks in one second. */
-export const BACKUP = `{ read -r pid rest </proc/self/stat; } 2>/dev/null || pid=$$
-backup=$dest.$pid.$(date +%Y-%m-%d@%H:%M:%S~)
+const backupAs = (name: string): string => `{ read -r pid rest </proc/self/stat; } 2>/dev/null || pid=$$
+backup=${name}.$pid.$(date +%Y-%m-%d@%H:%M:%S~)
 cp -p -- "$dest" "$backup" || { rm -f -- "$backup"; exit 1; }`;
+export const BACKUP = backupAs('$dest');
 
 /** A file that was removed meanwhile is a conflict, not a failed backup. */
-const backupScript = ({ precondition }: AtomicWrite): string => (precondition ? `${requireUnchanged(precondition)}\n${BACKUP}` : BACKUP);
+const backupScript = ({ precondition, backupOf }: AtomicWrite): string =>
+  `${precondition ? requireUnchanged(precondition) : ''}\n${backupOf === undefined ? BACKUP : backupAs(quote(backupOf))}`;
 
 const validationScript = (command: string, fields: Fields): string => {
   if (!command.includes('%s')) throw new KplayError('E_ARGS', `validate must contain %s: ${command}`, { fields });
   const words = shlexSplit(command).map(word =>
     word
       .split('%s')
-      .map(part => quote(part.replaceAll('%%', '%')))
-      .join('"$new"'),
+      .map(part => expandedWord(part.replaceAll('%%', '%')))
+      .join('"$1"'),
   );
-  return `(${EXEC_IN_SESSION} ${words.join(' ')}) >"$dir/out" 2>"$dir/err" </dev/null || {
+  // Like Ansible, it expands the host's environment variables, which this script's own are not.
+  return `(set -- "$new"; unset new dir dest made backup at; ${EXEC_IN_SESSION} ${words.join(' ')}) >"$dir/out" 2>"$dir/err" </dev/null || {
   rc=$?
   echo "invalid $rc $(wc -c <"$dir/out")"
   cat "$dir/out" "$dir/err"
@@ -254,6 +263,13 @@ export const writeTextFile = (
   const from = typeof text === 'string' ? bytesFromText(text) : Buffer.from(text);
   const sha256 = createHash('sha256').update(from).digest('hex');
   return atomicWrite({ path, from, sizeBytes: from.length, sha256, precondition, oldFile, attributes: {}, bits: 0o644, unsafeWrites });
+};
+
+const PRINT_VALIDATION = String.raw`printf '\0'; tr -d '\000' <"$dir/out"; printf '\0'; tr -d '\000' <"$dir/err"`;
+/** What a successful `validate` printed. */
+export const validationIn = (output: Buffer): Fields => {
+  const [, stdout = '', stderr = ''] = textFromBytes(output).split('\0');
+  return { rc: 0, stdout, stderr };
 };
 
 /** The path of the backup in the output of `atomicWrite`; undefined if there was none. */

@@ -2,7 +2,7 @@ import { KplayError } from '../../model/errors.ts';
 import type { Change, Changes, Fields } from '../../model/module.ts';
 import type { Probe } from '../../model/probe.ts';
 import { groupId, userId } from '../../hosts/probes/account.ts';
-import { fileFlags } from '../../hosts/probes/file-flags.ts';
+import { defaultContext, fileFlags } from '../../hosts/probes/file-flags.ts';
 import { type Node, NODE_FORMAT, parseNode, type Stat } from '../../hosts/probes/stat.ts';
 import { raw, type Sh, sh } from '../../hosts/shell/sh.ts';
 import { bool, mode, optional, str } from '../arguments/args.ts';
@@ -42,6 +42,8 @@ export interface AccountIds {
   readonly gid: number | undefined;
   /** Flags that the task's path has, where the task names any. */
   readonly flags?: string | undefined;
+  /** The policy's SELinux context for the path, where the task asks for `_default`. */
+  readonly defaultContext?: string | undefined;
 }
 
 const NUMBER = /^\s*[+-]?\d+\s*$/;
@@ -49,16 +51,15 @@ const idProbe = (kind: typeof userId, name: string | undefined): Probe<number | 
   name === undefined || NUMBER.test(name) ? undefined : { kind, subject: name };
 
 /** Probes for `AccountIds`. */
-export const accountProbes = ({
-  owner,
-  group,
-  attributes,
-  dest,
-  path,
-}: Attributes & { readonly dest?: string | undefined; readonly path?: unknown }) => ({
-  uid: idProbe(userId, owner),
-  gid: idProbe(groupId, group),
-  flags: attributes === undefined ? undefined : { kind: fileFlags, subject: dest ?? String(path) },
+export const accountProbes = (want: Attributes & { readonly dest?: string | undefined; readonly path?: unknown }) => ({
+  uid: idProbe(userId, want.owner),
+  gid: idProbe(groupId, want.group),
+  ...pathProbes(want, want.dest ?? String(want.path)),
+});
+/** Those of them that depend on the path. */
+export const pathProbes = ({ attributes, seuser, serole, setype, selevel }: Attributes, subject: string) => ({
+  flags: attributes === undefined ? undefined : { kind: fileFlags, subject },
+  defaultContext: [seuser, serole, setype, selevel].includes('_default') ? { kind: defaultContext, subject } : undefined,
 });
 
 /** The wanted attributes as numbers. What is undefined stays as it is. */
@@ -101,7 +102,7 @@ export const resolveAttributes = (
       ? undefined
       : permissions(want.mode, { bits: node.bits, directory: node.type === 'directory', umask }),
   oldBits: /[+=-]/.test(want.mode ?? '') && node.type !== 'link' && node.inode !== undefined ? node.bits : undefined,
-  context: contextOf(want, node),
+  context: contextOf(want, node, ids.defaultContext),
   flags: flagsOf(want.attributes, ids.flags),
 });
 /** Like Ansible, `-` is always a change, and `+` is compared with all flags. */
@@ -109,21 +110,20 @@ const flagsOf = (wanted = '', flags = ''): string | undefined => {
   const [, sign = '', letters = ''] = /^([-+]?)([^]*)$/.exec(wanted) ?? [];
   return letters === '' || (letters === flags && sign !== '-') ? undefined : `${sign || '='}${letters}`;
 };
-/** A context and the parts of it that are asked for, with their options of chcon(1). */
-const contextParts = ({ seuser, serole, setype, selevel }: Attributes, context: string) => {
-  const [user = '', role = '', type = '', ...level] = context.split(':');
-  return [
-    ['-u', user, seuser],
-    ['-r', role, serole],
-    ['-t', type, setype],
-    ['-l', level.join(':'), selevel],
-  ] as const;
-};
+/** The options of chcon(1) for user, role, type and level. */
+const CONTEXT_OPTIONS = ['-u', '-r', '-t', '-l'] as const;
+/** A policy without MLS has no level. */
+const contextParts = (context = ''): readonly (string | undefined)[] => /^([^:]*):([^:]*):([^:]*)(?::(.*))?$/.exec(context)?.slice(1) ?? [];
 /** Of what is there, the parts that differ, and only where SELinux is on; a new path gets all of them, if it is on. */
-const contextOf = (want: Attributes, { inode, context }: AttributeBase): readonly string[] | undefined => {
+const contextOf = (want: Attributes, { inode, context }: AttributeBase, policy?: string): readonly string[] | undefined => {
   if (inode !== undefined && context === undefined) return undefined;
-  const differing = contextParts(want, context ?? '').filter(([, now, wanted]) => wanted !== undefined && wanted !== now);
-  return differing.length === 0 ? undefined : differing.flatMap(([option, , wanted = '']) => [option, wanted]);
+  const [now, defaults] = [contextParts(context), contextParts(policy)];
+  const differing = [want.seuser, want.serole, want.setype, want.selevel].flatMap((given, i) => {
+    const wanted = given === '_default' && policy !== undefined ? defaults[i] : given;
+    const isSettled = wanted === undefined || wanted === now[i] || (context !== undefined && now[i] === undefined);
+    return isSettled ? [] : [CONTEXT_OPTIONS[i]!, wanted];
+  });
+  return differing.length === 0 ? undefined : differing;
 };
 const idOf = (name: string | undefined, id: number | undefined, complaint: string, fields: Fields): number | undefined => {
   if (name === undefined) return undefined;
@@ -142,7 +142,9 @@ export const attributeChanges = (want: Attributes, attributes: ResolvedAttribute
   if (attributes.bits !== undefined && attributes.bits !== node?.bits)
     changes.push({ key: 'mode', before: node ? octal(node.bits) : null, after: octal(attributes.bits) });
   if (attributes.context && node?.context !== undefined) {
-    const after = contextParts(want, node.context).map(([, now, wanted]) => wanted ?? now);
+    const { context } = attributes;
+    const wanted = (option: string): string | undefined => (context.includes(option) ? context[context.indexOf(option) + 1] : undefined);
+    const after = contextParts(node.context).map((now, i) => wanted(CONTEXT_OPTIONS[i]!) ?? now);
     changes.push({ key: 'secontext', before: node.context, after: after.filter(Boolean).join(':') });
   }
   return changes;
@@ -163,10 +165,18 @@ export const applyAttributes = (path: string | Sh, { uid, gid, bits, context, fl
   return lines.join('\n');
 };
 
-/** The same for a path that stays as it is otherwise. A symbolic mode must not undo another process's chmod. */
-export const updateAttributes = (path: string, attributes: ResolvedAttributes): string => {
+/** Without what the node has already: even a chown or chmod that changes nothing fails on an immutable file, and chown clears setuid bits. */
+export const pendingAttributes = (attributes: ResolvedAttributes, node: Node | undefined): ResolvedAttributes => {
+  const [uid, gid] = (['uid', 'gid'] as const).map(key => (attributes[key] === node?.[key] ? undefined : attributes[key]));
+  const keepsOwner = uid === undefined && gid === undefined;
+  return { ...attributes, uid, gid, bits: keepsOwner && attributes.bits === node?.bits ? undefined : attributes.bits };
+};
+
+/** `applyAttributes` for a path that stays as it is otherwise. A symbolic mode must not undo another process's chmod. */
+export const updateAttributes = (path: string, attributes: ResolvedAttributes, node?: Node): string => {
   const { oldBits } = attributes;
-  return (oldBits === undefined ? '' : `${requireUnchanged(stillHasMode(path, oldBits))}\n`) + applyAttributes(path, attributes);
+  const precondition = oldBits === undefined ? '' : `${requireUnchanged(stillHasMode(path, oldBits))}\n`;
+  return precondition + applyAttributes(path, pendingAttributes(attributes, node));
 };
 
 const fiveDigits = (bits: number): string => bits.toString(8).padStart(5, '0');
@@ -189,7 +199,8 @@ ${raw(steps.map(step => sh`make ${step}`).join('\n'))}`;
 };
 
 /** Prints what `parseNode` reads. */
-export const statCommand = (path: string | Sh): string => sh`stat -c ${NODE_FORMAT} -- ${path}`;
+export const statCommand = (path: string | Sh): string =>
+  sh`kplay_x=; [ ! -e /sys/fs/selinux/enforce ] || kplay_x='|%C'; stat -c ${NODE_FORMAT}"$kplay_x" -- ${path}`;
 /** Ends the output of `act` with a NUL and the path's present attributes, for `printedNode`. */
 export const printNode = (path: string | Sh): string => sh`printf '\0'; ${raw(statCommand(path))}`;
 export const printedNode = (stdout: Buffer): Node | undefined => parseNode(stdout.toString().trimEnd().split('\0').at(-1) ?? '');
@@ -206,6 +217,7 @@ export const nodeFields = (node: Node | undefined): Fields =>
         mode: octal(node.bits),
         state: stateOf(node),
         size: node.sizeBytes,
+        ...(node.context !== undefined && { secontext: node.context }),
       };
 
 /** Fields of a failure that describe the path. */

@@ -52,6 +52,15 @@ class BytesSource implements ContentSource<Uint8Array> {
 }
 export const bytesSource = (bytes: Uint8Array): ContentSource<Uint8Array> => new BytesSource(bytes);
 
+/** The argument `checksum` of copy. */
+export const requireChecksum = (expected: string | undefined, checksum: string, name: string): void => {
+  if (expected && expected !== checksum)
+    throw new KplayError('E_FILE', 'Copied file does not match the expected checksum. Transfer failed.', {
+      detail: `${name}: ${checksum}`,
+      fields: { checksum, expected_checksum: expected },
+    });
+};
+
 /** A file of the controller; one that Ansible Vault encrypted is decrypted unless `decrypt` is false. E_FILE where it cannot be read. */
 export const readSource = async (path: string, controller: Controller, decrypt = true): Promise<ContentSource> => {
   try {
@@ -130,7 +139,8 @@ export const walkTree = async (root: string, follow = true): Promise<ControllerT
       const link = entry.isSymbolicLink();
       const real = link ? await resolved(from).catch(() => undefined) : from;
       const what = link ? real !== undefined && (await stat(real)) : entry;
-      if (link && (!follow || !what || real === undefined || parents.includes(real))) tree.links.push({ target: textFromBytes(await readlink(from, 'buffer')), to });
+      if (link && (!follow || !what || real === undefined || parents.includes(real)))
+        tree.links.push({ target: textFromBytes(await readlink(from, 'buffer')), to });
       else if (what && what.isDirectory()) {
         tree.directories.push(to);
         await into(real ?? from, `${to}/`, [...parents, await resolved(from)]);

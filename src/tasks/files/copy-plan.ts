@@ -39,13 +39,18 @@ type FileArgs = Parameters<typeof file.observe>[0];
 /** The file module's arguments for a directory or a link. */
 const fileArgs = (item: Exclude<CopyItem, { kind: 'file' }>): FileArgs => {
   const { path, attributes, kind } = item;
-  const { mode, owner, group } = attributes;
+  const { mode, owner, group, seuser, serole, setype, selevel } = attributes;
   const told = file.args.parse({
     path: '/',
     state: kind,
     mode,
     owner,
     group,
+    seuser,
+    serole,
+    setype,
+    selevel,
+    ...(kind === 'directory' && { attributes: attributes.attributes }),
     ...(kind === 'link' && { src: '/', force: true, follow: item.follow }),
   });
   return { ...told, path, ...(kind === 'link' && { src: item.target }) };
@@ -107,7 +112,8 @@ export const copyResult = ({ params, tree, items }: CopyPlan, outputs: readonly 
   const { item, plan: planned } = first;
   const { source, name } = item;
   const from: Fields = name === undefined ? {} : { src: name };
-  if (planned.node && !params.force) return { dest: planned.path, ...from };
+  if (planned.node && !params.force)
+    return { dest: planned.path, ...from, ...(item.copiedNode && { msg: 'file already exists', ...nodeFields(planned.node) }) };
   const stdout = outputs?.at(-1)?.stdout;
   const backup = stdout && planned.rewrite ? backupPathIn(stdout) : undefined;
   return {

@@ -25,7 +25,7 @@ import {
 } from './copy-plan.ts';
 import { observeRemoteCopy, planRemoteCopy, type RemoteCopy, type RemoteCopySeen } from './remote-copy.ts';
 import { treeCopySteps, treeCopyResult, type TreePlan } from './remote-tree.ts';
-import { readSource, bytesSource, walkTree } from './content-source.ts';
+import { readSource, requireChecksum, bytesSource, walkTree } from './content-source.ts';
 
 const args = argsOf(() => ({
   dest: path.describe('Destination on the host. If it is a directory or ends with a slash, the source is copied into it.'),
@@ -51,7 +51,9 @@ const contentCopy = (params: Args, content: Plain): readonly CopyItem[] => {
   const text = content !== null && typeof content === 'object' ? toJson(fromPlain(content)) : str.parse(content);
   // Ansible puts it into a temporary file, whose permissions it then preserves.
   const attributes = params.mode === 'preserve' ? { ...params, mode: '0600' } : params;
-  return [{ kind: 'file', path: params.dest, source: bytesSource(bytesFromText(text)), attributes }];
+  const source = bytesSource(bytesFromText(text));
+  requireChecksum(params.checksum, source.sha1, 'content');
+  return [{ kind: 'file', path: params.dest, source, attributes }];
 };
 
 /** `preserve` is the source's own permissions. */
@@ -60,10 +62,7 @@ const preserved = <Params extends Attributes>(params: Params, from: string): Att
 
 const fileCopy = async (params: Args, from: string, name: string, controller: Controller): Promise<CopyItem> => {
   const source = await readSource(from, controller, params.decrypt);
-  if (params.checksum !== undefined && params.checksum !== source.sha1)
-    throw new KplayError('E_FILE', 'Copied file does not match the expected checksum. Transfer failed.', {
-      detail: `${from}: ${source.sha1}`,
-    });
+  requireChecksum(params.checksum, source.sha1, from);
   const attributes = preserved(params, from);
   const item = { kind: 'file', source, attributes, name: from } as const;
   if (!params.dest.endsWith('/')) return { ...item, path: params.dest, inside: joinLiteral(params.dest, `/${name}`) };
@@ -108,7 +107,7 @@ const isDirectory = (from: string): boolean => {
 const prepare = async (params: Args, controller: Controller): Promise<CopyRequest | RemoteCopy> => {
   const { src, content, dest } = params;
   if (content !== undefined && content !== null) {
-    if (src !== undefined) throw new KplayError('E_ARGS', 'src and content are mutually exclusive');
+    if (src) throw new KplayError('E_ARGS', 'src and content are mutually exclusive');
     return { params, items: contentCopy(params, content) };
   }
   if (src === undefined || src === '') throw new KplayError('E_ARGS', 'src (or content) is required');
@@ -116,7 +115,10 @@ const prepare = async (params: Args, controller: Controller): Promise<CopyReques
   const from = controller.find(src.replace(/(?<=[^/])\/+$/, ''), 'files');
   if (!isDirectory(from)) return { params, items: [await fileCopy(params, from, basename(from), controller)] };
   const items = await treeCopy(params, from, !src.endsWith('/'), controller);
-  return { params, items, tree: { src: from, dest: dest.endsWith('/') ? dest : `${dest}/` } };
+  // Ansible reports on a directory's only file as if the task had named it.
+  if (items.length === 1 && items[0]?.kind === 'file') return { params, items };
+  const follow = params.follow && !items.some(({ kind }) => kind === 'directory');
+  return { params: { ...params, follow }, items, tree: { src: from, dest: dest.endsWith('/') ? dest : `${dest}/` } };
 };
 
 /** ansible.builtin.copy. */

@@ -12,6 +12,7 @@ import {
   type AccountIds,
   makeDirectories,
   pathFields,
+  pathProbes,
   printNode,
   type ResolvedAttributes,
   resolveAttributes,
@@ -43,7 +44,7 @@ export interface PlacementOptions {
   readonly unsafe_writes: boolean;
 }
 /** What is at the destination now; `text` is for a diff. */
-interface OldFile {
+interface OldFile extends Pick<AccountIds, 'flags' | 'defaultContext'> {
   readonly at: Stat;
   readonly digest: string | undefined;
   readonly text: string | undefined;
@@ -53,11 +54,12 @@ export interface PlacementSeen {
   readonly inside: OldFile | undefined;
 }
 
-export const observePlacement = ({ path, inside, source }: FilePlacement, { diff }: Mode): Probes<PlacementSeen> => {
+export const observePlacement = ({ path, inside, source, attributes }: FilePlacement, { diff }: Mode): Probes<PlacementSeen> => {
   const look = (subject: string): Probes<OldFile> => ({
     at: { kind: stat, subject },
     digest: { kind: sha256, subject },
     text: diff && source.text !== undefined ? { kind: oldText, subject: oldTextSubject(source.sha256, subject) } : undefined,
+    ...pathProbes(attributes, subject),
   });
   return { old: look(path), inside: inside === undefined ? undefined : look(inside) };
 };
@@ -86,7 +88,7 @@ export const planPlacement = (
   options: PlacementOptions,
   mode: Mode,
 ): PlacementPlan => {
-  const { at, digest, text } = destinationIn(seen);
+  const { at, digest, text, flags, defaultContext } = destinationIn(seen);
   const { node, target, umask } = at;
   const follow = options.follow && target !== undefined;
   const path = node?.type === 'link' && follow ? (at.realPath ?? at.path) : at.path;
@@ -99,7 +101,9 @@ export const planPlacement = (
   if (rewrite && !mode.check) checkParent(path, at, placement, options, fields);
   const basis = (rewrite && old ? (placement.copiedNode ?? old) : old) ?? newNode('file', umask);
   const want = mode.check && old === undefined ? { mode: placement.attributes.mode } : placement.attributes;
-  const attributes = resolveAttributes(want, ids, basis, umask, { ...fields, ...pathFields(path, old) });
+  // A new file does not inherit the old one's flags.
+  const own = { ...ids, flags: rewrite ? '' : flags, defaultContext };
+  const attributes = resolveAttributes(want, own, basis, umask, { ...fields, ...pathFields(path, old) });
   const changes = [
     ...(node ? [] : [{ key: 'state', before: 'absent', after: 'file' }]),
     ...(rewrite ? [contentChange(placement.source, digest, text)] : []),
@@ -150,14 +154,16 @@ export const placementSteps = (
   const { source, directories } = placement;
   const { path, node, oldFile, bits, rewrite, attributes, umask } = planned;
   if (!rewrite)
-    return [{ script: ['set -e', updateAttributes(path, attributes), options.reports ? printNode(path) : ''].join('\n'), writes: [path] }];
+    return [
+      { script: ['set -e', updateAttributes(path, attributes, node), options.reports ? printNode(path) : ''].join('\n'), writes: [path] },
+    ];
   const directory = posix.dirname(path);
   const parents =
     directories === undefined
       ? ''
       : makeDirectories(
           directory,
-          resolveAttributes(directories, ids, newNode('directory', umask), umask, pathFields(directory, undefined)),
+          resolveAttributes(directories, { ...ids, flags: '' }, newNode('directory', umask), umask, pathFields(directory, undefined)),
         );
   const [first, ...rest] = resumableWrite({
     path,

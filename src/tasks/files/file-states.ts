@@ -35,6 +35,7 @@ export interface FileSeen extends AccountIds, TimestampsSeen {
   readonly source: Stat | undefined;
   readonly empty: boolean | undefined;
   readonly below: Tree | undefined;
+  readonly flagsBelow?: ReadonlyMap<string, string> | undefined;
 }
 
 /** What to do, and what the result needs. */
@@ -71,7 +72,7 @@ export const planState = (params: StateArgs, seen: FileSeen, mode: Mode): StateP
   const fields = errorFieldsOf(at);
   if (params.recurse && state !== 'directory')
     throw new KplayError('E_ARGS', "recurse option requires state to be 'directory'", { fields });
-  if (params.src !== undefined && state !== 'link' && state !== 'hard')
+  if (params.src && state !== 'link' && state !== 'hard')
     throw new KplayError('E_ARGS', "src option requires state to be 'link' or 'hard'", { fields });
 
   const decision = DECISIONS[state](params, at, seen, mode);
@@ -82,10 +83,18 @@ export const planState = (params: StateArgs, seen: FileSeen, mode: Mode): StateP
     target.node ?? (decision.make === 'link' ? NEW_LINK : newNode(decision.make === 'directory' ? 'directory' : 'file', at.umask));
   const want = mode.check && target.node === undefined ? { mode: params.mode } : params;
   const attributes = resolveAttributes(want, seen, basis, at.umask, pathFields(target.path, target.node));
-  const stamped = timestampChanges(params.times, seen, target.node);
+  // Times are always those of a symlink's target.
+  const stamped = timestampChanges(params.times, seen, target.node?.type === 'link' ? (at.target ?? target.node) : target.node);
   const found =
     decision.make === undefined && below
-      ? deviationsIn(below.entries, { want: params, umask: at.umask, times: params.times, seen, follow: params.follow })
+      ? deviationsIn(below.entries, {
+          want: params,
+          umask: at.umask,
+          times: params.times,
+          seen,
+          follow: params.follow,
+          flags: seen.flagsBelow,
+        })
       : [];
   const changes = [
     ...(decision.changes ?? []),
@@ -202,7 +211,7 @@ const link: Decide = (params, at, { source, empty }) => {
 /** The link's text. `~` and variables in it were expanded on the host when the source was looked at. */
 const linkText = ({ src, follow }: StateArgs, at: Stat, source: Stat | undefined): string | undefined => {
   if (src === undefined) return follow && at.target ? at.linkTo : undefined;
-  return /^[~$]/.test(src) ? (source?.path ?? src) : src;
+  return /^[/~$]/.test(src) ? (source?.path ?? src) : src;
 };
 
 const hard: Decide = (params, at, { source }) => {

@@ -1,5 +1,6 @@
 import { posix } from 'node:path';
 import type * as z from 'zod';
+import { treeFlags } from '../../hosts/probes/file-flags.ts';
 import type { Fields } from '../../model/module.ts';
 import { content } from '../../hosts/probes/content.ts';
 import { empty } from '../../hosts/probes/empty-directory.ts';
@@ -79,7 +80,7 @@ export const file = defineModule<Seen, StatePlan>()({
   observe: (params, mode) => {
     const source = sourceSubject(params);
     const { mtime, atime } = timesOf(params);
-    const name = params._original_basename ?? (params.src === undefined ? undefined : posix.basename(params.src));
+    const name = params._original_basename ?? (params.src ? posix.basename(params.src) : undefined);
     const within = name !== undefined && params.state !== 'link' && params.state !== 'absent';
     const inside = within ? joinLiteral(params.path, `/${name}`) : undefined;
     const tellsTree = params.state === 'absent' && mode.diff;
@@ -94,6 +95,7 @@ export const file = defineModule<Seen, StatePlan>()({
       owners: params.state === 'absent' ? undefined : missingOwnerProbes(params, mode),
       bytes: params._diff_peek === undefined ? undefined : { kind: content, subject: params.path },
       below: params.recurse || tellsTree ? { kind: tree, subject: treeSubject(params.path, params.follow ? 'F' : 'P') } : undefined,
+      flagsBelow: params.recurse && params.attributes ? { kind: treeFlags, subject: params.path } : undefined,
     };
   },
 
@@ -114,7 +116,7 @@ export const file = defineModule<Seen, StatePlan>()({
       [done.resultKey]: done.path,
       ...(warnings.length > 0 && { warnings }),
     };
-    const source: Fields = done.source === undefined ? {} : { src: done.source };
+    const source: Fields = done.state === 'link' || done.state === 'hard' ? { src: done.source ?? null } : {};
     // In check mode it is still there, and Ansible tells of whatever is at a path.
     if (done.state === 'absent') return { ...named, state: 'absent', ...(outputs === undefined && nodeFields(done.node)) };
     if (done.dangling === true) return { ...named, ...source, ...(params.follow && outputs && { warnings: [NO_TARGET] }) };

@@ -1,4 +1,4 @@
-import { basename, dirname } from 'node:path/posix';
+import { basename, dirname, normalize } from 'node:path/posix';
 import type * as z from 'zod';
 import { KplayError } from '../../model/errors.ts';
 import type { ActionContext, Fields } from '../../model/module.ts';
@@ -119,7 +119,8 @@ const metadataTest = (params: Args, now: number): ((entry: Entry) => boolean) =>
 /** Why it cannot be told, where the file is in another encoding. */
 const contentMatches = ({ contains = '', read_whole_file, encoding }: Args, at: string, bytes: Buffer): boolean | string => {
   if (!isKnownEncoding(encoding ?? 'utf-8')) return `unknown encoding: ${encoding}`;
-  const text = decodeText(bytes, encoding ?? 'utf-8');
+  // Python reads text with universal newlines.
+  const text = decodeText(bytes, encoding ?? 'utf-8')?.replaceAll(/\r\n?/g, '\n');
   const name = encoding ?? 'None (default determined by the Python built-in function "open")';
   if (text === undefined) return `Failed to read the file ${at} due to an encoding error. current encoding: ${name}`;
   const pattern = pythonRegex(contains);
@@ -127,20 +128,15 @@ const contentMatches = ({ contains = '', read_whole_file, encoding }: Args, at: 
   return linesWithEnds(text).some(line => pattern.exec(line)?.index === 0);
 };
 
-/** Directories that the user of the task may not list, with what Python says of each. */
-const closedDirectories = async (
-  { recurse }: Args,
-  deepest: number,
-  entries: readonly Entry[],
-  context: ActionContext,
-): Promise<Readonly<Record<string, string>>> => {
-  const isDoubtful = ({ path: at, node }: Entry): boolean =>
-    node.type === 'directory' && (node.bits & 0o444) !== 0o444 && levels(at) <= deepest;
-  const doubtful = recurse ? entries.filter(isDoubtful) : [];
+/** The entries that the user of the task may not read. The host is asked only about those that are not readable for all. */
+const unreadable = async (entries: readonly Entry[], context: ActionContext): Promise<readonly Entry[]> => {
+  const doubtful = entries.filter(({ node }) => (node.bits & 0o444) !== 0o444);
   const seen = doubtful.length === 0 ? [] : await context.observe<readonly Stat[]>(looks(doubtful, stat));
-  const closed = doubtful.filter((_, i) => seen[i]?.access.read === false);
-  return Object.fromEntries(closed.map(({ path: at }) => [at, `[Errno 13] Permission denied: '${at}'`]));
+  return doubtful.filter((_, i) => seen[i]?.access.read === false);
 };
+/** What Python reports for directories that it cannot list. */
+const denied = (paths: readonly string[]): Readonly<Record<string, string>> =>
+  Object.fromEntries(paths.map(at => [at, `[Errno 13] Permission denied: '${at}'`]));
 
 const looks = <Seen>(entries: readonly Entry[], kind: Probe<Seen>['kind']): readonly Probe<Seen>[] =>
   entries.map(({ path: at }) => ({ kind, subject: literalPath(at) }));
@@ -156,11 +152,16 @@ const searchOne = async (
 ): Promise<SearchResult> => {
   const passes = metadataTest(params, now);
   const deepest = params.recurse && params.depth ? levels(root) + params.depth : Number.POSITIVE_INFINITY;
-  const wanted = entries.filter(entry => levels(entry.path) <= deepest && passes(entry));
+  // Like Ansible, it compares the normalized path with the directory as it was given, so `.` is searched one level deeper.
+  const reached = entries.filter(entry => levels(normalize(entry.path)) <= deepest);
   const inside = params.contains !== undefined && params.file_type === 'file';
+  const passed = reached.filter(passes);
+  const isEntered = ({ node }: Entry): boolean => params.recurse && node.type === 'directory';
+  const blocked = new Set(await unreadable([...reached.filter(isEntered), ...(inside ? passed : [])], context));
+  const wanted = inside ? passed.filter(entry => !blocked.has(entry)) : passed;
   const contents = inside ? await context.observe<readonly (Buffer | undefined)[]>(looks(wanted, content)) : [];
   const texts = new Map(wanted.map((entry, i) => [entry, contents[i] ?? Buffer.alloc(0)]));
-  const closed = await closedDirectories(params, deepest, entries, context);
+  const closed = denied([...blocked].filter(isEntered).map(entry => entry.path));
   const found: Entry[] = [];
   let examined = 0;
   for (const folder of inWalkOrder(entries)) {
@@ -202,7 +203,7 @@ export const find = defineAction({
         all.entries.push(...found.entries);
         all.examined += found.examined;
         all.full ||= found.full;
-        Object.assign(all.closed, found.closed);
+        Object.assign(all.closed, found.closed, denied(seen.isClosed ? [at] : []));
         if (found.stopped !== undefined) skipped[at] = found.stopped;
       } catch (error) {
         if (!(error instanceof KplayError) || error.code !== 'E_STATE') throw error;
@@ -238,7 +239,7 @@ const report = (
         pw_name: node.owner === String(node.uid) ? '' : node.owner,
         gr_name: node.group === String(node.gid) ? '' : node.group,
       };
-      return { path: at, ...statInfo(node), ...names, ...(sum !== undefined && { checksum: sum }) };
+      return { path: normalize(at), ...statInfo(node), ...names, ...(sum !== undefined && { checksum: sum }) };
     }),
     matched: entries.length,
     examined,

@@ -5,6 +5,7 @@ import {
   type Attributes,
   type AccountIds,
   pathFields,
+  pendingAttributes,
   type ResolvedAttributes,
   resolveAttributes,
   applyAttributes,
@@ -30,16 +31,20 @@ interface RecursiveAttributes {
   readonly seen: AccountIds & TimestampsSeen;
   /** Whether symlinks below the directory were followed. */
   readonly follow: boolean;
+  /** File flags by path, where the task names any. */
+  readonly flags: ReadonlyMap<string, string> | undefined;
 }
 
-export const deviationsIn = (entries: readonly Entry[], { want, umask, times, seen, follow }: RecursiveAttributes): readonly Deviation[] =>
+export const deviationsIn = (
+  entries: readonly Entry[],
+  { want, umask, times, seen, follow, flags }: RecursiveAttributes,
+): readonly Deviation[] =>
   entries.flatMap(({ path, node }): Deviation[] => {
-    const all = resolveAttributes(want, seen, node, umask, pathFields(path, node));
-    const attributes = {
-      uid: all.uid === node.uid ? undefined : all.uid,
-      gid: all.gid === node.gid ? undefined : all.gid,
-      bits: all.bits === node.bits && all.uid === node.uid ? undefined : all.bits,
-    };
+    const ids = { uid: seen.uid, gid: seen.gid, flags: flags?.get(path) };
+    // Symlinks and special files have no flags.
+    const own = flags?.has(path) === false ? { ...want, attributes: undefined } : want;
+    const all = resolveAttributes(own, ids, node, umask, pathFields(path, node));
+    const attributes = pendingAttributes(all, node);
     const stamped = timestampChanges(times, seen, node);
     const changes = [...attributeChanges(want, all, node), ...stamped].map(change => ({ path, ...change }));
     return changes.length === 0

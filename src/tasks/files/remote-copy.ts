@@ -10,7 +10,7 @@ import { type CopyItem, type CopyRequest, type CopyPlan, planCopy } from './copy
 import { octal } from '../arguments/mode.ts';
 import { observePlacement, type FilePlacement, type PlacementSeen } from './file-placement.ts';
 import { observeTreeCopy, planTreeCopy, type TreeCopySeen, type TreeCopy, type TreePlan } from './remote-tree.ts';
-import { bytesSource } from './content-source.ts';
+import { bytesSource, requireChecksum } from './content-source.ts';
 
 /** copy with remote_src: from a path of the host to another. */
 export interface RemoteCopy {
@@ -56,10 +56,7 @@ export const planRemoteCopy = ({ params }: RemoteCopy, seen: RemoteCopySeen, mod
   if (node.type === 'directory') return planTreeCopy({ ...params, mode: bits }, seen);
   if (node.type !== 'file' || sha256 === undefined || sha1 === undefined || md5 === undefined)
     throw new KplayError('E_STATE', `Cannot copy invalid source '${from.path}': not a file`);
-  if (params.checksum !== undefined && params.checksum !== sha1)
-    throw new KplayError('E_STATE', 'Copied file does not match the expected checksum. Transfer failed.', {
-      detail: `${from.path}: ${sha1}`,
-    });
+  requireChecksum(params.checksum, sha1, from.path);
   const planned = placement({ params });
   const source = { input: { path: from.path }, sizeBytes: node.sizeBytes, sha256, sha1, md5, text: undefined };
   const attributes = { ...planned.attributes, mode: bits };

@@ -1,5 +1,9 @@
+import { ExactNumber } from '../../model/exact-number.ts';
 import type { Fields } from '../../model/module.ts';
 import type { Node } from '../../hosts/probes/stat.ts';
+
+/** Python prints a whole number of seconds with `.0`. */
+const asFloat = (seconds: number): number | ExactNumber => (Number.isInteger(seconds) ? new ExactNumber(`${seconds}.0`) : seconds);
 
 /** The fields that stat and find have in common. */
 export const statInfo = (node: Node): Fields => ({
@@ -17,9 +21,9 @@ export const statInfo = (node: Node): Fields => ({
   inode: node.inode,
   dev: node.dev,
   nlink: node.nlink,
-  atime: node.atime,
-  mtime: node.mtime,
-  ctime: node.ctime,
+  atime: asFloat(node.atime),
+  mtime: asFloat(node.mtime),
+  ctime: asFloat(node.ctime),
   wusr: (node.bits & 0o200) > 0,
   rusr: (node.bits & 0o400) > 0,
   xusr: (node.bits & 0o100) > 0,

@@ -1,7 +1,7 @@
 import { KplayError } from '../../model/errors.ts';
 import type { Fields } from '../../model/module.ts';
 import { ALGORITHMS, digests } from '../../hosts/probes/digest.ts';
-import { flags, mime } from '../../hosts/probes/stat-extras.ts';
+import { flags, lookupError, mime } from '../../hosts/probes/stat-extras.ts';
 import { type Node, type Stat, stat as statKind } from '../../hosts/probes/stat.ts';
 import { argsOf, bool, choice, path } from '../arguments/args.ts';
 import { defineModule } from '../arguments/define.ts';
@@ -20,6 +20,7 @@ const args = argsOf(() => ({
 
 interface Seen {
   readonly at: Stat;
+  readonly error: string;
   readonly digest: string | undefined;
   readonly mime: string | undefined;
   readonly flags: string | undefined;
@@ -91,12 +92,13 @@ export const stat = defineModule<Seen>()({
 
   observe: ({ path: subject, get_checksum, get_mime, get_attributes, checksum_algorithm }) => ({
     at: { kind: statKind, subject },
+    error: { kind: lookupError, subject },
     digest: get_checksum ? { kind: digests[checksum_algorithm], subject } : undefined,
     mime: get_mime ? { kind: mime, subject } : undefined,
     flags: get_attributes ? { kind: flags, subject } : undefined,
   }),
-  analyze: (_given, { at }) => {
-    if (at.node === undefined && at.parent?.execute === false) throw new KplayError('E_STATE', `Permission denied: ${at.path}`);
+  analyze: (_given, { at, error }) => {
+    if (at.node === undefined && error !== '') throw new KplayError('E_STATE', `${error}: ${at.path}`, { fields: { msg: error } });
     return [];
   },
   act: () => [],

@@ -3,7 +3,7 @@ import { KplayError } from '../../model/errors.ts';
 import type { Output, Step } from '../../model/module.ts';
 import { raw, sh } from '../../hosts/shell/sh.ts';
 import { trackTempDirectory, TEMP_PREFIX } from '../../hosts/shell/temp-files.ts';
-import { applyAttributes, makeDirectories, printNode, updateAttributes } from './attributes.ts';
+import { applyAttributes, makeDirectories, pendingAttributes, printNode, updateAttributes } from './attributes.ts';
 import type { StatePlan } from './file-states.ts';
 import { applyToAll } from './recurse.ts';
 import { touch } from './timestamps.ts';
@@ -13,8 +13,11 @@ export const stateStep = (done: StatePlan, printsNode = true): Step => {
   const { path, attributes, times, attributeTarget: target } = done;
   if (done.make === 'nothing') return { script: sh`rm -rf -- ${path}`, writes: [path] };
   const made = make(done);
-  const setAttributes = done.make === undefined ? updateAttributes : applyAttributes;
-  const settled = target && done.make !== 'directory' ? setAttributes(target.path, attributes) : '';
+  const setAttributes = (at: string): string =>
+    done.make === undefined
+      ? updateAttributes(at, attributes, target?.node)
+      : applyAttributes(at, pendingAttributes(attributes, target?.node));
+  const settled = target && done.make !== 'directory' ? setAttributes(target.path) : '';
   // What was made for an owner who cannot have it goes again.
   const isTentative = done.make === 'file' && settled !== '';
   const lines = [

@@ -23,6 +23,10 @@ const args = argsOf(() => ({
   validate: optional(str).describe(
     'Command that validates the new file, with %s for its path. The file is replaced only if the command succeeds.',
   ),
+  remote_src: bool
+    .default(false)
+    .refine(isRemote => !isRemote, 'a template on the host is not supported: fetch it first')
+    .describe('Only false: templates are always on the controller.'),
   newline_sequence: str.default('\n').describe('Line ending: \\n, \\r or \\r\\n.'),
   trim_blocks: bool.default(true).describe('Remove the first newline after a block tag.'),
   lstrip_blocks: bool.default(false).describe('Remove spaces and tabs before a block tag.'),

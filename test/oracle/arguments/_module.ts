@@ -5,7 +5,7 @@ import { AnsibleCore, type AnsibleCoreOptions } from '../../../src/ansible/pytho
 import { ModuleFinder } from '../../../src/ansible/python/finder.ts';
 import { ForeignModules } from '../../../src/ansible/python/modules.ts';
 import { fromPlain } from '../../../src/ansible/value/value.ts';
-import { type Catalog, isThirdParty, type ModuleDefinition } from '../../../src/model/catalog.ts';
+import { type Catalog, type DocumentedOptions, isThirdParty, type ModuleDefinition } from '../../../src/model/catalog.ts';
 import { KplayError } from '../../../src/model/errors.ts';
 import type { Controller, Fields } from '../../../src/model/module.ts';
 import { catalog } from '../../../src/tasks/index.ts';
@@ -18,7 +18,15 @@ const REFUSAL = /unsupported|not support|unrecognized key/i;
 /** kplay's modules, and behind them those of the oracle, which are looked up and never run. */
 export const catalogWithAnsible = (): Catalog => {
   const [packages] = globSync(join(oracleBin ?? '', '../lib/*/site-packages'));
-  return catalog(undefined, new ForeignModules(new ModuleFinder([], () => packages), new AnsibleCore({} as AnsibleCoreOptions)));
+  const known = catalog(undefined, new ForeignModules(new ModuleFinder([], () => packages), new AnsibleCore({} as AnsibleCoreOptions)));
+  const registry = known.thirdParty!;
+  // Each call parses the module's documentation.
+  const parsed = new Map<string, DocumentedOptions | undefined>();
+  const optionsOf = (name: string): DocumentedOptions | undefined => {
+    if (!parsed.has(name)) parsed.set(name, registry.optionsOf?.(name));
+    return parsed.get(name);
+  };
+  return { ...known, thirdParty: { ...registry, optionsOf } };
 };
 
 const noFiles = (): never => {
@@ -62,8 +70,9 @@ const messagesOf = ({ path, message, errors = [] }: Issue): readonly string[] =>
 /** Passes arguments to the code that chooses between kplay's module and Ansible's, and then to kplay's module. */
 export const evidenceOf = (fqcn: string, modules: Catalog, calls: readonly Fields[]): Evidence => {
   const definition = modules.get(fqcn);
-  // The compiler implements include_tasks and the like itself.
-  if (definition === undefined || isThirdParty(definition)) return { compared: calls, declines: () => false };
+  // The compiler implements include_tasks and the like itself. Their free-form text is `file`.
+  if (definition === undefined || isThirdParty(definition))
+    return { compared: calls.map(args => ('_raw_params' in args ? { ...args, file: '' } : args)), declines: () => false };
   const at = { file: fqcn, line: 1, col: 1 };
   const isHandedOver = (args: Fields): boolean =>
     isAnsibles(

@@ -40,6 +40,9 @@ def declared_options(name):
 
 def options(documented, declared):
     found = []
+    # The code may call an option by a name that is documented as its alias.
+    primary = {alias: name for name, option in documented.items() for alias in option.get("aliases", ())}
+    declared = {name if name in documented else primary.get(name, name): option for name, option in declared.items()}
     for name in sorted({*documented, *declared} - PLACEHOLDERS):
         docs, code = documented.get(name, {}), declared.get(name, {})
         both = {**code, **docs}

@@ -4,7 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { archive } from '../../../src/tasks/archives/archive.ts';
-import { converge, runOnce, shells } from '../_converge.ts';
+import { converge, dash, runOnce, shells } from '../_converge.ts';
+import { script } from '../files/_cases.ts';
 
 const folder = (): string => {
   const dir = mkdtempSync(join(tmpdir(), 'kplay-'));
@@ -56,4 +57,12 @@ test('refuses', async () => {
     'can not be contained',
   );
   expect(existsSync(join(dir, 'd/x.tgz'))).toBe(false);
+});
+
+test('relative paths start at the working directory', async () => {
+  const dir = mkdtempSync(join(tmpdir(), 'kplay-'));
+  script('mkdir top; touch top/a')(dir);
+  const shell = { ...dash, argv: ['env', '-C', dir, ...dash.argv] };
+  const { result } = await runOnce(archive, { path: 'top', dest: 'out.tgz' }, { shell });
+  expect(result).toMatchObject({ arcroot: '', archived: ['top/a'] });
 });

@@ -121,7 +121,7 @@ test.runIf(spawnSync('unzip', ['-v']).status === 0)('a zip', async () => {
   expect((await run({ src: 't.zip', dest, list_files: true })).result).toMatchObject({
     changed: true,
     handler: 'ZipArchive',
-    files: ['top', 'top/zip'],
+    files: ['top/zip'],
   });
   expect(readFileSync(join(dest, 'top/zip'), 'utf8')).toBe('z\n');
   utimesSync(join(dest, 'top/zip'), 1, 1);

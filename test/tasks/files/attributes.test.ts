@@ -1,5 +1,12 @@
 import { expect, test } from 'vitest';
-import { attributeChanges, newNode, resolveAttributes, applyAttributes } from '../../../src/tasks/files/attributes.ts';
+import {
+  attributeChanges,
+  newNode,
+  nodeFields,
+  resolveAttributes,
+  applyAttributes,
+  updateAttributes,
+} from '../../../src/tasks/files/attributes.ts';
 import { parseNode } from '../../../src/hosts/probes/stat.ts';
 
 const TIMES = '1 2020-01-01 00:00:00 +0000 1 2020-01-01 00:00:00 +0000 1 2020-01-01 00:00:00 +0000';
@@ -23,6 +30,18 @@ test('an SELinux context is set in the parts that differ, where there is one', (
     '-l',
     's0',
   ]);
+});
+
+test('_default is the part that the policy assigns to the path', () => {
+  const ids = { uid: undefined, gid: undefined, defaultContext: 'system_u:object_r:etc_t:s0' };
+  const labeled = node('|system_u:object_r:tmp_t:s0')!;
+  expect(resolveAttributes({ seuser: '_default', setype: '_default' }, ids, labeled, 0, {}).context).toEqual(['-t', 'etc_t']);
+  expect(nodeFields(labeled)['secontext']).toBe('system_u:object_r:tmp_t:s0');
+});
+
+test('only chattr runs on a file that has its owner and mode, because it may be immutable', () => {
+  const script = updateAttributes('/f', { uid: 0, gid: 0, bits: 0o644, flags: '-i' }, node());
+  expect(script.match(/^ch\w+/gm)).toEqual(['chattr']);
 });
 
 test('owner and group go in one chown, permissions after it', () => {
