@@ -210,7 +210,13 @@ export interface ApiModule<Args extends z.ZodObject, Api extends Disposable, See
 }
 
 /** State of an `async` job. `unknown`: there is no such job. `done` has the task's result; a failed job throws instead. */
-export type JobState = { readonly is: 'unknown' | 'running' } | { readonly is: 'done'; readonly changes: Changes; readonly result: Fields };
+export type JobState = (
+  | { readonly is: 'unknown' | 'running' }
+  | { readonly is: 'done'; readonly changes: Changes; readonly result: Fields }
+) & {
+  /** The results file, with `~` expanded. */
+  readonly file?: string;
+};
 /** `name` without its port. `changed`: the host, a group or a variable was new. */
 export interface AddedHost {
   readonly name: string;
@@ -235,9 +241,11 @@ export interface ActionContext extends Controller {
   value(name: string): unknown;
   /** Renders a text, or all texts in a structure. */
   template(value: unknown): Plain;
+  /** The conditions in the list that a template evaluates to; undefined if it is no list. Fails for conditions that contain host data. */
+  conditionList(template: string): readonly Plain[] | undefined;
   /** Reads a YAML file of variables on the controller. Templates in it are not rendered, and encrypted values stay encrypted. */
   readVars(path: string): Fields;
-  /** State of a job that `async` started in this run; `cleanup` removes its files from the host. */
+  /** State of a job that `async` started; `cleanup` removes its files from the host. */
   job(jid: string, mode: 'status' | 'cleanup'): Promise<JobState>;
   /** Adds to the inventory for the rest of the run. E_INVENTORY. */
   readonly inventory: {

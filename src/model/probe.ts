@@ -55,3 +55,6 @@ export const mapProbes = (tree: ProbeTree, see: (probe: Probe) => unknown): unkn
   if (Array.isArray(tree)) return tree.map(branch => mapProbes(branch as ProbeTree, see));
   return Object.fromEntries(Object.entries(tree).map(([name, branch]) => [name, mapProbes(branch as ProbeTree, see)]));
 };
+
+/** The name of the kind that `uri` and `get_url` define, for plans, which do not import modules. */
+export const HTTP_PROBE = 'http';

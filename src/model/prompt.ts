@@ -4,5 +4,7 @@ export interface PromptOptions {
   readonly limitMs?: number;
   /** The prompt ends at one of these keys, in lower case. */
   readonly keys?: string;
+  /** The prompt fails with the signal's reason. */
+  readonly signal?: AbortSignal;
 }
 export const CTRL_C = '\u0003';

@@ -111,6 +111,9 @@ export class World {
       environment += `${name}=${value} `;
       return '';
     });
+    // The results file of an async job.
+    const resultsFile = /^f=(.*\.ansible_async.*)\n/.exec(program)?.[1];
+    if (resultsFile !== undefined) return ok(resultsFile);
     const mark = /kplay:\w+:/.exec(program)?.[0];
     if (mark !== undefined) {
       const looks = [...program.matchAll(/\(\n([^]*?)\n\)\n/g), ...program.matchAll(/ TERM\n([^]*)$/g)];

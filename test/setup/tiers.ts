@@ -54,6 +54,7 @@ const CASE_COUNTS: Readonly<Record<Tier, Readonly<Record<string, string>>>> = {
     KPLAY_EDITED_KILLS: '5',
     KPLAY_KILLED_CHAINS: '10',
     KPLAY_PLAN_INPUTS: '42',
+    KPLAY_KEYWORD_CASES: '30',
     KPLAY_LIMIT_RUNS: '25',
     KPLAY_CHAIN_RUNS: '20',
     KPLAY_CONFLICT_RUNS: '10',

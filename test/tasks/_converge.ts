@@ -137,6 +137,7 @@ export const runAction = async <Args extends z.ZodObject>(
     once: make,
     shared: (bytes, of) => of(bytes),
     condition: refuse,
+    conditionList: refuse,
     template: refuse,
     readVars: refuse,
     inventory: { addHost: refuse, groupBy: refuse },

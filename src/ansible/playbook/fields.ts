@@ -73,9 +73,9 @@ export const scalarText = (value: Value): string => {
 
 /** Ansible's word for a boolean; a template or anything else counts as `preset`. */
 export const toBoolean = (value: Value | undefined, preset: boolean): boolean => {
-  const word = value === undefined || value === null ? '' : scalarText(value).toLowerCase();
-  if (['yes', 'y', 'on', 'true', 't', '1'].includes(word)) return true;
-  return ['no', 'n', 'off', 'false', 'f', '0'].includes(word) ? false : preset;
+  const word = value === undefined || value === null ? '' : scalarText(value).toLowerCase().trim();
+  if (['yes', 'y', 'on', 'true', 't', '1', '1.0'].includes(word)) return true;
+  return ['no', 'n', 'off', 'false', 'f', '0', '0.0'].includes(word) ? false : preset;
 };
 
 /** A value of another origin than a file (an argument such as `apply:`), as a node of which every part stands at one place. */

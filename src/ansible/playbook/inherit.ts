@@ -10,14 +10,14 @@ import type { KeywordOwner } from './keywords.ts';
 import type { Located, RawVars, InheritedKeywords } from './types.ts';
 
 /** Keywords of which the innermost counts. */
-const SINGLE = {
+export const SINGLE_KEYWORDS = {
   become: 'become', become_user: 'becomeUser', become_method: 'becomeMethod', become_flags: 'becomeFlags', become_exe: 'becomeExe',
   remote_user: 'remoteUser', connection: 'connection', port: 'port', delegate_to: 'delegateTo', delegate_facts: 'delegateFacts',
   run_once: 'runOnce', ignore_errors: 'ignoreErrors', ignore_unreachable: 'ignoreUnreachable', any_errors_fatal: 'anyErrorsFatal',
   check_mode: 'checkMode', diff: 'diff', no_log: 'noLog', throttle: 'throttle', timeout: 'timeout', collections: 'collections',
   debugger: 'debugger',
 } as const satisfies Record<string, keyof InheritedKeywords>; // prettier-ignore
-const single = Object.entries(SINGLE);
+const single = Object.entries(SINGLE_KEYWORDS);
 
 export const NO_KEYWORDS: InheritedKeywords = { when: [], tags: [], environment: [], moduleDefaults: [] };
 

@@ -51,10 +51,10 @@ const controlOf = (fields: Fields, diagnostics: DiagnosticCollector): Omit<Loop,
     ...(indexVar ? { indexVar: indexVar.value } : {}),
     ...(label ? { label } : {}),
     ...(pause ? { pause } : {}),
-    extended: isExtended(control),
-    allItems: toBoolean(control.get('extended_allitems')?.value, true),
+    extended: flagOf(control.located('extended'), false),
+    allItems: flagOf(control.located('extended_allitems'), true),
     ...(breakWhen.length > 0 ? { breakWhen } : {}),
   };
 };
-/** A template counts as yes: the variables that `extended` adds do no harm. */
-const isExtended = (control: Fields): boolean => toBoolean(control.get('extended')?.value, isTemplate(control.get('extended')?.value));
+const flagOf = (keyword: Located | undefined, preset: boolean): boolean | Located =>
+  keyword && isTemplate(keyword.value) ? keyword : toBoolean(keyword?.value, preset);

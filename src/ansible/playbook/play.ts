@@ -30,10 +30,10 @@ export const compilePlay = (fields: Fields, folder: string, imported: PlaybookIm
   const draft: PlayDraft = { folder, vars: withFiles(vars, varsFiles, fields, folder, compilation), roles: [], handlers: [] };
   compilation.searchCollections(fields);
   const own = inheritKeywords(NO_KEYWORDS, fields, diagnostics);
-  const strategy = fields.text('strategy') ?? { value: compilation.options.strategy ?? '', at: fields.at };
+  const strategy = strategyNamed(fields, draft, compilation);
   const keywords = {
     // This strategy is `linear` with the debugger.
-    ...(/^(?:ansible\.builtin\.)?debug$/.test(strategy.value) && { debugger: { value: 'on_failed', at: strategy.at } }),
+    ...(strategy.value === 'debug' && { debugger: { value: 'on_failed', at: strategy.at } }),
     ...own,
     ...userOf(fields, compilation),
     tags: [...new Set([...imported.tags, ...own.tags])],
@@ -67,7 +67,7 @@ export const compilePlay = (fields: Fields, folder: string, imported: PlaybookIm
     importWhen: imported.when,
     ...settings(fields),
     serial: locatedList(fields.get('serial')).map(({ value }) => value),
-    strategy: strategyOf(fields, compilation),
+    strategy: strategy.value === 'free' || strategy.value === 'host_pinned' ? strategy.value : 'linear',
     ...(rolling && { rolling }),
     keywords,
     roles: draft.roles,
@@ -118,15 +118,18 @@ const hostsOf = (fields: Fields, { diagnostics }: Compilation): Located => {
 };
 
 export const STRATEGIES = ['linear', 'free', 'host_pinned', 'debug'];
-const strategyOf = (fields: Fields, { diagnostics, options }: Compilation): Play['strategy'] => {
-  const strategy = fields.text('strategy');
-  const name = (strategy?.value ?? options.strategy ?? 'linear').replace(/^ansible\.builtin\./, '');
-  if (name === 'free' || name === 'host_pinned') return name;
-  if (strategy && !STRATEGIES.includes(name) && !holdsTemplate(name)) {
-    const message = `Invalid play strategy specified: ${strategy.value}`;
-    diagnostics[options.runsNothing ? 'warn' : 'error']('E_SYNTAX', strategy.at, message, didYouMean(name, STRATEGIES));
+const strategyNamed = (fields: Fields, { vars }: PlayDraft, { diagnostics, options }: Compilation): Located<string> => {
+  const written = fields.text('strategy');
+  const at = written?.at ?? fields.at;
+  const rendered = written && (holdsTemplate(written.value) ? asText(tryRender(written.value, vars, options)) : written.value);
+  if (written && rendered === undefined)
+    diagnostics.warn('E_SYNTAX', at, `strategy ${written.value} cannot be evaluated before the run starts; the default strategy is used`);
+  const name = (rendered ?? options.strategy ?? 'linear').replace(/^ansible\.builtin\./, '');
+  if (rendered !== undefined && !STRATEGIES.includes(name)) {
+    const message = `Invalid play strategy specified: ${rendered}`;
+    diagnostics[options.runsNothing ? 'warn' : 'error']('E_SYNTAX', at, message, didYouMean(name, STRATEGIES));
   }
-  return 'linear';
+  return { value: name, at };
 };
 
 const rolesOf = (fields: Fields, context: TaskContext): readonly CompiledRole[] => {

@@ -7,7 +7,7 @@ import { readAction } from './action.ts';
 import type { Action } from './types.ts';
 import { lineageOf } from './compilation.ts';
 import type { Compilation, TaskContext } from './compilation.ts';
-import { Fields, asText, locatedList, scalarText } from './fields.ts';
+import { Fields, asText, isTemplate, locatedList, scalarText } from './fields.ts';
 import { roleNameOf, taskFileOf } from './arguments/include-arguments.ts';
 import { isIdentifier, isKeyword } from './keywords.ts';
 import type { KeywordOwner } from './keywords.ts';
@@ -52,7 +52,7 @@ const taskOrBlock = (node: YamlNode, context: TaskContext): readonly Node[] => {
 /** If a single `notify` evaluates to `omit`, the enclosing block's applies. */
 const withInherited = (own: readonly Located[], outer: readonly Located[]): readonly Located[] => {
   const [[only], [first]] = [own, outer];
-  if (only === undefined || own.length > 1 || first === undefined) return own;
+  if (only === undefined || own.length > 1 || first === undefined || !isTemplate(only.value)) return own;
   return [{ ...only, outer: outer.length === 1 ? first : { value: outer.map(({ value }) => value), at: first.at } }];
 };
 

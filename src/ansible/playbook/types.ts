@@ -84,9 +84,10 @@ export interface Loop {
   readonly label?: Located;
   /** Seconds as written; may be a template. */
   readonly pause?: Located;
-  readonly extended: boolean;
+  /** These two are booleans, or templates. */
+  readonly extended: boolean | Located;
   /** `extended_allitems: false` leaves `ansible_loop.allitems` out. */
-  readonly allItems: boolean;
+  readonly allItems: boolean | Located;
   readonly breakWhen?: readonly Located[];
 }
 

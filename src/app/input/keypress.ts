@@ -1,11 +1,12 @@
 import { writeSync } from 'node:fs';
 import { ReadStream } from 'node:tty';
+import { unlessAborted } from '../../model/abort.ts';
 import { KplayError } from '../../model/errors.ts';
 import { type PromptOptions, CTRL_C } from '../../model/prompt.ts';
 import { LineEditor, openTerminal } from './password.ts';
 
 /** Prompts on the terminal for an answer that ends with a key press or a timeout. Fails with E_USAGE without a terminal. */
-export const askKeys = async (question: string, hidden: boolean, { limitMs, keys }: PromptOptions): Promise<string> => {
+export const askKeys = async (question: string, hidden: boolean, { limitMs, keys, signal }: PromptOptions): Promise<string> => {
   const terminal = openTerminal();
   if (terminal === undefined) throw new KplayError('E_USAGE', `cannot prompt for "${question.trim()}" without a terminal`);
   const input = new ReadStream(terminal);
@@ -27,7 +28,7 @@ export const askKeys = async (question: string, hidden: boolean, { limitMs, keys
     input.on('error', reject);
     input.on('data', (chunk: string) => [...chunk].forEach(press));
     writeSync(terminal, question);
-    return await promise;
+    return await unlessAborted(promise, signal);
   } finally {
     clearTimeout(timer);
     input.setRawMode(false);

@@ -1,4 +1,6 @@
-import type { Loop, Task } from '../../ansible/playbook/types.ts';
+import { misfit } from '../../ansible/playbook/check/keywords.ts';
+import { toBoolean } from '../../ansible/playbook/fields.ts';
+import type { Located, Loop, Task } from '../../ansible/playbook/types.ts';
 import { withoutTuples } from '../../ansible/value/kinds.ts';
 import { str } from '../../ansible/value/repr.ts';
 import { markTainted, type Scope } from '../../ansible/value/scope.ts';
@@ -55,22 +57,44 @@ export const itemsOrFalseCondition = (task: Task, scope: Scope, templar: Templat
   }
 };
 
-/** The loop with its variables' names templated. */
-export const withNames = (loop: Loop, scope: Scope, templar: Templating): Loop => ({
-  ...loop,
-  loopVar: String(templar.resolve(loop.loopVar, scope)),
-  ...(loop.indexVar !== undefined && { indexVar: String(templar.resolve(loop.indexVar, scope)) }),
-});
+/** The parts of `loop_control` that are evaluated once, before the first item. */
+export interface LoopControl extends Omit<Loop, 'extended' | 'allItems' | 'indexVar'> {
+  readonly indexVar: string | undefined;
+  readonly extended: boolean;
+  readonly allItems: boolean;
+}
+export const loopControlOf = (loop: Loop, scope: Scope, templar: Templating): LoopControl => {
+  const evaluated = (written: Value | undefined): Value | undefined => {
+    if (written === undefined) return undefined;
+    const value = templar.resolve(written, scope);
+    return value === null || (value !== written && value === scope.lookup('omit')) ? undefined : value;
+  };
+  const flag = (name: string, keyword: boolean | Located, otherwise: boolean): boolean => {
+    if (typeof keyword === 'boolean') return keyword;
+    const value = evaluated(keyword.value);
+    const message = value === undefined ? undefined : misfit(name, value, 'bool', keyword.value);
+    if (message !== undefined) throw new KplayError('E_ARGS', message, { at: keyword.at });
+    return toBoolean(value, otherwise);
+  };
+  const indexVar = evaluated(loop.indexVar);
+  return {
+    ...loop,
+    loopVar: str(evaluated(loop.loopVar) ?? 'item'),
+    indexVar: indexVar === undefined || indexVar === '' ? undefined : str(indexVar),
+    extended: flag('extended', loop.extended, false),
+    allItems: flag('extended_allitems', loop.allItems, true),
+  };
+};
 
 /** Ansible's labels for items under no_log (CallbackBase._get_item_label). */
 export const HIDDEN_ITEM = 'None';
 export const HIDDEN_INCLUDED_ITEM = '(censored due to no_log)';
 /** An item's label in reports. */
-export const labelOf = (loop: Loop, item: Value, scope: Scope, templar: Templating): string =>
+export const labelOf = (loop: LoopControl, item: Value, scope: Scope, templar: Templating): string =>
   str(loop.label ? templar.resolve(loop.label.value, scope) : (scope.lookup(loop.loopVar) ?? item));
 
 /** Names that a loop gives its items: `item`, the index, and `ansible_loop` when `extended`. */
-export const itemVars = (loop: Loop, items: readonly Value[], index: number): Map<string, Value> => {
+export const itemVars = (loop: LoopControl, items: readonly Value[], index: number): Map<string, Value> => {
   const vars = new Map<string, Value>([
     [loop.loopVar, withoutTuples(items[index]!)],
     ['ansible_loop_var', loop.loopVar],

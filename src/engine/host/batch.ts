@@ -117,7 +117,7 @@ export class Batch {
   /** Names the task with the first host's variables, as Ansible does, and announces it. */
   start(task: Task, round: Round, host: HostState, handler: boolean): TaskInfo {
     const keywords = this.variables.keywords(host, task);
-    const check = keywords.flag('checkMode', this.context.mode.check);
+    const check = keywords.flagIfDefined('checkMode', this.context.mode.check);
     const info = { ...this.context.taskInfo(task, this.number, this.#parts.label + keywords.name(), handler), ...(check && { check }) };
     this.context.io.emit({ type: 'task-start', task: info, hosts: round.hosts });
     return info;

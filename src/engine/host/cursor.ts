@@ -50,8 +50,6 @@ export interface Failure {
   readonly round: Round;
   /** The task ran for all hosts. */
   readonly once: boolean;
-  /** The failure sets `ansible_failed_task` and `ansible_failed_result`. */
-  readonly rescued: boolean;
 }
 
 /** What tasks, includes and `meta` need from the HostRunner. */

@@ -22,10 +22,10 @@ const BREAKS_ON: Readonly<Record<string, (result: Result) => boolean>> = {
  * variables (https://docs.ansible.com/ansible/latest/playbook_guide/playbooks_debugger.html).
  */
 export const runWithDebugger = async (batch: Batch, given: TaskRun, run: (taskRun: TaskRun) => Promise<Result>): Promise<Result> => {
-  const breaksOn = BREAKS_ON[String(given.task.debugger?.value)];
   const { ask } = batch.context.io;
   for (let taskRun = given; ;) {
     const result = await run(taskRun);
+    const breaksOn = BREAKS_ON[result.keywordValues?.debugger ?? 'never'];
     if (!breaksOn?.(result) || !ask) return result;
     const changed = await batch.inDebugger(() => debugSession(batch, taskRun, result, question => ask(question, true, {})));
     if (changed === undefined) return result;

@@ -2,7 +2,8 @@ import { moduleOf } from '../../ansible/playbook/module-choice.ts';
 import type { Task } from '../../ansible/playbook/types.ts';
 import type { Catalog } from '../../model/catalog.ts';
 import type { TaskInfo } from '../../model/event.ts';
-import { isChanged, isFailed, outcomeOf, type Result, statusOf } from '../result/result.ts';
+import { isChanged, isFailed, outcomeOf, type Result, returned, statusOf } from '../result/result.ts';
+import { failedTask } from '../state/failed-task.ts';
 import type { HostState } from '../state/host-state.ts';
 import { storeResult, withGatheredFact } from '../state/store-result.ts';
 import type { TaskRun } from '../task/execution.ts';
@@ -44,8 +45,9 @@ export const executeTask = async (hostRun: HostRun, turn: TaskTurn): Promise<voi
   const started = io.clock.tick();
   if (task !== batch.gather) batch.begun.add(host.name);
   const isLinear = batch.play.strategy === 'linear';
-  const runOnce = isLinear && batch.variables.keywords(host, task).flag('runOnce');
-  const once = runOnce || (isLinear && bypassesHostLoop(task, project.catalog));
+  const keywords = batch.variables.keywords(host, task);
+  const runOnce = isLinear && keywords.flag('runOnce');
+  const once = isLinear && (keywords.runsOnce() || bypassesHostLoop(task, project.catalog));
   const work = (): Promise<Result> => {
     io.emit({ type: 'host-start', task: info, host: host.name });
     return runWithDebugger(batch, taskRunOf(hostRun, turn, once), taskRun => batch.interceptor?.run(taskRun) ?? runTask(taskRun));
@@ -84,9 +86,11 @@ const taskRunOf = ({ batch, host, chain }: HostRun, { task, info, round, cursor 
 const recordResult = (hostRun: HostRun, { task, info, round, cursor }: TaskTurn, end: TaskEnd): void => {
   const { batch, host } = hostRun;
   const { result, once, isReported, isStored } = end;
+  const status = statusOf(result, cursor.rescued);
+  // Before the result is registered, which may change what the task's templates evaluate to.
+  if (status === 'rescued') host.failedAt(failedTask(batch, host, task), returned(result));
   if (isStored) storeResult(batch, host, task, task === batch.gather ? withGatheredFact(result) : result);
   for (const other of end.absent) storeResult(batch, other, task, result);
-  const status = statusOf(result, cursor.rescued);
   const isIgnored = status === 'unreachable' && result.keywordValues?.ignoreUnreachable === true;
   if (isReported) {
     // A role in which no task ran may be applied again.
@@ -94,7 +98,8 @@ const recordResult = (hostRun: HostRun, { task, info, round, cursor }: TaskTurn,
     host.count(isIgnored ? 'ignored' : status, isChanged(result));
     batch.context.io.emit({ type: 'outcome', outcome: outcomeOf(info, host.name, result, status, end.durationMs) });
   }
-  const notifies = isStored && isChanged(result) && !isFailed(result);
+  // A task that runs once notifies handlers only on the host that ran it.
+  const notifies = isReported && isChanged(result) && !isFailed(result);
   const names = notifies ? batch.variables.notifications(host, task, result) : [];
   notify(batch, host, task, info, names);
   hostRun.pending?.conclude(task, result, status, names);
@@ -105,5 +110,5 @@ const recordResult = (hostRun: HostRun, { task, info, round, cursor }: TaskTurn,
     hostRun.failOthers(task, round, once);
     throw new HostEnded('unreachable');
   }
-  if (status === 'failed' || status === 'rescued') hostRun.failAt({ task, result, round, once, rescued: cursor.rescued });
+  if (status === 'failed' || status === 'rescued') hostRun.failAt({ task, result, round, once });
 };

@@ -68,6 +68,8 @@ export class HostRunner implements HostRun {
     } catch (error) {
       if (!(error instanceof HostFailed && this.batch.forceHandlers)) throw error;
       error.setback ??= this.#resumeTracker.failurePoint().setback;
+      // The play's host lists omit the host from here on, including in its handlers.
+      this.host.leave();
       await this.flush([index, 1]);
       throw error;
     }
@@ -218,13 +220,12 @@ export class HostRunner implements HostRun {
     return undefined;
   }
 
-  failAt({ task, result, round, once, rescued }: Failure): never {
-    if (rescued) this.host.failedAt({ name: task.name?.value ?? '', action: task.action }, result.fields);
+  failAt({ task, result, round, once }: Failure): never {
     throw new HostFailed(result.message ?? 'failed', this.failOthers(task, round, once));
   }
   failOthers(task: Task, round: Round, once: boolean): boolean {
     const { batch, host } = this;
-    const fatal = once || batch.variables.keywords(host, task).flag('anyErrorsFatal', batch.context.config.anyErrorsFatal);
+    const fatal = once || batch.variables.keywords(host, task).untemplatedFlag('anyErrorsFatal', batch.context.config.anyErrorsFatal);
     round.failed.add(host.name);
     if (fatal) round.failAll(() => batch.failOthers(round.failed));
     return fatal;

@@ -11,11 +11,12 @@ import { KplayError } from '../../model/errors.ts';
 import type { Status, TaskInfo } from '../../model/event.ts';
 import { limitError, LIMITS } from '../../model/limits/limits.ts';
 import type { Fields } from '../../model/module.ts';
-import { firstFalseCondition } from '../evaluate/conditions.ts';
-import { HIDDEN_INCLUDED_ITEM, HIDDEN_ITEM, itemsOrFalseCondition, itemVars, labelOf, withNames } from '../evaluate/loop.ts';
+import { firstFalseCondition, withResult } from '../evaluate/conditions.ts';
+import { HIDDEN_INCLUDED_ITEM, HIDDEN_ITEM, itemsOrFalseCondition, itemVars, labelOf, loopControlOf } from '../evaluate/loop.ts';
 import { registerItemSecrets } from '../evaluate/register-secrets.ts';
 import type { Templating } from '../evaluate/templating.ts';
 import { combine, DEFAULT_KEYWORDS, failure, outcomeOf, type Result, skipped, statusOf, withItemVars } from '../result/result.ts';
+import { failedTask } from '../state/failed-task.ts';
 import { storeResult } from '../state/store-result.ts';
 import { keywordsOf } from '../state/task-on-host.ts';
 import type { Batch } from './batch.ts';
@@ -39,10 +40,11 @@ interface IncludeRequest {
  */
 export const include = (hostRun: HostRun, task: Task, info: TaskInfo, round: Round, cursor: Cursor): Next | undefined => {
   const { batch, host } = hostRun;
-  const once = batch.variables.keywords(host, task).flag('runOnce');
+  const once = batch.variables.keywords(host, task).runsOnce();
   if (once && round.hosts[0] !== host.name) return undefined;
   const { asked, result } = evaluateInclude(hostRun, task, info);
   const status = statusOf(result, cursor.rescued);
+  if (status === 'rescued') host.failedAt(failedTask(batch, host, task), result.fields);
   if (task.register !== undefined || status !== 'ok') storeResult(batch, host, task, result);
   if (status !== 'ok') report(hostRun, info, result, status);
   if (task.role && status !== 'skipped') host.beginRole(task.role.key);
@@ -54,7 +56,7 @@ export const include = (hostRun: HostRun, task: Task, info: TaskInfo, round: Rou
     if (others) others.hosts.push(host.name);
     else wanted.set(keys[index]!, { one, hosts: [host.name] });
   }
-  if (status === 'failed' || status === 'rescued') hostRun.failAt({ task, result, round, once, rescued: cursor.rescued });
+  if (status === 'failed' || status === 'rescued') hostRun.failAt({ task, result, round, once });
   return asked.length === 0 ? undefined : () => runIncluded(hostRun, task, info, round, cursor, new Set(keys));
 };
 
@@ -82,8 +84,8 @@ const runIncluded = async (
       if ('nodes' in one) host.count('ok', false);
       else {
         report(hostRun, info, one.refused, statusOf(one.refused, cursor.rescued));
-        const once = batch.variables.keywords(host, task).flag('runOnce');
-        hostRun.failAt({ task, result: one.refused, round, once, rescued: cursor.rescued });
+        if (cursor.rescued) host.failedAt(failedTask(batch, host, task), one.refused.fields);
+        hostRun.failAt({ task, result: one.refused, round, once: batch.variables.keywords(host, task).runsOnce() });
       }
     }
     const own = new Map(included.flatMap(one => (keys.has(one.key) && 'nodes' in one ? [[one.key, one.nodes]] : [])));
@@ -135,14 +137,17 @@ const evaluateInclude = (
       task.loop ? itemsOrFalseCondition(task, scope, context.templating) : [undefined],
     );
     if (typeof items !== 'object') return { asked: [], result: skipped(items) };
-    const loop = task.loop && withNames(task.loop, scope, context.templating);
+    if (items.length === 0) return { asked: [], result: combine([]) };
+    const loop = task.loop && loopControlOf(task.loop, scope, context.templating);
     const asked: IncludeRequest[] = [];
     const results: Result[] = [];
     for (const index of items.keys()) {
       const vars: RawVars = loop ? itemVars(loop, items as readonly Value[], index) : new Map();
       const inner = scope.withTopLayer(vars, () => tainted);
       const condition = firstFalseCondition(task.when, inner, context.templating);
-      const noLog = keywordsOf({ context, variables, host, task, scope: inner }).flag('noLog', context.config.noLog);
+      const keywords = keywordsOf({ context, variables, host, task, scope: inner });
+      const { noLog: isHidden } = context.config;
+      const noLog = condition === undefined ? keywords.flag('noLog', isHidden) : (keywords.flagIfDefined('noLog', isHidden) ?? true);
       const keywordValues = { ...DEFAULT_KEYWORDS, noLog };
       if (loop) registerItemSecrets(context.secrets, host.name, task, items[index]!, noLog);
       const label = loop && labelOf(loop, items[index]!, inner, context.templating);
@@ -153,12 +158,17 @@ const evaluateInclude = (
         results.push(
           withItemVars({ fields: { ...(!loop && { changed: false }), ...returned(task, one) }, changes: [], keywordValues }, vars),
         );
-        continue;
+      } else {
+        const result = withItemVars({ ...skipped(condition), keywordValues }, vars);
+        results.push(result);
+        if (label !== undefined)
+          context.io.emit({ type: 'item', outcome: outcomeOf(info, host.name, result, 'skipped'), item: noLog ? HIDDEN_ITEM : label });
       }
-      const result = withItemVars({ ...skipped(condition), keywordValues }, vars);
-      results.push(result);
-      if (label !== undefined)
-        context.io.emit({ type: 'item', outcome: outcomeOf(info, host.name, result, 'skipped'), item: noLog ? HIDDEN_ITEM : label });
+      if (
+        loop?.breakWhen &&
+        firstFalseCondition(loop.breakWhen, withResult(task, inner, results.at(-1)!), context.templating) === undefined
+      )
+        break;
     }
     return { asked, result: loop ? combine(results) : results[0]! };
   } catch (error) {
@@ -168,8 +178,8 @@ const evaluateInclude = (
     const keywords = variables.keywords(host, task);
     const keywordValues = {
       ...DEFAULT_KEYWORDS,
-      ignoreErrors: keywords.flag('ignoreErrors'),
-      noLog: keywords.flag('noLog', context.config.noLog),
+      ignoreErrors: keywords.flagIfDefined('ignoreErrors') === true,
+      noLog: keywords.flagIfDefined('noLog', context.config.noLog) ?? true,
     };
     return { asked: [], result: { ...result, keywordValues } };
   }

@@ -11,8 +11,11 @@ import type { Round } from './lockstep.ts';
 export const runMeta = async (hostRun: HostRun, task: Task, round: Round, cursor: Cursor): Promise<Next | undefined> => {
   const { batch, host } = hostRun;
   const verb = String(task.args.get('_raw_params')?.value ?? '').trim();
+  const isConditional = !task.implicit && !UNCONDITIONAL.includes(verb);
+  if (!task.implicit && !isConditional && task.when.length > 0)
+    batch.context.warnOnce(`${verb} task does not support when conditional`, task.at);
   const isUnmet = (): boolean =>
-    !task.implicit && firstFalseCondition(task.when, batch.variables.scope(host, task), batch.context.templating) !== undefined;
+    isConditional && firstFalseCondition(task.when, batch.variables.scope(host, task), batch.context.templating) !== undefined;
   // The first host decides for actions that affect all hosts.
   const skipped = PER_HOST.includes(verb) ? isUnmet() : round.shared('skipped', isUnmet);
   if (!task.implicit) report(hostRun, task, cursor, round, verb, skipped);
@@ -23,6 +26,8 @@ export const runMeta = async (hostRun: HostRun, task: Task, round: Round, cursor
   return (await act(hostRun, task, cursor, round)) ?? undefined;
 };
 
+/** As in Ansible, these run whatever their `when` evaluates to. */
+const UNCONDITIONAL: readonly string[] = ['noop', 'refresh_inventory', 'reset_connection'];
 /** These run and are reported for each host; the others only once. */
 const PER_HOST: readonly string[] = ['noop', 'flush_handlers', 'end_host', 'end_role', 'reset_connection', 'role_complete'];
 

@@ -76,6 +76,8 @@ export class PendingHandlers implements ActWatcher {
     const { notified } = this.#host;
     const isDue = ({ play, flush }: Notification): boolean => isLast || (play === this.#playDigest() && flush <= this.#flushes);
     this.#due = this.#inherited(isDue);
+    for (const { on, play, handler } of this.#journal.resumed?.past.handledEarly ?? [])
+      if (on === this.#host.name && play === this.#playDigest()) this.#ranEarly.add(handler);
     const isAnswered = (handler: Task): boolean => {
       const name = this.#digestOf(handler);
       return this.#ranEarly.has(name) && !this.#confirmed.some(one => one.handler === name);
@@ -97,7 +99,10 @@ export class PendingHandlers implements ActWatcher {
     }
     // A handler that runs now covers every change made before the run was resumed.
     const inherited = this.#acts > acts ? (this.#inherited(() => true).get(handler) ?? []) : due;
-    this.#journal.handled([...inherited, ...this.#confirmed.filter(one => one.handler === name)].map(({ id }) => id));
+    this.#journal.handled(
+      [...inherited, ...this.#confirmed.filter(one => one.handler === name)].map(({ id }) => id),
+      due.length > 0 && this.#ranEarly.has(name),
+    );
     this.#confirmed = this.#confirmed.filter(one => one.handler !== name);
   }
   endFlush(isLast: boolean): void {

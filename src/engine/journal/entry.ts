@@ -68,7 +68,7 @@ export type Entry =
   /** Written before the change that may notify the handler is sent. */
   | ({ readonly type: 'notify' } & Notification)
   /** The handler has run, or the task has changed nothing after all. */
-  | { readonly type: 'handled'; readonly ids: readonly number[] }
+  | { readonly type: 'handled'; readonly ids: readonly number[]; readonly isEarly?: true }
   | { readonly type: 'healthy'; readonly guard: string; readonly on: string }
   | ({ readonly type: 'setback'; readonly host: string } & FailureSpan);
 

@@ -38,6 +38,8 @@ export class RunHistory {
   readonly edits = new EditHistory();
   /** Notifications whose handlers have not run yet, by ID. */
   readonly notifications = new Map<number, RecordedNotification>();
+  /** Notifications whose handlers a resumed run ran before it replayed the tasks that caused them. */
+  readonly handledEarly: Notification[] = [];
   /** The highest id of a notification. */
   lastId = 0;
   #entries = 0;
@@ -62,7 +64,7 @@ export class RunHistory {
       if (entry.type === 'ahead') this.#ahead.add(`${entry.task} ${entry.host}`);
       else if (entry.type === 'edit') this.edits.sent(entry.on, entry.edit, entry.after);
       else if (entry.type === 'notify') this.notifications.set((this.lastId = entry.id), { ...entry, at });
-      else if (entry.type === 'handled') for (const id of entry.ids) this.notifications.delete(id);
+      else if (entry.type === 'handled') this.#handled(entry.ids, entry.isEarly === true);
       else if (entry.type === 'healthy') this.settle(entry);
       else if (entry.type === 'setback') {
         if (isFinished) markForRetry(inOrder.get(entry.host) ?? [], entry);
@@ -87,6 +89,10 @@ export class RunHistory {
     }
     this.edits.endInvocation();
     if (mayLackEnd) for (const step of unsure) sent(step, number);
+  }
+  #handled(ids: readonly number[], isEarly: boolean): void {
+    if (isEarly) this.handledEarly.push(...ids.flatMap(id => this.notifications.get(id) ?? []));
+    for (const id of ids) this.notifications.delete(id);
   }
   #equalTo(name: StepName): RecordedStep[] {
     const ofHost = this.#steps.get(ownerOf(name)) ?? new Map<string, RecordedStep[]>();

@@ -62,9 +62,10 @@ export class Journal implements PermitLedger {
     this.#sink.write({ type: 'notify', id, ...notification });
     return id;
   }
-  handled(ids: readonly number[]): void {
+  /** `isEarly`: the handler ran before the replay reached the task that notified it. */
+  handled(ids: readonly number[], isEarly = false): void {
     for (const id of ids) this.resumed?.past.notifications.delete(id);
-    if (ids.length > 0) this.#sink.write({ type: 'handled', ids });
+    if (ids.length > 0) this.#sink.write({ type: 'handled', ids, ...(isEarly && { isEarly }) });
   }
   editing(on: string, edit: string, after: Buffer | undefined): void {
     this.#sink.write({ type: 'edit', on, edit, after: after ? this.keyedDigest(after) : '' });

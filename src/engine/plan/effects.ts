@@ -1,7 +1,28 @@
 import { posix } from 'node:path';
 import type { Located, Task } from '../../ansible/playbook/types.ts';
+import { groupId, userId } from '../../hosts/probes/account.ts';
+import { lists, packages, simulation } from '../../hosts/probes/apt.ts';
+import { content, oldText, secret } from '../../hosts/probes/content.ts';
+import { crontab } from '../../hosts/probes/crontab.ts';
+import { digests } from '../../hosts/probes/digest.ts';
+import { directoryFiles } from '../../hosts/probes/directory-files.ts';
+import { container, image, network, registryDigest, volume } from '../../hosts/probes/docker.ts';
+import { empty } from '../../hosts/probes/empty-directory.ts';
+import { facts } from '../../hosts/probes/facts.ts';
+import { localFacts } from '../../hosts/probes/facts/local.ts';
+import { glob } from '../../hosts/probes/glob.ts';
+import { initScript } from '../../hosts/probes/init-script.ts';
+import { parameter } from '../../hosts/probes/kernel.ts';
+import { aptKeys } from '../../hosts/probes/packages/apt-keys.ts';
+import { shellAnswers } from '../../hosts/probes/shell.ts';
+import { flags, mime } from '../../hosts/probes/stat-extras.ts';
 import { type Stat, stat } from '../../hosts/probes/stat.ts';
+import { clock, epoch } from '../../hosts/probes/time.ts';
+import { tree } from '../../hosts/probes/tree.ts';
+import { enablement, unit } from '../../hosts/probes/unit.ts';
+import { groups, user } from '../../hosts/probes/user.ts';
 import type { ModuleDefinition } from '../../model/catalog.ts';
+import { HTTP_PROBE, type ProbeKind } from '../../model/probe.ts';
 import type { Arguments } from '../evaluate/arguments.ts';
 import type { DryRun, ProbeResult } from './dry-run-result.ts';
 
@@ -33,20 +54,25 @@ const OTHER_PATHS: Readonly<Record<string, (args: Arguments) => readonly unknown
 };
 const READ_ONLY = /^(find|getent|ping|setup|slurp|stat|wait_for|\w+_facts|\w+_info)$/;
 
-/** The paths read by probes whose subject is not a path, by the name of their kind. */
-const KINDS: readonly (readonly [RegExp, readonly string[]])[] = [
-  [/^(clock|epoch|ping|http|registry digest)$/, []],
-  [/^(passwd id|group id|groups)$/, ACCOUNTS],
-  [/^user$/, [...ACCOUNTS, '/home']],
-  [/^(unit-system|enabled-system|init-script)$/, ['/etc/systemd', '/run/systemd', '/lib/systemd', '/usr/lib/systemd', '/etc/init.d']],
-  [/^(packages|apt \w+)$/, ['/etc/apt', '/var/lib/apt', '/var/lib/dpkg']],
-  [/^docker /, ['/var/lib/docker']],
-  [/^kernel parameter$/, ['/proc/sys']],
-  [/^crontab$/, ['/var/spool/cron', '/etc/crontabs']],
-  [/^facts$/, ['/etc/hostname', '/etc/hosts', '/etc/resolv.conf']],
-];
+type Kinds = readonly Pick<ProbeKind, 'name'>[];
+const isAmong = (kinds: Kinds, { name }: Kinds[number]): boolean => kinds.some(kind => kind.name === name);
 /** Probe kinds that accompany a `stat` of the same path. */
-const WITH_STAT = /^(content|secret|old text|sha\d+|md5|mime type|file flags)$/;
+const WITH_STAT: Kinds = [content, secret, oldText, ...Object.values(digests), mime, flags];
+/** The paths that probes read. Any other kind reads the whole machine. */
+const PATHS_READ: readonly (readonly [Kinds, (subject: string) => readonly string[]])[] = [
+  [[stat, empty, directoryFiles, localFacts, ...WITH_STAT], subject => [subject]],
+  [[glob], subject => [subject.replace(/[^/]*[*?[\\][^]*/, '')]],
+  [[tree], subject => [subject.slice(subject.indexOf(' ') + 1)]],
+  [[clock, epoch, shellAnswers, registryDigest, { name: HTTP_PROBE }], () => []],
+  [[userId, groupId, groups], () => ACCOUNTS],
+  [[user], () => [...ACCOUNTS, '/home']],
+  [[unit.system, enablement.system, initScript], () => ['/etc/systemd', '/run/systemd', '/lib/systemd', '/usr/lib/systemd', '/etc/init.d']],
+  [[packages, lists, simulation, aptKeys], () => ['/etc/apt', '/var/lib/apt', '/var/lib/dpkg']],
+  [[container, image, network, volume], () => ['/var/lib/docker']],
+  [[parameter], () => ['/proc/sys']],
+  [[crontab], () => ['/var/spool/cron', '/etc/crontabs']],
+  [[facts], () => ['/etc/hostname', '/etc/hosts', '/etc/resolv.conf']],
+];
 
 export const writesFiles = ({ kind, name }: ModuleDefinition): boolean => kind === 'module' && ONE_PATH.has(name);
 /** The value of a condition that is a literal `true` or `false`. */
@@ -93,15 +119,10 @@ export const readsOf = (module: ModuleDefinition, args: Arguments, { probeResult
     const seen = statOf(probeResult);
     // A missing directory may be created by a write below it.
     if (seen) return pathsOf(seen).map(path => ({ path, deep: deep || seen.target === undefined || path === EVERYTHING }));
-    if (WITH_STAT.test(kind.name) && hasStat) return [];
-    return pathsRead(kind.name, subject).map(path => ({ path: absolute(path), deep: true }));
+    if (isAmong(WITH_STAT, kind) && hasStat) return [];
+    const paths = PATHS_READ.find(([kinds]) => isAmong(kinds, kind))?.[1](subject) ?? [EVERYTHING];
+    return paths.map(path => ({ path: absolute(path), deep: true }));
   });
-};
-const pathsRead = (kind: string, subject: string): readonly string[] => {
-  if (kind === 'glob') return [subject.replace(/[^/]*[*?[\\][^]*/, '')];
-  if (kind === 'tree') return [subject.slice(subject.indexOf(' ') + 1)];
-  if (['stat', 'empty directory', 'directory files', 'local-facts'].includes(kind) || WITH_STAT.test(kind)) return [subject];
-  return KINDS.find(([names]) => names.test(kind))?.[1] ?? [EVERYTHING];
 };
 
 const onlyFetchesLists = ({ state, upgrade = 'no' }: Arguments, { changes }: DryRun): boolean =>

@@ -191,8 +191,8 @@ export class Planner implements TaskInterceptor, PlanningHooks {
     for (const host of isForAll ? hosts : [turn.host]) {
       for (const name of names) this.#unknownVariables.store(host, name, by, false);
       if (task.register !== undefined) this.#unknownVariables.store(host, task.register, by, true);
-      if (notifications.length > 0) this.#notifications.add(host, notifications, forecast);
     }
+    if (notifications.length > 0) this.#notifications.add(turn.host, notifications, forecast);
     if (opens) this.#opens(current, forecast.hasRun, Boolean(isForAll) || task.delegateFacts !== undefined);
   }
 

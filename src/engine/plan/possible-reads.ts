@@ -8,7 +8,7 @@ import type { LayeredScope } from '../../ansible/vars/layered.ts';
 import { KplayError } from '../../model/errors.ts';
 import { fileAt } from '../../model/files/file-at.ts';
 import { globSync, reportRead } from '../../model/files/reads.ts';
-import { itemsOf, itemVars, withNames } from '../evaluate/loop.ts';
+import { itemsOf, itemVars, loopControlOf } from '../evaluate/loop.ts';
 import { isUnknownValue } from '../evaluate/unknown-value.ts';
 import type { HostState } from '../state/host-state.ts';
 import type { Turn } from '../task/interceptor.ts';
@@ -59,7 +59,7 @@ export class PossibleReads {
     const outer = batch.variables.scope(host, task, templar);
     const items = ifPossible(() => {
       const all = task.loop ? itemsOf(task.loop, task.action, outer, templar) : [];
-      return all.map((_item, index) => itemVars(withNames(task.loop!, outer, templar), all, index));
+      return all.map((_item, index) => itemVars(loopControlOf(task.loop!, outer, templar), all, index));
     });
     const { args, loop, when, changedWhen = [], failedWhen = [], until = [], environment, moduleDefaults } = task;
     const texts = [

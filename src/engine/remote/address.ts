@@ -20,7 +20,8 @@ export const truthy = (value: Value | undefined): boolean => value === true || /
 const first = (scope: Scope, ...names: readonly string[]): Value | undefined => {
   for (const name of names) {
     const value = scope.lookup(name);
-    if (value !== undefined && value !== null) return value;
+    // `ansible_user` and `ansible_connection` default to keywords, which may be omitted.
+    if (value !== undefined && value !== null && value !== scope.lookup('omit')) return value;
   }
   return undefined;
 };
@@ -117,7 +118,7 @@ const connectionOf = (
   delegation: Delegation | undefined,
 ): Pick<Address, 'connection' | 'plugin'> => {
   // The implicit localhost has ansible_connection=local among its variables.
-  const stated = delegation === undefined ? keyword('connection') : isWithinThisMachine(delegation, scope) ? 'local' : undefined;
+  const stated = keyword('connection') ?? (delegation && isWithinThisMachine(delegation, scope) ? 'local' : undefined);
   const named = text(first(scope, 'ansible_connection') ?? stated ?? defaults.connection) ?? 'ssh';
   const connection = CONNECTIONS.get(withoutCollection(named));
   if (connection === undefined) return { connection: 'plugin', plugin: named };

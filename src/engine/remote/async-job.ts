@@ -9,6 +9,7 @@ import { STAY_IN_JOB_SESSION } from '../../hosts/shell/session.ts';
 import { PATIENCE_MS } from '../../cluster/guard/turns.ts';
 import type { HostModule } from '../../model/catalog.ts';
 import { converge, type Converged, type ModuleRuntime, type Invocation, paced } from './converge.ts';
+import { finishedResult, RESULT_FUNCTIONS, startedResult, stateInResults } from './job-results.ts';
 import type { Act, ObservationCache } from './observation-cache.ts';
 import { requireSuccess, send, type Sender } from './send.ts';
 import type { ExecutionContext } from './targets.ts';
@@ -16,9 +17,9 @@ import { recordWrites } from './disk-sync.ts';
 
 /**
  * A background job (`async` with `poll: 0`), or the result of a task that could not run as one. `async_status` finds it only under the
- * directory that it was started in.
+ * directory that it was started in. `file` is the path of its results file, as the host has expanded it.
  */
-export type AsyncJob = { readonly folder: string } & ({ readonly done: Converged } | RunningJob);
+export type AsyncJob = { readonly folder: string; readonly file?: string } & ({ readonly done: Converged } | RunningJob);
 interface RunningJob {
   readonly steps: readonly Step[];
   readonly act: Act;
@@ -44,7 +45,10 @@ export const jobFields = ({ id, folder }: Pick<AsyncOptions, 'id' | 'folder'>, f
 /** Stores a job for `async_status`, and returns the result of the task that started it. */
 export const registerJob = (jobs: Map<string, AsyncJob>, asyncOptions: AsyncOptions, job: AsyncJob): { fields: Fields; changes: [] } => {
   jobs.set(asyncOptions.id, job);
-  return { fields: { changed: true, ...jobFields(asyncOptions, 0) }, changes: [] };
+  return {
+    fields: { changed: true, ...jobFields(asyncOptions, 0), ...(job.file !== undefined && { results_file: job.file }) },
+    changes: [],
+  };
 };
 /** Ansible leaves this directory behind after every asynchronous task, even one that it waited for. */
 export const creatingJobDirectory = (where: ExecutionContext, { folder }: AsyncOptions): ExecutionContext => ({
@@ -74,7 +78,23 @@ export const startJob = async (invocation: Invocation, runtime: ModuleRuntime, a
   const isOwn = !mode.check && module.reconnection === undefined && !runtime.guarded(module);
   const { folder } = asyncOptions;
   const started = isOwn ? await pacedJob(invocation, runtime, asyncOptions, () => launch(invocation, runtime, asyncOptions)) : undefined;
-  return started ?? { folder, done: await converge(invocation, runtime) };
+  const job = started ?? { folder, done: await converge(invocation, runtime) };
+  return 'done' in job ? finishedJob(job.done, invocation, runtime, asyncOptions) : job;
+};
+
+/** A job that has ended within its task. */
+export const finishedJob = async (
+  done: Converged,
+  { where, mode }: Pick<Invocation, 'where' | 'mode'>,
+  runtime: Sender,
+  { id, folder }: AsyncOptions,
+): Promise<AsyncJob> => {
+  if (mode.check) return { folder, done };
+  const stdin = Buffer.from(finishedResult(done.changes.length > 0, done.result));
+  const script = sh`f=${pathOfJob({ jid: id, folder })}
+umask 077; mkdir -p ${shellPath(folder)} && cat >"$f" && printf %s "$f"`;
+  const { stdout } = await send({ script, stdin }, where, runtime, undefined, () => undefined);
+  return { folder, done, file: stdout.toString() };
 };
 
 const POLL_MS = 250;
@@ -88,7 +108,7 @@ export const pacedJob = (
   paced(module, runtime, async isAwaited => {
     const job = await start();
     if (!isAwaited || job === undefined || 'done' in job) return job;
-    const script = sh`[ -e ${pathOfJob({ jid: id, folder })}/done ] || echo running`;
+    const script = sh`[ -e ${pathOfJob({ jid: id, folder })}.d/done ] || echo running`;
     try {
       for (let ms = 0; ms <= PATIENCE_MS && (await runScript(script, where, runtime)).stdout.length > 0; ms += POLL_MS)
         await runtime.wait(POLL_MS);
@@ -122,9 +142,15 @@ const launch = async (
   });
 };
 
+export interface JobSteps extends Pick<RunningJob, 'steps' | 'conclude'> {
+  readonly reach: Act['reach'];
+  /** The last step prints the module's result as JSON. */
+  readonly printsResult?: true;
+}
+
 /** Starts a job's steps. Undefined if a step's input has to be streamed. */
 export const startSteps = async (
-  { steps, reach, conclude }: { readonly steps: readonly Step[]; readonly reach: Act['reach'] } & Pick<RunningJob, 'conclude'>,
+  { steps, reach, conclude, printsResult }: JobSteps,
   where: ExecutionContext,
   runtime: Sender & Pick<ModuleRuntime, 'observations'>,
   asyncOptions: AsyncOptions,
@@ -134,8 +160,12 @@ export const startSteps = async (
   // No observation of the host may be cached until the job is known to have ended.
   const act = runtime.observations.begin(where.target.machine.id, reach, asyncOptions.limitSeconds * 1000);
   const exits = steps.map(({ exit = 'zero' }) => exit);
-  await runScript(launching(where.prelude, scripts, exits, asyncOptions), where, runtime);
-  return { folder: asyncOptions.folder, steps, act, conclude };
+  const { stdout } = await runScript(
+    launching(where.prelude, scripts, exits, printsResult ? 'json' : 'text', asyncOptions),
+    where,
+    runtime,
+  );
+  return { folder: asyncOptions.folder, file: stdout.toString(), steps, act, conclude };
 };
 
 /** Embeds a step's input in its script. Undefined if the input is a stream or binary. */
@@ -147,30 +177,36 @@ ${raw(script)}
 }`;
 };
 
-/** The state of a job of this run. Throws the error that it failed with. */
+/** The state of a job. Of one that another run started, only its results file is known. Throws the error that the job failed with. */
 export const stateOf = async (
   job: AsyncJob | undefined,
   { jid, folder }: JobName,
   where: ExecutionContext,
   runtime: Sender & { readonly observations: ObservationCache },
 ): Promise<JobState> => {
-  if (job?.folder !== folder) return { is: 'unknown' };
+  if (job?.folder !== folder) return stateOnHost({ jid, folder }, where, runtime);
   if ('done' in job) {
     job.done.onChanged?.();
     return { is: 'done', ...job.done };
   }
   const { stdout } = await runScript(collecting({ jid, folder }), where, runtime);
   const [word = ''] = stdout.toString().split('\n', 1);
-  if (word !== 'done') return { is: word === 'running' ? 'running' : 'unknown' };
+  if (word === 'running') return { is: word };
   runtime.observations.end(job.act);
+  if (word !== 'done') return stateOnHost({ jid, folder }, where, runtime);
   const outputs = outputsIn(stdout.subarray(word.length + 1));
   for (const [index, output] of outputs.entries()) requireSuccess(job.steps[index]!, output);
   recordWrites(where, job.steps);
   return { is: 'done', ...job.conclude(outputs) };
 };
 
+const stateOnHost = async (job: JobName, where: ExecutionContext, runtime: Sender): Promise<JobState> => {
+  const { stdout } = await runScript(sh`f=${pathOfJob(job)}; [ ! -f "$f" ] || { echo; cat "$f"; }`, where, runtime);
+  return stdout.length === 0 ? { is: 'unknown' } : stateInResults(stdout.subarray(1).toString());
+};
+
 export const forgetJob = (job: JobName, where: ExecutionContext, runtime: Sender): Promise<Output> =>
-  runScript(sh`rm -rf ${pathOfJob(job)}`, where, runtime);
+  runScript(sh`rm -rf ${pathOfJob(job)} ${pathOfJob(job)}.d`, where, runtime);
 
 const runScript = (script: string, where: ExecutionContext, runtime: Sender): Promise<Output> =>
   send({ script }, where, runtime, undefined, () => undefined);
@@ -186,22 +222,26 @@ const launching = (
   prelude: string,
   scripts: readonly string[],
   exits: readonly string[],
+  format: 'json' | 'text',
   { id, folder, limitSeconds }: AsyncOptions,
-): string => sh`d=${pathOfJob({ jid: id, folder })}
-(umask 077; mkdir -p "$d") || exit
+): string => sh`f=${pathOfJob({ jid: id, folder })}
+(umask 077; mkdir -p "$f.d" && echo ${startedResult(id)} >"$f") || exit
+printf %s "$f"
 own=
 if command -v setsid >/dev/null 2>&1; then own=setsid; fi
 printf '%s' ${scripts.map((script, index) => `step_${index}() {\n${prelude}${script}\n}\n`).join('')} |
-$own nohup /bin/sh -c ${RUN} /bin/sh "$d" "$own" ${limitSeconds} ${exits} >/dev/null 2>&1 &`;
+$own nohup /bin/sh -c ${RUN} /bin/sh "$f" "$own" ${limitSeconds} ${format} ${exits} >/dev/null 2>&1 &`;
 
 /** Runs the steps in turn and keeps what each one prints. Only with a process group of its own can a job be killed when its time is up. */
 const RUN = `eval "$(cat)"
 exec </dev/null
 ${JOB_TEMP_FILE_CLEANUP}
-d=$1 own=$2 limit=$3 watch= n=0
-shift 3
+${RESULT_FUNCTIONS}
+f=$1 d=$1.d own=$2 limit=$3 format=$4 watch= n=0
+shift 4
 if [ -n "$own" ]; then
-  (trap 'kill "$nap"; exit' TERM; sleep "$limit" & nap=$!; wait "$nap"; kill -KILL 0) &
+  (trap 'kill "$nap"; exit' TERM; sleep "$limit" & nap=$!; wait "$nap"
+    echo '{"msg": "Timeout exceeded", "failed": true}' | save "$f"; : >"$d/killed"; kill -KILL 0) &
   watch=$!
 fi
 for exit; do
@@ -210,14 +250,18 @@ for exit; do
   rc=$?
   date +%s >"$d/$n.end"
   echo "$rc" >"$d/$n.rc"
+  last=$d/$n
   [ "$rc" = 0 ] || [ "$exit" = any ] || break
   n=$((n + 1))
 done
-: >"$d/done"
-[ -z "$watch" ] || kill "$watch"`;
+[ -z "$watch" ] || kill "$watch"
+result "$last" "$rc" "$format" | save "$f"
+: >"$d/done"`;
 
+/** kplay 0.1.0 kept a job's files in a directory at the path of the results file, and a resumed run may adopt such a job. */
 const collecting = (job: JobName): string => sh`d=${pathOfJob(job)}
-[ -d "$d" ] || { echo unknown; exit; }
+[ -d "$d" ] || d=$d.d
+[ -d "$d" ] && [ ! -e "$d/killed" ] || { echo gone; exit; }
 [ -e "$d/done" ] || { echo running; exit; }
 echo done
 n=0

@@ -3,7 +3,7 @@ import type { ThirdPartyContext, ThirdPartyJob, ThirdPartyModule } from '../../m
 import type { HostModule } from '../../model/catalog.ts';
 import { toJson } from '../../ansible/value/json.ts';
 import type { Value } from '../../ansible/value/value.ts';
-import { type AsyncJob, type AsyncOptions, pacedJob, startSteps } from './async-job.ts';
+import { type AsyncJob, type AsyncOptions, finishedJob, type JobSteps, pacedJob, startSteps } from './async-job.ts';
 import { acting, type Converged, type Invocation, type ModuleRuntime, paced } from './converge.ts';
 import { recordWrites } from './disk-sync.ts';
 import { send } from './send.ts';
@@ -38,11 +38,12 @@ export const startThirdParty = async (
     return withMachineLock(where, () => startSteps(stepsOf(job), where, runtime, asyncOptions));
   };
   const started = mode.check || runtime.guarded(module) ? undefined : await pacedJob(invocation, runtime, asyncOptions, start);
-  return started ?? { folder: asyncOptions.folder, done: await runThirdParty(invocation, runtime) };
+  return started ?? finishedJob(await runThirdParty(invocation, runtime), invocation, runtime, asyncOptions);
 };
-export const stepsOf = ({ step, conclude }: ThirdPartyJob): Parameters<typeof startSteps>[0] => ({
+export const stepsOf = ({ step, conclude }: ThirdPartyJob): JobSteps => ({
   steps: [step],
   reach: 'world',
+  printsResult: true,
   conclude: ([output]) => conclude(output!),
 });
 

@@ -43,7 +43,10 @@ export interface ResultKeywords {
   readonly noLog: boolean;
   /** The host it was delegated to. */
   readonly delegate: string | undefined;
+  /** Its facts belong to the delegate. */
+  readonly delegateFacts?: boolean;
   readonly diff?: boolean;
+  readonly debugger?: string | undefined;
 }
 export const DEFAULT_KEYWORDS: ResultKeywords = { ignoreErrors: false, ignoreUnreachable: false, noLog: false, delegate: undefined };
 
@@ -91,7 +94,8 @@ export const registered = (result: Result): Plain => {
   const { invocation: _invocation, ...fields } = returned(result);
   return withoutInternal(fields);
 };
-const returned = ({ fields, diff, invocation, items }: Result): Fields => ({
+/** The result as `ansible_failed_result` has it. */
+export const returned = ({ fields, diff, invocation, items }: Result): Fields => ({
   ...fields,
   ...(diff !== undefined && { diff }),
   ...(invocation !== undefined && { invocation }),
@@ -145,6 +149,7 @@ export const combine = (items: readonly Result[]): Result => {
       noLog: items.some(item => item.keywordValues?.noLog ?? false),
       // Each item has its own.
       delegate: undefined,
+      debugger: items.at(-1)?.keywordValues?.debugger,
     },
     ...(failed.length > 0 && { message: failed.map(({ message }) => message ?? msg).join('; ') }),
     ...(hint !== undefined && { hint }),

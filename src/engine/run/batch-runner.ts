@@ -1,7 +1,6 @@
 import { isSelected, type Selection } from '../../ansible/playbook/select.ts';
-import type { Located, Play, Task } from '../../ansible/playbook/types.ts';
+import type { Play, Task } from '../../ansible/playbook/types.ts';
 import type { Scope } from '../../ansible/value/scope.ts';
-import type { Value } from '../../ansible/value/value.ts';
 import { Pacing } from '../../cluster/guard/pacing.ts';
 import { Permits } from '../../cluster/guard/permits.ts';
 import type { Inventory } from '../../inventory/inventory.ts';
@@ -9,14 +8,13 @@ import { Batch, type HostFailure } from '../host/batch.ts';
 import { HostEnded, PlayEnded } from '../host/control-flow.ts';
 import { HostRunner } from '../host/host-runner.ts';
 import { ShardBarrier } from '../host/shard-barrier.ts';
-import type { AnsibleConfig } from '../options.ts';
-import { truthy } from '../remote/address.ts';
 import { failure } from '../result/result.ts';
 import type { HostState } from '../state/host-state.ts';
 import type { RunContext } from '../state/run-context.ts';
 import type { Variables } from '../state/variables.ts';
 import type { TaskInterceptor } from '../task/interceptor.ts';
 import pLimit from 'p-limit';
+import { PlayKeywords } from './play-keywords.ts';
 
 /** What all batches of a play have in common. The play has only the tasks that tags select. */
 export interface PlayRun {
@@ -67,7 +65,7 @@ const batchFor = (
 ): Batch => {
   const { project, config, mode, guards, io } = context;
   const play: Play = of === 'play' ? whole : { ...whole, sections: [{ name: 'tasks', nodes: whole.rolling?.[of] ?? [] }] };
-  const resolved = (keyword: Located | undefined): Value | undefined => keyword && context.templating.resolve(keyword.value, scope);
+  const keywords = new PlayKeywords(context, play, scope);
   const guarding = { ...guards, nameIn: nameIn(project.inventory, variables), clock: io.clock, signal: io.signal };
   const permits = new Permits({
     ...guarding,
@@ -77,14 +75,14 @@ const batchFor = (
     alone: { detach: host => batch.lockstep.detach(host), attach: host => batch.lockstep.attach(host) },
   });
   const pacing = new Pacing({ ...guarding, outages: context.outages, warn: (message, at) => context.warnOnce(message, at) }, permits);
-  const maxFail = resolved(play.maxFailPercentage);
   const batch: Batch = new Batch({
     context,
     play,
     number,
     hosts,
     permits,
-    gather: of === 'play' && gathers(play, resolved, config) ? gatherTask(play, variables.selection()) : undefined,
+    gather:
+      of === 'play' && keywords.flag('gatherFacts', config.gathering !== 'explicit') ? gatherTask(play, variables.selection()) : undefined,
     handlers: play.handlers,
     label: of === 'play' ? '' : `${of}: `,
     together,
@@ -92,8 +90,8 @@ const batchFor = (
     variables,
     interceptor,
     pacing,
-    forceHandlers: play.forceHandlers ? truthy(resolved(play.forceHandlers)) : config.forceHandlers,
-    maxFailPercentage: maxFail === undefined || maxFail === null ? undefined : Number(maxFail),
+    forceHandlers: keywords.flag('forceHandlers', config.forceHandlers),
+    maxFailPercentage: keywords.maxFailPercentage(),
     limit: pLimit(mode.forks),
   });
   return batch;
@@ -152,12 +150,6 @@ const bareTask = (play: Play): Task => ({
   outerKeywords: play.keywords,
 });
 
-const gathers = (
-  { gatherFacts }: Play,
-  resolved: (keyword: Located | undefined) => Value | undefined,
-  { gathering }: AnsibleConfig,
-): boolean => (gatherFacts ? truthy(resolved(gatherFacts)) : gathering !== 'explicit');
-
 /** The implicit "Gathering Facts" task. */
 const gatherTask = (play: Play, selection: Selection): Task | undefined => {
   const bare = bareTask(play);
@@ -165,6 +157,8 @@ const gatherTask = (play: Play, selection: Selection): Task | undefined => {
     ...bare,
     name: { value: 'Gathering Facts', at: play.at },
     tags: ['always', ...play.keywords.tags],
+    // Every host gathers its own facts, even if the play has `run_once`.
+    ...(bare.runOnce && { runOnce: { value: false, at: play.at } }),
     when: play.importWhen,
     args: new Map([
       ...(play.gatherSubset ? [['gather_subset', play.gatherSubset] as const] : []),
@@ -172,5 +166,6 @@ const gatherTask = (play: Play, selection: Selection): Task | undefined => {
       ...(play.factPath ? [['fact_path', play.factPath] as const] : []),
     ]),
   };
-  return isSelected(task, selection) ? task : undefined;
+  // As in Ansible, a play with tags gathers facts only if those are selected.
+  return isSelected(play.keywords.tags.length > 0 ? play.keywords : task, selection) ? task : undefined;
 };

@@ -1,6 +1,5 @@
 import { selectNodes } from '../../ansible/playbook/select.ts';
 import type { Play } from '../../ansible/playbook/types.ts';
-import { isTruthy } from '../../ansible/value/kinds.ts';
 import { str } from '../../ansible/value/repr.ts';
 import type { Scope } from '../../ansible/value/scope.ts';
 import { KplayError } from '../../model/errors.ts';
@@ -11,6 +10,7 @@ import type { TaskInterceptor } from '../task/interceptor.ts';
 import { type PlayRun, runBatch } from './batch-runner.ts';
 import { batchesOf } from './batch-sizes.ts';
 import { runRolling } from './rolling.ts';
+import { PlayKeywords } from './play-keywords.ts';
 
 /** Runs one play, batch by batch. `ended`: no later play may start. */
 export const runPlay = async (
@@ -19,21 +19,21 @@ export const runPlay = async (
   number: number,
   interceptor: TaskInterceptor | undefined,
 ): Promise<'done' | 'ended'> => {
-  const { project, mode, io } = context;
+  const { project, io } = context;
   const variables = new Variables(context, written);
   const selection = variables.selection();
+  const scope = variables.playScope();
+  const keywords = new PlayKeywords(context, written, scope);
   const play = {
     ...written,
     sections: written.sections.map(section => ({ ...section, nodes: selectNodes(section.nodes, selection) })),
   };
-  const scope = variables.playScope();
   context.warnOfReserved([...play.keywordVars.keys(), ...project.extraVars.keys()]);
-  const name = str(context.templating.resolve(play.name, scope) ?? '');
+  const name = keywords.name();
   const present = hostsOf(context, play, scope, name, number);
   if (present.length === 0) return 'done';
-  const hosts = play.order ? ordered(present, str(context.templating.resolve(play.order.value, scope)), play.order.at) : present;
-  const { checkMode } = play.keywords;
-  const check = checkMode === undefined ? mode.check : isTruthy(context.templating.resolve(checkMode.value, scope));
+  const hosts = ordered(present, str(keywords.value(play.order) ?? 'inventory'), play.order?.at ?? play.at);
+  const check = keywords.checks();
   io.emit({
     type: 'play-start',
     play: number,

@@ -130,7 +130,7 @@ const rollBack = async (playRun: PlayRun, rolling: Rolling, begun: readonly Host
   const [first] = failures.values();
   for (const host of hosts) {
     const { task, result } = failures.get(host.name) ?? first!;
-    host.failedAt(task ?? { name: '', action: '' }, result.fields);
+    host.failedAt({ name: task?.name ?? '', action: task?.action ?? '' }, result.fields);
   }
   const { failures: failed } = await runPhase(playRun, hosts, { of: 'rollback', together: false });
   const back = hosts.filter(({ name }) => !failed.has(name));

@@ -97,8 +97,8 @@ export class HostState {
   }
 
   /** What a rescue or a rollback sees: https://docs.ansible.com/ansible/2.18/playbook_guide/playbooks_blocks.html */
-  failedAt(task: { readonly name: string; readonly action: string }, fields: Fields): void {
-    this.set('known', 'ansible_failed_task', fromPlain({ name: task.name, action: task.action }));
+  failedAt(task: Fields, fields: Fields): void {
+    this.set('known', 'ansible_failed_task', fromPlain(task));
     this.set('known', 'ansible_failed_result', fromPlain(fields));
   }
 

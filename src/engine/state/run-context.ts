@@ -177,8 +177,8 @@ export class RunContext {
     };
   }
   /** Waits, for one host. */
-  wait(host: string, durationMs: number): Promise<void> {
-    return this.measure(host)({ on: 'wait' }, () => this.io.clock.wait(durationMs, this.io.signal));
+  wait(host: string, durationMs: number, signal = this.io.signal): Promise<void> {
+    return this.measure(host)({ on: 'wait' }, () => this.io.clock.wait(durationMs, signal));
   }
   /** Lets signals, network and output be handled during a long stretch of evaluation. */
   async yieldToEvents(): Promise<void> {

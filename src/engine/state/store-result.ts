@@ -5,7 +5,7 @@ import { toPlain } from '../../ansible/value/plain.ts';
 import { fromPlain, type Value } from '../../ansible/value/value.ts';
 import { withVaulted } from '../../ansible/value/vaulted.ts';
 import type { Action, Fields, Plain } from '../../model/module.ts';
-import { factsIn, registered, type Result } from '../result/result.ts';
+import { factsIn, isFailed, isUnreachable, registered, type Result } from '../result/result.ts';
 import type { HostState } from './host-state.ts';
 import type { RunContext } from './run-context.ts';
 import type { TaskOnHost } from './task-on-host.ts';
@@ -18,18 +18,14 @@ export const withGatheredFact = (result: Result): Result => {
 };
 
 /** Stores a task's facts and its registered result among the host's variables. */
-export const storeResult = (
-  { context, variables }: Pick<TaskOnHost, 'context' | 'variables'>,
-  host: HostState,
-  task: Task,
-  result: Result,
-): void => {
-  const areDelegated = variables.keywords(host, task).flag('delegateFacts');
+export const storeResult = ({ context }: Pick<TaskOnHost, 'context'>, host: HostState, task: Task, result: Result): void => {
   const definition = moduleOf(task, context.project.catalog);
   const level = definition?.kind === 'action' ? definition.facts : undefined;
   const store = level === 'set_fact' ? 'known' : level === 'include_vars' ? 'included' : 'facts';
-  for (const { fields, facts, keywordValues } of [result, ...(result.items ?? [])]) {
-    const owner = areDelegated && keywordValues?.delegate !== undefined ? context.hosts(keywordValues.delegate) : host;
+  // A task that failed sets no facts, not even those of the items that succeeded.
+  const succeeded = isFailed(result) || isUnreachable(result) ? [] : [result, ...(result.items ?? [])];
+  for (const { fields, facts, keywordValues } of succeeded) {
+    const owner = keywordValues?.delegateFacts && keywordValues.delegate !== undefined ? context.hosts(keywordValues.delegate) : host;
     const named = level === 'none' ? [] : Object.entries(factsIn(fields) ?? {});
     const isCached = fields['_ansible_facts_cacheable'] === true;
     for (const [name, value] of named) {

@@ -2,7 +2,7 @@ import type { Task } from '../../ansible/playbook/types.ts';
 import type { Scope } from '../../ansible/value/scope.ts';
 import type { Controller, Mode } from '../../model/module.ts';
 import { controllerFor } from '../evaluate/controller.ts';
-import { Keywords } from '../evaluate/keywords.ts';
+import { type EvaluatedKeywords, Keywords } from '../evaluate/keywords.ts';
 import { type Placement, resolvePlacement } from '../evaluate/placement.ts';
 import type { Templating } from '../evaluate/templating.ts';
 import type { ExecutionContext } from '../remote/targets.ts';
@@ -17,12 +17,14 @@ export interface TaskOnHost {
   readonly host: HostState;
   readonly task: Task;
   readonly scope: Scope;
+  /** Set by `cacheKeywords`, and valid only for the scope that it was made for. */
+  readonly evaluated?: { readonly scope: Scope; readonly keywords: EvaluatedKeywords };
   /** Set by a plan's dry run, which overrides `check_mode` and `diff` and needs to know the machine. */
   readonly dryRun?: { readonly mode: Mode; connected(where: ExecutionContext): void };
 }
 
-export const keywordsOf = ({ context, task, scope }: TaskOnHost, templar: Templating = context.templating): Keywords =>
-  new Keywords(templar, task, () => scope);
+export const keywordsOf = ({ context, task, scope, evaluated }: TaskOnHost, templar: Templating = context.templating): Keywords =>
+  new Keywords(templar, task, () => scope, evaluated?.scope === scope && templar === context.templating ? evaluated.keywords : undefined);
 
 export const modeOf = (subject: TaskOnHost): Mode => {
   if (subject.dryRun) return subject.dryRun.mode;
@@ -36,8 +38,8 @@ export const controllerOf = ({ variables, task, scope }: TaskOnHost, mode: Mode,
 
 /** Where and as which user the task would run. Does not connect. */
 export const placementOf = (subject: TaskOnHost, templar?: Templating): Placement => {
-  const { context, variables, host, scope } = subject;
-  return resolvePlacement(host.name, scope, keywordsOf(subject, templar), name => variables.hostScope(name), context.addresses);
+  const { context, variables, host, task, scope } = subject;
+  return resolvePlacement(host.name, scope, keywordsOf(subject, templar), name => variables.delegateScope(name, task), context.addresses);
 };
 
 /** Connects to the host that the task runs on, which may be a delegate. Throws E_CONNECT, E_AUTH or E_HOST_KEY. */

@@ -99,7 +99,7 @@ export class Variables {
 
   /** A task's keywords on a host. Its scope is built only if one of them is a template. */
   keywords(host: HostState, task: Task): Keywords {
-    return new Keywords(this.#context.templating, task, () => this.scope(host, task));
+    return new Keywords(this.#context.templating, task, () => this.scope(host, task), new Map());
   }
 
   /** What a changed task notifies. A plan may forecast a change without running the stages that evaluate `notify`. */
@@ -109,13 +109,7 @@ export class Variables {
 
   /** All variables of a task on a host. */
   scope(host: HostState, task: Task, templar: Templating = this.#context.templating): LayeredScope {
-    const own = task.role;
     const parts: VariableSources = { ...this.#ofHost(host, task), ...this.#ofPlay(host), ...this.#ofTask(task) };
-    const about = {
-      hostvars: this.#hostvars,
-      ...(own && { role: { name: own.name, path: own.path, parents: including(own) } }),
-      searchPath: [...task.folders, this.play.folder],
-    };
     const merges = this.#context.config.hashBehaviour === 'merge';
     const known = layersByPrecedence({ ...parts, merges });
     for (const one of known) this.#scan(one, host);
@@ -124,7 +118,8 @@ export class Variables {
     const vars = new Map(connectionVariables(host.name, task, this.#context.addresses.defaults, isGiven));
     // The implicit localhost.
     if (this.#context.project.inventory.host(host.name)?.implicit) vars.set('ansible_python_interpreter', '{{ ansible_playbook_python }}');
-    return this.#over([layer(this.#connectionDefaults), layer(vars), ...known], templar, about, () => `${host.name} ${placeOf(task)}`);
+    const layers = [layer(this.#connectionDefaults), layer(vars), ...known];
+    return this.#over(layers, templar, this.#aboutTask(task), () => `${host.name} ${placeOf(task)}`);
   }
 
   #scan({ vars, final }: Layer, host: HostState): void {
@@ -134,7 +129,18 @@ export class Variables {
     if (!final) registerDefinedSecrets(this.#context.secrets, host.name, vars);
   }
 
-  /** A host's variables without any task, for delegation and guards. */
+  /** The variables of a host that a task is delegated to. As in Ansible, they include those of the task and its role. */
+  delegateScope(name: string, task: Task): LayeredScope {
+    const host = this.#context.hosts(name);
+    const parts = { ...this.#ofHost(host, task), ...this.#ofPlay(host), ...this.#ofTask(task) };
+    return this.#layered(parts, this.#context.templating, this.#aboutTask(task), name);
+  }
+  #aboutTask({ role, folders }: Task): Partial<MagicContext> {
+    const ofRole = role && { role: { name: role.name, path: role.path, parents: including(role) } };
+    return { hostvars: this.#hostvars, ...ofRole, searchPath: [...folders, this.play.folder] };
+  }
+
+  /** A host's variables without any task, for guards. */
   hostScope(name: string): LayeredScope {
     const host = this.#context.hosts(name);
     return this.#layered({ ...this.#ofHost(host), ...this.#ofPlay(host) }, this.#context.templating, { hostvars: this.#hostvars }, name);

@@ -2,12 +2,19 @@ import { failure, type Result } from '../result/result.ts';
 import type { TaskExecution, TaskRun } from './execution.ts';
 import { executeModule } from './modules/execute.ts';
 import { Pipeline } from './pipeline.ts';
-import { bindModule } from './stages/bind-module.ts';
+import { addInvocationToFailure, bindModule } from './stages/bind-module.ts';
 import { resolveDelegate } from './stages/delegate.ts';
 import { catchModuleErrors, intercept } from './stages/intercept.ts';
 import { recordInJournal } from './stages/journal.ts';
 import { expandLoop } from './stages/loop.ts';
-import { evaluateWhen, resolveActionName, resolveNotify, resolvePackageManager, validateKeywords } from './stages/prepare.ts';
+import {
+  cacheKeywords,
+  evaluateWhen,
+  resolveActionName,
+  resolveNotify,
+  resolvePackageManager,
+  validateKeywords,
+} from './stages/prepare.ts';
 import { applyResultKeywords } from './stages/result-keywords.ts';
 import { retry } from './stages/retry.ts';
 import { collectArgumentSecrets, collectResultSecrets } from './stages/secrets.ts';
@@ -16,6 +23,7 @@ import { collectArgumentSecrets, collectResultSecrets } from './stages/secrets.t
 const runStages = Pipeline.of<TaskExecution>()
   .stage(expandLoop) // Everything below runs once per item.
   .stage(resolveDelegate)
+  .stage(cacheKeywords)
   .stage(applyResultKeywords) // Errors below become failed results.
   .stage(resolveActionName)
   .stage(evaluateWhen)
@@ -23,6 +31,7 @@ const runStages = Pipeline.of<TaskExecution>()
   .stage(validateKeywords)
   .stage(resolveNotify)
   .stage(bindModule)
+  .stage(addInvocationToFailure)
   .stage(collectArgumentSecrets)
   .stage(recordInJournal) // A resumed run replays completed steps here.
   .stage(collectResultSecrets)

@@ -6,7 +6,7 @@ import { defineAction } from '../arguments/define.ts';
 
 const args = z.looseObject({
   name: optional(str).describe('Host name, optionally with a port (`name:port`). All other arguments become host variables.'),
-  groups: list.default([]).describe('Groups to add the host to. Missing groups are created.'),
+  groups: optional(list).describe('Groups to add the host to. Missing groups are created.'),
 });
 
 /** ansible.builtin.add_host. */
@@ -21,7 +21,7 @@ export const addHost = defineAction({
     if (text !== undefined)
       throw new KplayError('E_ARGS', "Invalid raw parameters passed, requires a dictionary/mapping got a  <class 'str'>");
     if (written === undefined) throw new KplayError('E_ARGS', 'name, host or hostname needs to be provided');
-    const groups = [...new Set(params.map(String))].map(group => group.trim());
+    const groups = [...new Set(params)].map(group => group.trim()).filter(group => group !== '');
     const vars = rest as Fields;
     const { name, port, changed } = inventory.addHost({ name: written, groups, vars });
     const known = { ...vars, ...(port !== undefined && { ansible_ssh_port: port }) };

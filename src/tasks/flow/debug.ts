@@ -1,12 +1,13 @@
 import { KplayError } from '../../model/errors.ts';
 import type { Plain } from '../../model/module.ts';
+import { isTruthy } from '../../ansible/value/kinds.ts';
 import { str } from '../../ansible/value/repr.ts';
 import { fromPlain } from '../../ansible/value/value.ts';
 import { any, argsOf, int, optional } from '../arguments/args.ts';
 import { defineAction } from '../arguments/define.ts';
 
 const args = argsOf(() => ({
-  msg: optional(any).describe('Message to print. Default: Hello world!'),
+  msg: any.optional().describe('Message to print. Default: Hello world!'),
   var: optional(any).describe('Expression whose value is printed.'),
   verbosity: int.default(0).describe('Print only at this -v level or above.'),
 }));
@@ -27,7 +28,7 @@ export const debug = defineAction({
     if (msg !== undefined && expression !== undefined) throw new KplayError('E_ARGS', 'parameters are mutually exclusive: msg|var');
     if (verbosity > Number(context.variable('ansible_verbosity') ?? 0))
       return { skipped: true, skipped_reason: 'Verbosity threshold not met.' };
-    if (expression === undefined) return { msg: msg === undefined ? 'Hello world!' : msg };
+    if (expression === undefined || !isTruthy(fromPlain(expression))) return { msg: msg === undefined ? 'Hello world!' : msg };
     const isComputed = typeof expression !== 'string' || /\{[{%]/.test(expression);
     const name = isComputed ? context.template(expression) : expression;
     if (typeof name !== 'string') return { [pythonType(name)]: UNDEFINED };

@@ -1,9 +1,13 @@
+import * as z from 'zod';
 import { argsOf, list, str } from '../arguments/args.ts';
 import { defineAction } from '../arguments/define.ts';
 
 const args = argsOf(() => ({
   key: str.describe('Group to add the host to. Spaces in the name become hyphens.'),
-  parents: list.default(['all']).describe('Parent groups.'),
+  parents: z
+    .union([z.string().transform(name => [name]), list])
+    .default(['all'])
+    .describe('Parent groups.'),
 }));
 
 /** ansible.builtin.group_by. */

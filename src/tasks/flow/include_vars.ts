@@ -17,7 +17,10 @@ const args = argsOf(() => ({
   hash_behaviour: optional(z.enum(['replace', 'merge'])).describe('`merge` merges dictionaries with existing variables of the same name.'),
   depth: int.default(0).describe('Maximum depth in `dir`; 0 is unlimited.'),
   files_matching: optional(str).describe('Load only files in `dir` whose names match this regular expression.'),
-  ignore_files: list.default([]).describe('Files in `dir` to ignore, as regular expressions that match the end of the name.'),
+  ignore_files: z
+    .union([z.string().transform(text => text.split(/[\s,]+/).filter(Boolean)), z.null().transform(() => []), list])
+    .default([])
+    .describe('Files in `dir` to ignore, as regular expressions that match the end of the name.'),
   extensions: list.default(['yaml', 'yml', 'json']).describe('File extensions to load from `dir`.'),
   ignore_unknown_extensions: bool.default(false).describe('Ignore files with other extensions instead of failing.'),
 }));
@@ -40,7 +43,7 @@ export const includeVars = defineAction({
     const files: string[] = [];
     try {
       const found = Object.assign({}, ...filesOf(params, context).map(file => read(file, files, context))) as Fields;
-      const vars = params.name === undefined ? found : { [params.name]: found };
+      const vars = !params.name ? found : { [params.name]: found };
       return {
         ansible_facts: params.hash_behaviour === 'merge' ? added(vars, context) : vars,
         ansible_included_var_files: files,
@@ -48,7 +51,12 @@ export const includeVars = defineAction({
       };
     } catch (error) {
       if (!(error instanceof Refused)) throw error;
-      return { failed: true, message: error.message, ansible_facts: {}, ansible_included_var_files: files };
+      return {
+        failed: true,
+        message: error.message,
+        ansible_facts: !params.name ? {} : { [params.name]: {} },
+        ansible_included_var_files: files,
+      };
     }
   },
 });

@@ -55,7 +55,7 @@ export const pause = defineAction({
 const pythonFloat = (value: number): string => (Number.isInteger(value) ? `${value}.0` : String(value));
 
 const ask = async (prompt: string | undefined, note: string, echo: boolean, context: ActionContext): Promise<string> => {
-  const question = `[${context.title}]\n${prompt ?? 'Press enter to continue, Ctrl+C to interrupt'}${note}:\n`;
+  const question = `[${context.title}]\n${prompt || 'Press enter to continue, Ctrl+C to interrupt'}${note}:\n`;
   const answer = (await context.ask(question, echo, {})) ?? '';
   return answer === CTRL_C ? goOn(context) : answer;
 };

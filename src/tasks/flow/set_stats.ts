@@ -1,15 +1,17 @@
+import * as z from 'zod';
 import { isFields } from '../../model/json.ts';
 import { KplayError } from '../../model/errors.ts';
 import { any, argsOf } from '../arguments/args.ts';
 import { defineAction } from '../arguments/define.ts';
-
-/** Whatever is no word for yes is a no. */
-const flag = any.transform(value => /^(?:y|yes|on|1|true|t|1\.0)$/i.test(String(value)));
+import { anyAsBool } from './any-as-bool.ts';
 
 const args = argsOf(() => ({
   data: any.default({}).describe('Names and values.'),
-  per_host: flag.default(false).describe('Record the values per host instead of for the run.'),
-  aggregate: flag.default(true).describe('Add the values to earlier ones instead of replacing them.'),
+  per_host: anyAsBool.default(false).describe('Record the values per host instead of for the run.'),
+  aggregate: z
+    .union([z.null().transform(() => true), anyAsBool])
+    .default(true)
+    .describe('Add the values to earlier ones instead of replacing them.'),
 }));
 
 /** ansible.builtin.set_stats: what the recap tells beside its counts. */

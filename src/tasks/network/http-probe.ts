@@ -1,12 +1,12 @@
 import { randomUUID } from 'node:crypto';
 import { KplayError } from '../../model/errors.ts';
-import type { ProbeKind } from '../../model/probe.ts';
+import { HTTP_PROBE, type ProbeKind } from '../../model/probe.ts';
 import type { HttpResponse } from './http.ts';
 import { parseAnswer, type RedirectedRequest, requestScript } from './redirect.ts';
 
 /** One request for each subject, which is that request as JSON. */
 export const httpProbe: ProbeKind<HttpResponse> = {
-  name: 'http',
+  name: HTTP_PROBE,
   looksAt: 'outside',
   script: subjects => {
     const boundary = randomUUID();

@@ -68,3 +68,16 @@ test('what a job was given is on no disk', async () => {
   expect(files.map(file => readFileSync(join(file.parentPath, file.name), 'utf8')).join('')).not.toContain('a-secret');
   await vi.waitFor(() => expect(existsSync(join(home, 'made'))).toBe(true), { timeout: 30_000 });
 });
+
+test('a later run finds a job, with the output of its command', async () => {
+  const { home } = await play(`    - { shell: 'echo "a \\"b\\""', async: 60, poll: 0, register: job }
+    - copy: { content: '{{ job.ansible_job_id }}', dest: '{{ playbook_dir }}/id' }
+`);
+  const id = readFileSync(join(home, 'id'), 'utf8');
+  const results = (): unknown => JSON.parse(readFileSync(join(home, '.ansible_async', id), 'utf8'));
+  await vi.waitFor(() => expect(results()).toEqual({ changed: true, rc: 0, stdout: 'a "b"', stderr: '', msg: '' }), { timeout: 30_000 });
+  const { stdout } = await play(`    - { async_status: { jid: ${id} }, vars: { ansible_async_dir: ${home}/.ansible_async }, register: job }
+    - debug: { msg: 'finished={{ job.finished }} rc={{ job.rc }} lines={{ job.stdout_lines | length }}' }
+`);
+  expect(stdout).toContain('finished=1 rc=0 lines=1');
+});

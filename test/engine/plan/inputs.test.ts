@@ -1,8 +1,8 @@
 import { execFileSync } from 'node:child_process';
-import { appendFileSync, chmodSync, copyFileSync, mkdirSync, readFileSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
+import { appendFileSync, chmodSync, copyFileSync, mkdirSync, readFileSync, rmSync, statSync, utimesSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import fc from 'fast-check';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import { started } from '../../cli/_kplay.ts';
 import { Site } from './_site.ts';
 
@@ -156,14 +156,18 @@ describe('during the run', () => {
   test('a file that the plan could not foresee is not used if it has changed since the plan', async () => {
     const site = new Site([ASK, { copy: { src: '{{ r.stdout }}', dest } }]);
     await site.plan();
-    await new Promise(resolve => setTimeout(resolve, 20));
-    write(site, 'app', 'new');
+    // The clock of file times is coarser than Date.now().
+    const plannedMs = Date.now();
+    await vi.waitFor(() => (write(site, 'app', 'new'), expect(statSync(site.at('app')).ctimeMs).toBeGreaterThan(plannedMs)));
+    await vi.waitFor(() => expect(Date.now()).toBeGreaterThan(statSync(site.at('app')).ctimeMs));
     expect(await site.apply()).toMatchObject({ code: 2, stdout: expect.stringContaining('app has changed since the plan') });
     expect(site.tree).toHaveLength(2);
   });
 
   test('a file that the run itself writes is used', async () => {
-    const make = { shell: 'sleep 0.02; echo made >{{ playbook_dir }}/made', run_once: true };
+    // Writes until the file's time, which lags behind the clock, is later than the start of the run.
+    const shell = 'now=$(date +%s%N); until echo made >made && [ "$(date -r made +%s%N)" -gt "$now" ]; do :; done';
+    const make = { shell, args: { chdir: '{{ playbook_dir }}' }, run_once: true };
     const site = new Site([make, { copy: { src: 'made', dest } }]);
     await site.plan();
     expect([(await site.apply()).code, readFileSync(site.at('h/a/out'), 'utf8')]).toEqual([0, 'made\n']);

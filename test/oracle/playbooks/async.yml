@@ -101,3 +101,50 @@
       command: echo at once
       async: 0
       poll: 0
+    - name: Results files
+      vars: { ansible_async_dir: '{{ scratch }}/../jobs' }
+      block:
+        - name: with quotes and control characters
+          shell: printf 'a "b" \\ \303\251\n\n\tc\033\n\n'; echo err >&2; exit 3
+          async: 30
+          poll: 0
+          register: printing
+        - name: out of time
+          command: sleep 30
+          async: 1
+          poll: 0
+          register: late
+        - name: of a third-party module
+          waits_for_file: { path: '{{ scratch }}/touched-later' }
+          async: 30
+          poll: 0
+          register: python
+        - name: with nothing to do
+          file: { path: '{{ scratch }}', state: directory }
+          async: 30
+          poll: 0
+          register: idle
+        - name: the host writes them
+          shell: while grep -q '"started"' {{ item.results_file }}; do sleep 0.2; done
+          loop: ['{{ printing }}', '{{ late }}', '{{ python }}', '{{ idle }}']
+          loop_control: { label: job }
+          no_log: true
+        - name: what they hold
+          debug:
+            msg: "{{ lookup('file', lookup('vars', item).results_file) | from_json | dict2items | selectattr('key', 'in', keys) | items2dict }}"
+          vars: { keys: [changed, failed, msg, rc, said, stderr, stdout] }
+          loop: [printing, late, python, idle]
+        - name: a job that was ended
+          async_status: { jid: '{{ late.ansible_job_id }}' }
+          register: ended
+          no_log: true
+          ignore_errors: true
+        - debug: { msg: '{{ ended.msg }} {{ ended.finished }}' }
+        - name: a job of another run
+          copy: { src: '{{ printing.results_file }}', dest: '{{ ansible_async_dir }}/j1.2', remote_src: true }
+          no_log: true
+        - async_status: { jid: j1.2 }
+          register: other
+          no_log: true
+          ignore_errors: true
+        - debug: { msg: '{{ other.rc }} {{ other.stdout_lines }} {{ other.finished }} {{ other is failed }}' }

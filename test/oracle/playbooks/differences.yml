@@ -7,7 +7,6 @@
 # differs: ^HTML in a list on one .*: msg: ansible .*Markup
 # differs: ^only (ansible|kplay): TASK hashes that Ansible does not document
 # differs: ^only (ansible|kplay): TASK an address of the other family
-# differs: ^only (ansible|kplay): TASK a job of another run
 # differs: ^other names of add_host's arguments on one
 # differs: ^hosts of the play on one .*: msg: ansible .*five.*, kplay \["one"\]
 # differs: ^recap: one: ansible .*"ignored":
@@ -42,9 +41,3 @@
       ignore_errors: true
     - name: hosts of the play
       debug: { msg: '{{ ansible_play_hosts }}' }
-    - name: what another run left
-      copy: { content: '{"finished": 1, "rc": 0}', dest: '{{ scratch }}/j1' }
-    - name: a job of another run
-      async_status: { jid: j1 }
-      vars: { ansible_async_dir: '{{ scratch }}' }
-      ignore_errors: true

@@ -12,7 +12,8 @@ import { Ansible } from './_ansible.ts';
 import type { Project } from './_playbook.ts';
 
 type Runner = (folder: string, args: readonly string[]) => Promise<Heard>;
-interface Played {
+export interface Played {
+  readonly heard: Heard;
   readonly told: Told;
   readonly files: Readonly<Record<string, string>>;
 }
@@ -32,6 +33,10 @@ export class Bench {
     this.#last = found.catch(() => undefined);
     return found;
   }
+  /** What kplay does, and what Ansible does if it runs the tasks in its own process. */
+  async both(project: Project): Promise<readonly [Played, Played]> {
+    return [await this.#play(kplay, project), await this.#play((folder, args) => this.#ansible.run(folder, args, true), project)];
+  }
   async #compare(project: Project): Promise<readonly string[]> {
     const ours = await this.#play(kplay, project);
     const theirs = (quick: boolean): Promise<Played> => this.#play((folder, args) => this.#ansible.run(folder, args, quick), project);
@@ -47,11 +52,11 @@ export class Bench {
       mkdirSync(dirname(join(folder, file)), { recursive: true });
       writeFileSync(join(folder, file), text);
     }
-    const heard = await run(folder, ['-i', 'hosts.yml', '-e', `scratch=${scratch}`, ...args, 'site.yml']);
-    const told = toldBy(replaced(heard as never, home, '{home}') as never);
+    const raw = await run(folder, ['-i', 'hosts.yml', '-e', `scratch=${scratch}`, ...args, 'site.yml']);
+    const heard = replaced(raw as never, home, '{home}') as never;
     const left = readdirSync(scratch).map(name => [name, readFileSync(join(scratch, name), 'utf8')]);
     rmSync(home, { recursive: true });
-    return { told, files: Object.fromEntries(left) };
+    return { heard, told: toldBy(heard), files: Object.fromEntries(left) };
   }
 
   /** After the last comparison, which a limit of time may have left alone. */

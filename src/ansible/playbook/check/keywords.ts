@@ -14,36 +14,40 @@ const FITS: Readonly<Record<Type, (text: string) => boolean>> = {
   float: text => !Number.isNaN(Number(text.replaceAll('_', ''))) && text.trim() !== '',
 };
 
-const OF_TASK = {
+export const TASK_KEYWORD_TYPES = {
   become: 'bool', runOnce: 'bool', ignoreErrors: 'bool', ignoreUnreachable: 'bool', anyErrorsFatal: 'bool', checkMode: 'bool', diff: 'bool',
   noLog: 'bool', delegateFacts: 'bool', port: 'int', throttle: 'int', timeout: 'int', retries: 'int', async: 'int', poll: 'int', delay: 'float',
 } as const satisfies Partial<Record<keyof Task, Type>>; // prettier-ignore
-const OF_PLAY = {
+export const PLAY_KEYWORD_TYPES = {
   gatherFacts: 'bool', forceHandlers: 'bool', gatherTimeout: 'int', maxFailPercentage: 'float',
 } as const satisfies Partial<Record<keyof Play, Type>>; // prettier-ignore
 
 const NAMES: Readonly<Record<string, string>> = { async: 'async_val' };
 /** Ansible's spelling of a property. */
-const keyword = (property: string): string => NAMES[property] ?? property.replaceAll(/[A-Z]/g, letter => `_${letter.toLowerCase()}`);
+export const keywordName = (property: string): string =>
+  NAMES[property] ?? property.replaceAll(/[A-Z]/g, letter => `_${letter.toLowerCase()}`);
 
 const NO_BOOLEAN = "Valid booleans include: 0, 1, 'y', 'yes', 'on', '1', 'true', 't', 'n', 'no', 'off', '0', 'false', 'f'";
 /** `written`: what the message shows, where the value came from a template. */
-const misfit = (property: string, value: Value, type: Type, written = value): string | undefined => {
+export const misfit = (property: string, value: Value, type: Type, written = value): string | undefined => {
   if (typeof value === 'boolean' || value === null) return undefined;
   const given = scalarText(value);
   if (FITS[type](given.trim().replace(/%$/, type === 'float' ? '' : '$&'))) return undefined;
   const why = type === 'bool' ? `. The value '${given}' is not a valid boolean.  ${NO_BOOLEAN}` : '';
-  return `the field '${keyword(property)}' has an invalid value (${repr(written)}), and could not be converted to ${type}.${why}`;
+  return `the field '${keywordName(property)}' has an invalid value (${repr(written)}), and could not be converted to ${type}.${why}`;
 };
 const literalMisfit = (property: string, given: Located | undefined, type: Type): string | undefined =>
   given && !isTemplate(given.value) ? misfit(property, given.value, type) : undefined;
 
 /** What is wrong with a task's keywords once their templates are evaluated: with the first that cannot be what it has to be. */
-export const invalidKeywordMessage = (task: Task, evaluate: (keyword: Located) => Value | undefined): string | undefined => {
-  for (const [property, type] of Object.entries(OF_TASK)) {
-    const given = task[property as keyof typeof OF_TASK];
+export const invalidKeywordMessage = (
+  task: Task,
+  evaluate: (keyword: Located, property: string) => Value | undefined,
+): string | undefined => {
+  for (const [property, type] of Object.entries(TASK_KEYWORD_TYPES)) {
+    const given = task[property as keyof typeof TASK_KEYWORD_TYPES];
     if (!given || typeof given.value === 'boolean') continue;
-    const value = isTemplate(given.value) ? evaluate(given) : given.value;
+    const value = isTemplate(given.value) ? evaluate(given, property) : given.value;
     const message = value === undefined ? undefined : misfit(property, value, type, given.value);
     if (message !== undefined) return message;
   }
@@ -52,8 +56,8 @@ export const invalidKeywordMessage = (task: Task, evaluate: (keyword: Located) =
 
 /** Literal keywords that cannot be what they have to be. */
 export const checkTaskKeywords = (visit: Visit, compilation: Compilation): void => {
-  for (const [property, type] of Object.entries(OF_TASK)) {
-    const given = visit.task[property as keyof typeof OF_TASK];
+  for (const [property, type] of Object.entries(TASK_KEYWORD_TYPES)) {
+    const given = visit.task[property as keyof typeof TASK_KEYWORD_TYPES];
     const message = literalMisfit(property, given, type);
     if (given && message !== undefined) report(visit, compilation, 'E_SYNTAX', given.at, message);
   }
@@ -75,8 +79,8 @@ export const checkLoop = (visit: Visit, compilation: Compilation): void => {
 };
 /** Those of a play Ansible looks at before it looks for hosts. */
 export const checkPlayKeywords = (play: Play, { diagnostics }: Compilation): void => {
-  for (const [property, type] of Object.entries(OF_PLAY)) {
-    const given = play[property as keyof typeof OF_PLAY];
+  for (const [property, type] of Object.entries(PLAY_KEYWORD_TYPES)) {
+    const given = play[property as keyof typeof PLAY_KEYWORD_TYPES];
     const message = literalMisfit(property, given, type);
     if (given && message !== undefined) diagnostics.error('E_SYNTAX', given.at, message);
   }

@@ -6,7 +6,7 @@ import type { AnyModule, Catalog } from '../../../model/catalog.ts';
 import type { TaskInfo } from '../../../model/event.ts';
 import { argumentsOf } from '../../evaluate/arguments.ts';
 import { firstFalseCondition } from '../../evaluate/conditions.ts';
-import { itemsOf, itemVars, labelOf, withNames } from '../../evaluate/loop.ts';
+import { itemsOf, itemVars, labelOf, loopControlOf } from '../../evaluate/loop.ts';
 import { templating, type Templating } from '../../evaluate/templating.ts';
 import type { ChainedTask } from '../../remote/chain-links.ts';
 import type { ExecutionContext } from '../../remote/targets.ts';
@@ -90,7 +90,7 @@ class ChainEvaluator {
     const subject = { context, variables, host, task, scope };
     if (task.loop === undefined) return yield* this.#execution(subject);
     const { value: items, tainted } = withTaint(scope, () => itemsOf(task.loop!, task.action, scope, templar));
-    const loop = withNames(task.loop, scope, templar);
+    const loop = loopControlOf(task.loop, scope, templar);
     // Other hosts may have items.
     if (items.length === 0) this.#requireSameTarget(subject);
     // The label of the current item has not been templated yet, and can still fail it.
@@ -126,7 +126,7 @@ class ChainEvaluator {
     const { target, measure, identity } = this.#where;
     const module = chainableModule(task, context.project.catalog);
     if (module === undefined) throw CHAIN_END;
-    keywordsOf(subject, this.#templar).check();
+    keywordsOf(subject, this.#templar).check(this.#templar);
     const placement = placementOf(subject, this.#templar);
     if (context.targets.known(placement.address) !== target || placement.on(target, measure).identity !== identity) throw CHAIN_END;
     return module;

@@ -5,7 +5,7 @@ import type { AnyModule, Catalog, ModuleDefinition } from '../../../model/catalo
 import { type Probe, probesIn } from '../../../model/probe.ts';
 import { argumentsOf } from '../../evaluate/arguments.ts';
 import { firstFalseCondition } from '../../evaluate/conditions.ts';
-import { itemsOf, itemVars, withNames } from '../../evaluate/loop.ts';
+import { itemsOf, itemVars, loopControlOf } from '../../evaluate/loop.ts';
 import type { Templating } from '../../evaluate/templating.ts';
 import type { LookAheadPolicy } from '../../look-ahead-policy.ts';
 import type { PrefetchRequest } from '../../remote/observer.ts';
@@ -118,7 +118,7 @@ function* executionsOf(
     return;
   }
   const items = itemsOf(task.loop, task.action, scope, templar);
-  const loop = withNames(task.loop, scope, templar);
+  const loop = loopControlOf(task.loop, scope, templar);
   const first = task === currentTask ? (item?.number ?? 0) : 0;
   for (let index = first; index < Math.min(items.length, first + MAX_ITEMS); index += 1) {
     const vars = itemVars(loop, items, index);

@@ -3,7 +3,8 @@ import { withTaint } from '../../../ansible/value/scope.ts';
 import type { ModuleDefinition } from '../../../model/catalog.ts';
 import { KplayError } from '../../../model/errors.ts';
 import { argumentsOrError } from '../../evaluate/arguments.ts';
-import { failure } from '../../result/result.ts';
+import { invocationFields } from '../../result/invocation.ts';
+import { failure, isFailed } from '../../result/result.ts';
 import { keywordsOf, type TaskOnHost } from '../../state/task-on-host.ts';
 import type { ModuleExecution, TaskExecution } from '../execution.ts';
 import type { Stage } from '../pipeline.ts';
@@ -20,6 +21,13 @@ export const bindModule: Stage<TaskExecution, ModuleExecution> = (execution, nex
   return next({ ...execution, module, args, isTainted: tainted });
 };
 
+/** A rescue finds the module's arguments in `ansible_failed_result.invocation`. */
+export const addInvocationToFailure: Stage<ModuleExecution> = async (execution, next) => {
+  const { module, args } = execution;
+  const result = await next(execution);
+  return module.kind === 'module' && isFailed(result) ? { ...invocationFields(module, args), ...result } : result;
+};
+
 /** On a host that only one of Ansible's connection plugins can reach, every module that uses the host runs through Ansible. */
 const moduleFor = (subject: TaskOnHost): ModuleDefinition | undefined => {
   const { context, variables, host, task, scope } = subject;
@@ -31,6 +39,6 @@ const moduleFor = (subject: TaskOnHost): ModuleDefinition | undefined => {
   const needsPlugin =
     delegate === undefined
       ? context.addresses.needsPlugin(scope, keywords.value, undefined)
-      : context.addresses.needsPlugin(variables.hostScope(delegate), keywords.value, { from: host.name, to: delegate });
+      : context.addresses.needsPlugin(variables.delegateScope(delegate, task), keywords.value, { from: host.name, to: delegate });
   return needsPlugin ? (catalog.thirdParty?.asAction(task.actionAsWritten) ?? module) : module;
 };

@@ -16,7 +16,7 @@ const delegated = (execution: TaskExecution): TaskExecution => {
   try {
     const delegate = keywordsOf(execution).delegate();
     if (delegate === undefined) return execution;
-    const delegateScope = withVariables(variables.hostScope(delegate), new Map([['inventory_hostname', host.name]]));
+    const delegateScope = withVariables(variables.delegateScope(delegate, task), new Map([['inventory_hostname', host.name]]));
     const vars = new Map([['ansible_delegated_vars', new Map([[delegate, new ScopeDict(delegateScope)]])]]);
     return {
       ...execution,

@@ -1,9 +1,8 @@
-import type { Loop } from '../../../ansible/playbook/types.ts';
 import { withTaint } from '../../../ansible/value/scope.ts';
 import type { Value } from '../../../ansible/value/value.ts';
 import { KplayError } from '../../../model/errors.ts';
 import { firstFalseCondition, ResultVariables, withResult } from '../../evaluate/conditions.ts';
-import { HIDDEN_ITEM, itemsOrFalseCondition, itemVars, labelOf, withNames } from '../../evaluate/loop.ts';
+import { HIDDEN_ITEM, itemsOrFalseCondition, itemVars, labelOf, type LoopControl, loopControlOf } from '../../evaluate/loop.ts';
 import { registerItemSecrets } from '../../evaluate/register-secrets.ts';
 import {
   combine,
@@ -43,7 +42,8 @@ const runItems = async (execution: TaskExecution, loopEnds: AbortSignal, next: N
   const { templating: templar, secrets, io } = context;
   const { value: items, tainted } = withTaint(scope, () => itemsOrFalseCondition(task, scope, templar));
   if (typeof items !== 'object') return skipped(items);
-  const loop = withNames(task.loop!, scope, templar);
+  if (items.length === 0) return combine([]);
+  const loop = loopControlOf(task.loop!, scope, templar);
   const results: Result[] = [];
   const setByEarlierItems = new ResultVariables();
   let followsFailure = false;
@@ -53,6 +53,9 @@ const runItems = async (execution: TaskExecution, loopEnds: AbortSignal, next: N
     const itemScope = setByEarlierItems.over(scope).withTopLayer(vars, () => tainted);
     const itemExecution: TaskExecution = { ...execution, scope: itemScope, item: { number: index + 1, followsFailure, loopEnds } };
     registerItemSecrets(secrets, host.name, task, item, false);
+    const pauseSeconds = loop.pause
+      ? (keywordsOf({ ...execution, scope: scope.withTopLayer(vars, () => tainted) }).number(loop.pause) ?? 0)
+      : 0;
     const returned = await next(itemExecution);
     if (returned.unevaluated && returned.fields['exception'] === undefined) return returned;
     const unlabeled = withItemVars(returned, vars);
@@ -65,8 +68,7 @@ const runItems = async (execution: TaskExecution, loopEnds: AbortSignal, next: N
     const outcome = outcomeOf(info, host.name, result, statusOf(result, false));
     io.emit({ type: 'item', outcome, item: isHidden(result) ? HIDDEN_ITEM : label });
     if (loop.breakWhen && firstFalseCondition(loop.breakWhen, after, templar) === undefined) break;
-    if (loop.pause && index + 1 < items.length && !result.isReplayed)
-      await context.wait(host.name, (keywordsOf(itemExecution).number(loop.pause) ?? 0) * 1000);
+    if (pauseSeconds > 0 && index + 1 < items.length && !result.isReplayed) await context.wait(host.name, pauseSeconds * 1000);
   }
   return combine(results);
 };
@@ -74,7 +76,7 @@ const runItems = async (execution: TaskExecution, loopEnds: AbortSignal, next: N
 /** A label with an undefined variable fails its item. */
 const labeled = (
   execution: TaskExecution,
-  loop: Loop,
+  loop: LoopControl,
   item: Value,
   result: Result,
 ): { readonly result: Result; readonly label: string } => {

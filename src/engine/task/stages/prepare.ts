@@ -6,6 +6,10 @@ import { keywordsOf } from '../../state/task-on-host.ts';
 import type { TaskExecution } from '../execution.ts';
 import type { Stage } from '../pipeline.ts';
 
+/** From here on, each keyword is evaluated at most once. */
+export const cacheKeywords: Stage<TaskExecution> = (execution, next) =>
+  next({ ...execution, evaluated: { scope: execution.scope, keywords: new Map() } });
+
 /** The module's name may be a template: `action: "{{ ansible_pkg_mgr }} name=vim"`. */
 export const resolveActionName: Stage<TaskExecution> = (execution, next) => {
   const { context, task, scope } = execution;
@@ -26,9 +30,9 @@ export const resolvePackageManager: Stage<TaskExecution> = (execution, next) => 
   return next(resolved === task ? execution : { ...execution, task: resolved });
 };
 
-/** Fails the execution if a templated keyword has the wrong type, or the delegate is undefined. */
+/** Fails the execution if one of its keywords is undefined or has the wrong type. */
 export const validateKeywords: Stage<TaskExecution> = (execution, next) => {
-  keywordsOf(execution).check();
+  keywordsOf(execution).check(execution.context.pureTemplating);
   return next(execution);
 };
 

@@ -31,6 +31,7 @@ export const withRetries = async <Execution extends TaskExecution>(
     if (attempt === attempts) return { ...result, fields: { ...result.fields, attempts: attempts - 1, failed: true } };
     const reason = `retry ${attempt} of ${attempts - 1}`;
     context.io.emit({ type: 'host-wait', task: info, host: host.name, reason, retriesLeft: attempts - attempt });
-    await state.between(() => context.wait(host.name, Math.max(0, keywords.number(task.delay) ?? 5) * 1000));
+    const delaySeconds = keywords.number(task.delay) ?? 5;
+    await state.between(() => context.wait(host.name, (delaySeconds < 0 ? 1 : delaySeconds) * 1000));
   }
 };

@@ -115,6 +115,24 @@ test('a handler that was notified again after a flush runs again, also when the 
   expect([(await site.resume()).code, site.log()]).toEqual([0, ['restart', 'restart']]);
 });
 
+test('a second resume does not ask about a handler that the first ran ahead of its notification', async () => {
+  const handlers = { handlers: [{ name: 'conf', shell: logs('restart') }] };
+  const site = new Site([put('conf'), FAILS], handlers);
+  await site.run();
+  site.edit([{ meta: 'flush_handlers' }, put('conf'), FAILS], handlers);
+  expect([(await site.resume()).code, site.log()]).toEqual([2, ['restart']]);
+  site.write('fixed');
+  expect([(await site.resume()).code, site.log()]).toEqual([0, ['restart']]);
+});
+
+test('the handler that a loop item has notified is pending after a later item fails', async () => {
+  const handlers = { handlers: ['x', 'y'].map(name => ({ name, shell: logs(name) })) };
+  const site = new Site([{ shell: '[ {{ item }} = x ]', loop: ['x', 'y'], notify: '{{ item }}' }], handlers);
+  await site.run();
+  site.edit([{ ping: {} }], handlers);
+  expect([(await site.resume()).code, site.log()]).toEqual([0, expect.arrayContaining(['x'])]);
+});
+
 test('a notified handler that is no longer in the playbook is reported', async () => {
   const site = new Site([put('conf'), FAILS], { handlers: [{ name: 'conf', shell: logs('restart') }] });
   await site.run();
