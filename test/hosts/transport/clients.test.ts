@@ -369,7 +369,7 @@ describe.runIf(canRunSshd && canUnshare)('passwords', () => {
     await expect(failed).rejects.toMatchObject({ code: 'E_AUTH', hint: expect.stringContaining('requires another: password') });
   });
 
-  test("a jump host never gets the target's password, and prompts for its own", async () => {
+  test('a jump host never gets the password of the target', async () => {
     const address = { user: 'ops', password: PASSWORDS.ops, ...withArgs('-J', `free@127.0.0.1:${sshd.port}`) };
     const config = `Match user free\nIdentityFile ${sshd.userKey}`;
     await expect(logIn(sshd, { config, address: { ...address, connection: 'openssh' } })).rejects.toThrow('there is no terminal');
