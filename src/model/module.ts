@@ -129,6 +129,8 @@ export interface ModuleInfo {
    * and that module's `module_defaults` apply too.
    */
   readonly standsFor?: string;
+  /** Names what only Ansible's module can do with these validated arguments. That module then runs the task, which fails without it. */
+  readonly needsAnsible?: (args: Readonly<Record<string, unknown>>) => string | undefined;
 }
 
 /**

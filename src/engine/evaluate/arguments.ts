@@ -102,9 +102,16 @@ export class ArgumentCache {
 }
 const checked = (task: Task, definition: Definition, given: Record<string, unknown>): Arguments => {
   const parsed = definition.args.safeParse(given);
-  if (parsed.success) return parsed.data as Arguments;
-  throw refused(parsed.error.issues, given, definition, task);
+  if (!parsed.success) throw refused(parsed.error.issues, given, definition, task);
+  const feature = definition.needsAnsible?.(parsed.data);
+  if (feature === undefined) return parsed.data as Arguments;
+  throw new NeedsAnsible('E_ARGS', `${feature} is not supported by kplay's own ${definition.name} module`, {
+    at: task.at,
+    hint: "install Ansible on the controller: kplay then runs this task with Ansible's module",
+  });
 };
+/** Arguments that are valid, but only for Ansible's module. */
+export class NeedsAnsible extends KplayError {}
 
 /**
  * A task's arguments, templated and validated against the module's schema. Those in `without` become empty strings. Throws E_ARGS,

@@ -2,7 +2,7 @@ import { moduleOf } from '../../../ansible/playbook/module-choice.ts';
 import { withTaint } from '../../../ansible/value/scope.ts';
 import type { ModuleDefinition } from '../../../model/catalog.ts';
 import { KplayError } from '../../../model/errors.ts';
-import { argumentsOrError } from '../../evaluate/arguments.ts';
+import { argumentsOrError, NeedsAnsible } from '../../evaluate/arguments.ts';
 import { invocationFields } from '../../result/invocation.ts';
 import { failure, isFailed } from '../../result/result.ts';
 import { keywordsOf, type TaskOnHost } from '../../state/task-on-host.ts';
@@ -13,9 +13,15 @@ import { withRetries } from './retry.ts';
 /** Finds the task's module, and templates and validates its arguments. */
 export const bindModule: Stage<TaskExecution, ModuleExecution> = (execution, next) => {
   const { context, task, scope } = execution;
-  const module = moduleFor(execution);
-  if (!module) throw new KplayError('E_SYNTAX', `couldn't resolve module/action '${task.action}'`, { at: task.at });
-  const { value: args, tainted } = withTaint(scope, () => argumentsOrError(task, module, context.templating, scope, context.argumentCache));
+  const chosen = moduleFor(execution);
+  if (!chosen) throw new KplayError('E_SYNTAX', `couldn't resolve module/action '${task.action}'`, { at: task.at });
+  const bind = (module: ModuleDefinition) => ({
+    module,
+    ...withTaint(scope, () => argumentsOrError(task, module, context.templating, scope, context.argumentCache)),
+  });
+  const bound = bind(chosen);
+  const ansibles = bound.value instanceof NeedsAnsible ? context.project.catalog.thirdParty?.module?.(task.actionAsWritten) : undefined;
+  const { module, value: args, tainted } = ansibles ? bind(ansibles) : bound;
   // In Ansible the module itself rejects invalid arguments, so `failed_when` and `retries` apply to that failure.
   if (args instanceof KplayError) return withRetries(execution, () => Promise.resolve(failure(args)));
   return next({ ...execution, module, args, isTainted: tainted });
