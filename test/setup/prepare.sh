@@ -23,7 +23,7 @@ packages=(
   # scripts/lint-scripts.sh
   shellcheck
   # Ansible
-  python3 python3-venv
+  python3 python3-venv python3-apt python3-debian
 )
 [ "${1:-}" != vm ] || packages+=(qemu-system-x86 e2fsprogs)
 installed=$(dpkg-query --show --showformat='${Package}/${db:Status-Status}\n')

@@ -153,7 +153,11 @@ export interface SimulatedChange {
   readonly before?: string;
   readonly after?: string;
 }
-export const simulation: ProbeKind<readonly SimulatedChange[]> = {
+export interface Simulation {
+  readonly changes: readonly SimulatedChange[];
+  readonly stdout: string;
+}
+export const simulation: ProbeKind<Simulation> = {
   name: 'apt simulation',
   looksAt: 'host',
   script: subjects =>
@@ -161,15 +165,18 @@ export const simulation: ProbeKind<readonly SimulatedChange[]> = {
   parse(stdout, subjects) {
     const missing = noApt(stdout);
     const fields = stdout.toString().split('\0');
-    return subjects.map((subject, i): readonly SimulatedChange[] | Error => {
+    return subjects.map((subject, i): Simulation | Error => {
       if (missing !== undefined) return missing;
       const [text = '', rc] = fields.slice(2 * i, 2 * i + 2);
       if (rc !== '0') return new KplayError('E_PROBE', `apt-get -s ${subject} failed`, { detail: text });
-      return [...text.matchAll(/^(Inst|Remv) (\S+)(?: \[(\S+)\])?(?: \((\S+))?/gm)].map(([, verb, name = '', before, after]) => ({
-        name,
-        ...(before !== undefined && { before }),
-        ...(verb === 'Inst' && after !== undefined && { after }),
-      }));
+      const changes = [...text.matchAll(/^(Inst|Remv|Purg) (\S+)(?: \[(\S+)\])?(?: \((\S+))?/gm)].map(
+        ([, verb, name = '', before, after]) => ({
+          name,
+          ...(before !== undefined && { before }),
+          ...(verb === 'Inst' && after !== undefined && { after }),
+        }),
+      );
+      return { changes, stdout: text };
     });
   },
 };

@@ -56,6 +56,9 @@ export const optional = <Type extends z.ZodType>(type: Type) =>
 const whatTypeSaid = ({ errors }: { readonly errors?: unknown }): string | undefined =>
   Array.isArray(errors) ? (errors as { message: string }[][])[0]?.map(({ message }) => message).join('; ') : undefined;
 
+/** `optional` for an argument that Ansible also treats as unset if it is empty. */
+export const nonEmpty = (type: typeof str) => optional(type.transform(value => value || undefined));
+
 /** Any JSON value, untouched. */
 export const any = plain;
 

@@ -13,7 +13,7 @@ import { raw, sh } from '../../hosts/shell/sh.ts';
 import { trackTempDirectory, TEMP_PREFIX } from '../../hosts/shell/temp-files.ts';
 import { argsOf, choice, str } from '../arguments/args.ts';
 import { definePrepared } from '../arguments/define.ts';
-import { curlQuote } from '../network/http.ts';
+import { curlQuote } from '../network/http-clients.ts';
 import { bundledInput, bundleOf, checkVersion, directoryArg, lockOf, lockPathOf, sourcesArg, sourcesOf } from './artifact-args.ts';
 
 const args = argsOf(() => ({

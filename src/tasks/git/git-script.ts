@@ -101,7 +101,7 @@ const verify = ({ gpg_allowlist }: GitRequest): string => sh`kind=commit
 run "Failed to verify GPG signature of commit/tag \"$version\"" git verify-$kind --raw "$version"
 signers=$(printf '%s\n' "$said" | awk '$2 == "VALIDSIG" { print $3; print $NF }')
 allowed=${gpg_allowlist.length === 0 ? '1' : ''}
-for key in ${gpg_allowlist}; do case "$signers" in *"$key"*) allowed=1 ;; esac; done
+for key in ${gpg_allowlist}; do for signer in $signers; do [ "$signer" != "$key" ] || allowed=1; done; done
 [ -n "$allowed" ] || run "The gpg_allowlist does not include the public key \"$(printf '%s\n' "$signers" | head -n 1)\" for this commit" false`;
 
 /** Like Ansible, it looks whether submodules are there and as the commit has them; only then they count as changed. */

@@ -1,9 +1,10 @@
 import * as z from 'zod';
-import type { Plain } from '../../model/module.ts';
 import { choice, dict, list, optional, str } from '../arguments/args.ts';
 
 const LEVELS = ['0', '1', '2', '3', '4', '5', '6', '7', 'emerg', 'alert', 'crit', 'error', 'warning', 'notice', 'info', 'debug'] as const;
 const DIRECTIONS = ['src', 'dst', 'src,dst', 'dst,src', 'src,src', 'dst,dst'] as const;
+
+const tcpFlagArgs = z.object({ flags: optional(list), flags_set: optional(list) });
 
 /** Arguments that say which packets a rule is about, and what becomes of them. */
 export const ruleArgs = {
@@ -13,7 +14,9 @@ export const ruleArgs = {
   source: optional(str).describe('Source address or network.'),
   destination: optional(str).describe('Destination address or network.'),
   match: list.default([]).describe('Match extensions.'),
-  tcp_flags: optional(dict).describe('TCP flags: `flags` lists those to examine, and `flags_set` those that must be set.'),
+  tcp_flags: optional(dict.transform((flags): z.input<typeof tcpFlagArgs> => flags).pipe(tcpFlagArgs)).describe(
+    'TCP flags: `flags` lists those to examine, and `flags_set` those that must be set.',
+  ),
   jump: optional(str).describe('Target of the rule, such as `ACCEPT`, `DROP` or a chain.'),
   gateway: optional(str).describe('Gateway that TEE sends a copy of the packet to.'),
   log_prefix: optional(str).describe('Prefix of log messages.'),
@@ -58,12 +61,8 @@ const option = (flag: string, value: string | undefined): Words => {
 const listed = (flag: string, values: Words): Words => (values.length === 0 ? [] : [flag, values.join(',')]);
 const extension = (name: string, ...needed: readonly (string | undefined)[]): Words => (needed.some(Boolean) ? ['-m', name] : []);
 
-const tcpFlags = (flags: Readonly<Record<string, Plain>> | undefined): Words => {
-  const [looked, set] = [flags?.['flags'], flags?.['flags_set']].map(each =>
-    Array.isArray(each) ? each.map(String).join(',') : undefined,
-  );
-  return looked === undefined || set === undefined ? [] : ['--tcp-flags', looked, set];
-};
+const tcpFlags = ({ flags, flags_set }: Rule['tcp_flags'] = {}): Words =>
+  flags === undefined || flags_set === undefined ? [] : ['--tcp-flags', flags.join(','), flags_set.join(',')];
 
 /** A rule as arguments of iptables, in the order in which Ansible gives them: `-C` finds those that Ansible has made. */
 export const ruleOf = (rule: Rule): Words => {

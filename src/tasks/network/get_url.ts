@@ -3,7 +3,9 @@ import { KplayError } from '../../model/errors.ts';
 import type { Change, Fields, Mode } from '../../model/module.ts';
 import { type Algorithm, ALGORITHMS, digests } from '../../hosts/probes/digest.ts';
 import { type Stat, stat } from '../../hosts/probes/stat.ts';
-import { argsOf, bool, dict, int, list, listOf, optional, path, str } from '../arguments/args.ts';
+import { shellPath } from '../../hosts/shell/path.ts';
+import { sh } from '../../hosts/shell/sh.ts';
+import { argsOf, bool, int, nonEmpty, path, str } from '../arguments/args.ts';
 import {
   accountProbes,
   attributeArgs,
@@ -15,41 +17,32 @@ import {
   resolveAttributes,
   applyAttributes,
   pathFields,
+  printedNode,
+  printNode,
 } from '../files/attributes.ts';
 import { defineModule } from '../arguments/define.ts';
-import type { HttpResponse } from './http.ts';
-import { parseAnswer, type RedirectedRequest, requestScript } from './redirect.ts';
+import { type HttpRequest, withoutUrlCredentials } from './http-request.ts';
+import { type HttpResponse, responseMessage } from './http-response.ts';
+import { httpScript, parseResponse } from './http.ts';
 import { writesPathIn } from '../arguments/writes.ts';
 import { httpProbe } from './http-probe.ts';
 import { parseSavedFile, saveFileScript } from './saved-file.ts';
+import { gssapiNeedsAnsible, urlArgs, urlRequest } from './url-args.ts';
 
 const args = argsOf(() => ({
-  url: str.describe('HTTP or HTTPS URL of the file.'),
+  url: str.describe("HTTP, HTTPS or `file:` URL. FTP needs Ansible's module."),
   dest: path.describe('Destination on the host. For an existing directory, the file name comes from the server or the URL.'),
   checksum: str
     .default('')
     .describe('`ALGORITHM:DIGEST`, or `ALGORITHM:URL` of a checksum file. A file that already matches is not downloaded again.'),
   force: bool.default(false).describe('Download even if the host has the same or a newer file.'),
   backup: bool.default(false).describe('Keep a timestamped backup next to the file.'),
-  headers: dict.default({}).describe('Additional HTTP headers.'),
   timeout: int.default(10).describe('Seconds to wait for a connection, and for data.'),
-  validate_certs: bool.default(true).describe("Verify the server's TLS certificate."),
-  url_username: optional(str).describe('User for basic authentication.'),
-  url_password: optional(str).describe('Password for basic authentication.'),
-  force_basic_auth: bool.default(false).describe('Accepted and ignored: credentials are always sent with the first request.'),
-  use_proxy: bool.default(true).describe("Use the host's proxy settings."),
-  use_netrc: bool.default(true).describe("Use the user's .netrc."),
-  http_agent: str.default('ansible-httpget').describe('User-Agent header.'),
-  client_cert: optional(path).describe('TLS client certificate.'),
-  client_key: optional(path).describe('Private key of the client certificate.'),
-  tmp_dest: optional(path).describe('Accepted and ignored: the temporary file is created next to `dest`.'),
-  decompress: bool.default(true).describe('Accepted and ignored: kplay does not request compressed responses.'),
-  ciphers: optional(list).describe('Accepted and ignored.'),
-  use_gssapi: bool.default(false).describe('Accepted and ignored.'),
-  unredirected_headers: listOf(str).default([]).describe('Headers that are not sent after a redirect.'),
+  tmp_dest: nonEmpty(path).describe('Directory on the host to download into. Unset: a temporary directory.'),
+  ...urlArgs(),
   ...attributeArgs,
 })).superRefine(({ url, checksum }, context) => {
-  if (!/^(?:https?|file):\/\//i.test(url)) context.addIssue(`unknown url type: ${url}`);
+  if (!isUrl(url)) context.addIssue(`unknown url type: ${url}`);
   if (checksum === '') return;
   const [, algorithm = '', digest = ''] = /^([^:]*):(.*)$/s.exec(checksum) ?? [];
   if (digest === '') context.addIssue('The checksum parameter has to be in format <algorithm>:<checksum>');
@@ -66,44 +59,28 @@ interface Seen extends AccountIds {
   readonly head: HttpResponse | undefined;
 }
 
-const isUrl = (text: string): boolean => /^https?:\/\//i.test(text);
+const isUrl = (text: string): boolean => /^(?:https?:\/|ftp:\/|file:)\//i.test(text);
 const checksumOf = ({ checksum }: Args): readonly [algorithm: Algorithm, digest: string] | undefined => {
   const [, algorithm, digest = ''] = /^([^:]*):(.*)$/s.exec(checksum) ?? [];
   return algorithm === undefined ? undefined : [algorithm as Algorithm, digest];
 };
 /** The last part of the URL's path. */
-const nameOf = (url: string): string => new URL(url).pathname.split('/').at(-1) || 'index.html';
+const nameOf = (url: string): string => /^[^/]*\/(?:\/[^?#]*\/|(?!\/)(?:[^?#]*\/)?)([^/?#]*)/.exec(url)?.[1] || 'index.html';
 
-const requestOf = (params: Args, url: string, method: string, newerThan: string | undefined): RedirectedRequest => ({
-  url,
-  method,
-  headers: [
-    ...Object.entries(params.headers).map(([name, value]) => [name, String(value)] as const),
-    ...(params.force ? ([['Cache-Control', 'no-cache']] as const) : []),
-  ],
-  follow: true,
-  unredirected: params.unredirected_headers,
-  isLoginHeader: params.force_basic_auth,
-  validateCerts: params.validate_certs,
-  timeoutSeconds: params.timeout,
-  useProxy: params.use_proxy,
-  useNetrc: params.use_netrc,
-  agent: params.http_agent,
-  ...(params.url_username === undefined ? {} : { user: params.url_username }),
-  ...(params.url_password === undefined ? {} : { password: params.url_password }),
-  ...(params.client_cert === undefined ? {} : { clientCert: params.client_cert }),
-  ...(params.client_key === undefined ? {} : { clientKey: params.client_key }),
-  ...(newerThan === undefined ? {} : { newerThan }),
-});
+const requestOf = (params: Args, more: Partial<HttpRequest>): HttpRequest => ({ ...urlRequest(params), ...more });
+
+const requireDirectory = (directory: string): string => sh`directory=${shellPath(directory)}
+[ -e "$directory" ] || { printf '%s directory does not exist.\n' "$directory" >&2; exit 1; }
+[ -d "$directory" ] || { printf '%s is a file but should be a directory.\n' "$directory" >&2; exit 1; }`;
 
 /** The digest that the file must have. A list of digests has it before the file's name, or alone. E_STATE if it is not there. */
 const wantedDigest = (params: Args, sums: HttpResponse | undefined): string | undefined => {
   const [, digest] = checksumOf(params) ?? [];
   if (digest === undefined || sums === undefined) return digest?.replace(/\W+/g, '').toLowerCase();
-  if (sums.status !== 200) throw new KplayError('E_STATE', `Request failed: ${digest} (${sums.status})`, { detail: sums.message });
+  if (sums.status !== 200) throw requestError(digest, params.dest, sums, {});
   const name = nameOf(params.url);
-  const lines = sums.saved.toString().split('\n').filter(Boolean);
-  const rows = lines.map(line => /^(\S+)(?: [ *]?(?:\.?\/)*(.+))?$/.exec(line) ?? []);
+  const lines = sums.saved.toString().split(/\r?\n/).filter(Boolean);
+  const rows = lines.map(line => /^(\S+)(?: [ *]?[./]*(.+))?\s*$/.exec(line) ?? []);
   const [, found] = rows.find(([, , file]) => file === name || (file === undefined && rows.length === 1)) ?? [];
   if (found === undefined) throw new KplayError('E_STATE', `Unable to find a checksum for file '${name}' in '${digest}'`);
   return found.replace(/\W+/g, '').toLowerCase();
@@ -130,7 +107,8 @@ const plan = (params: Args, { at, digest, sums, head, ...ids }: Seen, { check }:
     at.umask,
     pathFields(at.path, old),
   );
-  if (head !== undefined && head.status !== 200 && head.status !== 304) throw requestError(params, head);
+  if (head !== undefined && head.status !== 200 && head.status !== 304)
+    throw requestError(params.url, at.path, head, nodeFields(at.target));
   const moved = old === undefined ? [] : attributeChanges(params, attributes, old);
   return {
     fetches: !isCurrent,
@@ -141,16 +119,20 @@ const plan = (params: Args, { at, digest, sums, head, ...ids }: Seen, { check }:
   };
 };
 
-const requestError = ({ url, dest }: Args, { status, message, reason, elapsedSeconds }: HttpResponse): KplayError =>
-  new KplayError('E_STATE', status === -1 ? `Request failed: ${message}` : `Request failed: HTTP Error ${status}: ${reason}`, {
-    detail: `${url} to ${dest}`,
+const requestError = (url: string, dest: string, response: HttpResponse, more: Fields): KplayError => {
+  const { status, elapsedSeconds, warnings } = response;
+  const reason = responseMessage(response);
+  return new KplayError('E_STATE', status === -1 ? reason : `Request failed: ${reason}`, {
     fields: {
-      url,
+      url: withoutUrlCredentials(url),
       dest,
       elapsed: elapsedSeconds,
-      ...(status !== -1 && { status_code: status, response: `HTTP Error ${status}: ${reason}` }),
+      ...(status !== -1 && { msg: 'Request failed', status_code: status, response: reason }),
+      ...(warnings.length > 0 && { warnings }),
+      ...more,
     },
   });
+};
 
 /** ansible.builtin.get_url: a file from a web server, fetched by the host. */
 export const getUrl = defineModule<Seen, Plan>()({
@@ -160,52 +142,62 @@ export const getUrl = defineModule<Seen, Plan>()({
   aliases: { username: 'url_username', password: 'url_password', attr: 'attributes' },
   reach: 'host',
   writes: writesPathIn('dest'),
+  needsAnsible: params =>
+    /^(?:\w+:)?ftp:/im.test(`${String(params['url'])}\n${String(params['checksum'])}`) ? 'an FTP URL' : gssapiNeedsAnsible(params),
 
   observe(params, { check }) {
     const [algorithm, digest = ''] = checksumOf(params) ?? [];
-    const ask = (url: string, method: string, newerThan?: string) => ({
-      kind: httpProbe,
-      subject: JSON.stringify(requestOf(params, url, method, newerThan)),
-    });
+    const ask = (more: Partial<HttpRequest>) => ({ kind: httpProbe, subject: JSON.stringify(requestOf(params, more)) });
     return {
       ...accountProbes(params),
       at: { kind: stat, subject: params.dest },
       digest: algorithm === undefined ? undefined : { kind: digests[algorithm], subject: params.dest },
-      sums: isUrl(digest) ? ask(digest, 'GET') : undefined,
-      head: check && algorithm === undefined ? ask(params.url, 'HEAD', params.force ? undefined : params.dest) : undefined,
+      sums: isUrl(digest) ? ask({ url: digest, decompress: true }) : undefined,
+      head: check && algorithm === undefined ? ask({ method: 'HEAD', newerThan: params.force ? undefined : params.dest }) : undefined,
     };
   },
   analyze: plan,
 
   act(params, { at }, planned) {
-    if (!planned.fetches) return [{ script: applyAttributes(at.path, planned.attributes) }];
+    if (!planned.fetches) return [{ script: `set -e\n${applyAttributes(at.path, planned.attributes)}\n${printNode(at.path)}` }];
     const [algorithm = 'sha256'] = checksumOf(params) ?? [];
-    const saveScript = saveFileScript({ at, algorithm, digest: planned.wanted, attributes: planned.attributes, backup: params.backup });
-    return [{ script: requestScript(requestOf(params, params.url, 'GET', planned.newerThan), saveScript, 'much') }];
+    const { backup, unsafe_writes: unsafeWrites, tmp_dest: tempDirectory } = params;
+    const saveScript = saveFileScript({ at, algorithm, digest: planned.wanted, attributes: planned.attributes, backup, unsafeWrites });
+    // A file with the wrong checksum may have come from a cache.
+    const force = params.force || (planned.wanted !== undefined && at.target?.type === 'file');
+    const script = httpScript(requestOf({ ...params, force }, { newerThan: planned.newerThan, tempDirectory }), saveScript, 'much');
+    return [{ script: `${tempDirectory === undefined ? '' : requireDirectory(tempDirectory)}\n${script}` }];
   },
 
-  result(params, { at }, { fetches, changes }, outputs): Fields {
-    const { url } = params;
-    const idle = { dest: at.path, url, elapsed: 0, checksum_dest: null, checksum_src: null, ...nodeFields(at.target) };
-    if (outputs?.[0] === undefined || !fetches) {
-      const moved = changes.length > 0 ? 'file already exists but file attributes changed' : 'file already exists';
-      return { ...idle, changed: changes.length > 0, msg: fetches ? '' : moved };
+  result(params, { at, head }, { fetches, changes, attributes }, outputs): Fields {
+    const url = withoutUrlCredentials(params.url);
+    const [output] = outputs ?? [];
+    if (output === undefined || !fetches) {
+      const exists = changes.length > 0 ? 'file already exists but file attributes changed' : 'file already exists';
+      return {
+        changed: changes.length > 0,
+        dest: at.path,
+        url,
+        elapsed: 0,
+        msg: head ? responseMessage(head) : fetches ? '' : exists,
+        ...(head?.status === 304 ? { status_code: 304 } : { checksum_dest: null, checksum_src: null }),
+        ...nodeFields(output ? printedNode(output.stdout) : at.target),
+      };
     }
-    const answer = parseAnswer(outputs[0].stdout);
-    const { became, dest, old, now, md5, backup, node } = parseSavedFile(answer);
-    if (became === 'refused') throw requestError(params, answer);
-    const length = answer.headers.findLast(([name]) => name.toLowerCase() === 'content-length')?.[1] ?? 'unknown';
+    const response = parseResponse(output.stdout);
+    const { status, warnings } = response;
+    const { isRefused, isChanged, dest, src, old, now, md5, backup, node } = parseSavedFile(response);
+    if (isRefused) throw requestError(params.url, dest, response, nodeFields(node));
     return {
-      changed: became === 'fetched' || changes.some(({ key }) => key !== 'content'),
+      changed: isChanged || attributes.flags !== undefined || changes.some(({ key }) => key !== 'content'),
       dest,
       url,
-      elapsed: answer.elapsedSeconds,
-      status_code: answer.status,
-      msg: answer.status === 304 ? 'HTTP Error 304: Not Modified' : `OK (${length} bytes)`,
-      checksum_dest: old === '' ? null : old,
-      checksum_src: now === '' ? null : now,
-      md5sum: md5 === '' ? null : md5,
-      ...(backup === '' ? {} : { backup_file: backup }),
+      elapsed: response.elapsedSeconds,
+      status_code: status,
+      msg: responseMessage(response),
+      ...(status !== 304 && { src, checksum_dest: old || null, checksum_src: now || null, md5sum: md5 || null }),
+      ...(backup !== '' && { backup_file: backup }),
+      ...(warnings.length > 0 && { warnings }),
       ...nodeFields(node),
     };
   },

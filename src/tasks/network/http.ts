@@ -1,225 +1,72 @@
 import { LIMITS, limitText } from '../../model/limits/limits.ts';
 import { KplayError } from '../../model/errors.ts';
-import { trackHostTempDirectory, TEMP_PREFIX, makeTempDirectory } from '../../hosts/shell/temp-files.ts';
+import { shellPath } from '../../hosts/shell/path.ts';
+import { makeTempDirectory } from '../../hosts/shell/temp-files.ts';
 import { raw, sh } from '../../hosts/shell/sh.ts';
-import { COPY_DEST_ATTRIBUTES } from '../files/atomic-write.ts';
+import { exchangeScript } from './http-exchange.ts';
+import { type HttpRequest, percentDecode } from './http-request.ts';
+import { headerValues, type Hop, type HttpResponse, parseHops } from './http-response.ts';
 
-/** An HTTP request, for any of the programs that can make it. */
-export interface HttpRequest {
-  readonly url: string;
-  /** A shell variable that has the URL to ask instead. */
-  readonly urlVariable?: string;
-  readonly method: string;
-  readonly headers: readonly (readonly [name: string, value: string])[];
-  /** The body is on stdin; undefined: there is none. `file`: it is in a file of the target instead. */
-  readonly body?: 'stdin' | { readonly file: string };
-  readonly user?: string;
-  readonly password?: string;
-  readonly follow: boolean;
-  /** Rules out busybox' wget, which always follows redirects. */
-  readonly mustNotFollow?: boolean;
-  readonly validateCerts: boolean;
-  readonly timeoutSeconds: number;
-  readonly caPath?: string;
-  readonly clientCert?: string;
-  readonly clientKey?: string;
-  readonly unixSocket?: string;
-  readonly useProxy: boolean;
-  readonly useNetrc: boolean;
-  readonly agent: string;
-  /** Asks only for a version that is newer than this file on the host. */
-  readonly newerThan?: string;
-}
-/** Asks for what a URL holds, as Ansible's modules do that only need it. */
+/** A GET with the defaults of Ansible's fetch_url(). */
 export const plainGet = (url: string, validateCerts = true): HttpRequest => ({
   url,
   method: 'GET',
-  headers: [],
-  follow: true,
+  headers: [['User-Agent', 'ansible-httpget']],
+  follow: 'urllib2',
+  decompress: true,
   validateCerts,
   timeoutSeconds: 10,
   useProxy: true,
   useNetrc: true,
-  agent: 'ansible-httpget',
 });
 
-/** A value in curl's configuration file. */
-export const curlQuote = (value: string): string =>
-  `"${value.replace(/[\\"\n\r\t\v]/g, character => ({ '\n': '\\n', '\r': '\\r', '\t': '\\t', '\v': '\\v' })[character] ?? `\\${character}`)}"`;
+/** A larger request body is kept on a disk, as a container may have little shared memory. */
+const IN_MEMORY_BYTES = 1 << 20;
 
-const curlConfig = (request: HttpRequest): string => {
-  const { method, body } = request;
-  const natural = method === 'GET' ? body === undefined : method === 'POST' && body !== undefined;
-  const lines: (string | undefined)[] = [
-    request.urlVariable === undefined ? `url = ${curlQuote(request.url)}` : undefined,
-    method === 'HEAD' ? 'head' : natural ? undefined : `request = ${curlQuote(method)}`,
-    ...request.headers.map(([name, value]) => `header = ${curlQuote(value === '' ? `${name};` : `${name}: ${value}`)}`),
-    body === undefined ? undefined : `data-binary = ${curlQuote(body === 'stdin' ? '@-' : `@${body.file}`)}`,
-    request.user === undefined ? undefined : `user = ${curlQuote(`${request.user}:${request.password ?? ''}`)}`,
-    request.follow ? 'location\nmax-redirs = 10' : undefined,
-    request.validateCerts ? undefined : 'insecure',
-    request.caPath === undefined ? undefined : `cacert = ${curlQuote(request.caPath)}`,
-    request.clientCert === undefined ? undefined : `cert = ${curlQuote(request.clientCert)}`,
-    request.clientKey === undefined ? undefined : `key = ${curlQuote(request.clientKey)}`,
-    request.unixSocket === undefined ? undefined : `unix-socket = ${curlQuote(request.unixSocket)}`,
-    request.useProxy ? undefined : 'noproxy = "*"',
-    `user-agent = ${curlQuote(request.agent)}`,
-    `connect-timeout = ${request.timeoutSeconds}\nspeed-limit = 1\nspeed-time = ${request.timeoutSeconds}`,
-    request.useNetrc ? 'netrc-optional' : undefined,
-    'silent\nshow-error\ngloboff',
-  ];
-  return lines.filter(line => line !== undefined).join('\n');
+/** Makes the private directory `$d`, and `$much` on a disk if needed. Sets `$b` to the file for the response body, and `$body` to the request's. */
+const prepareScript = ({ body, tempDirectory }: HttpRequest, size: 'little' | 'much'): string => {
+  const isLargeBody = body !== undefined && 'stdinBytes' in body && body.stdinBytes > IN_MEMORY_BYTES;
+  const place = tempDirectory === undefined ? '' : sh`TMPDIR=${shellPath(tempDirectory)}`;
+  const bodyFile = body === undefined ? '' : 'file' in body ? shellPath(body.file).text : isLargeBody ? '$much/body' : '$d/body';
+  return sh`much=; ${raw(makeTempDirectory('d', 'small'))}
+trap 'rm -rf "$d" ${raw('${much:+"$much"}')}' EXIT; trap 'exit 143' HUP INT TERM PIPE
+${raw(size === 'much' || isLargeBody ? `${place}\n${makeTempDirectory('much', 'large')}` : '')}
+${raw(size === 'much' ? 'b=$much/b; ln -s "$b" "$d/b"' : 'b=$d/b')}
+: >"$d/h"; : >"$d/all"; : >"$d/e"; : >"$b"; start=$(date +%s) body=${raw(bodyFile)}
+${raw(body !== undefined && 'stdinBytes' in body ? 'cat >"$body" || exit' : '')}`;
 };
 
-const wgetConfig = (request: HttpRequest): readonly string[] | undefined => {
-  if (request.unixSocket !== undefined || typeof request.body === 'object') return undefined;
-  return [
-    `header = User-Agent: ${request.agent}`,
-    ...request.headers.map(([name, value]) => `header = ${name}: ${value}`),
-    ...(request.user === undefined
-      ? []
-      : [`header = Authorization: Basic ${Buffer.from(`${request.user}:${request.password ?? ''}`).toString('base64')}`]),
-    `max_redirect = ${request.follow ? 10 : 0}`,
-    `timeout = ${request.timeoutSeconds}`,
-    'tries = 1',
-    'content_on_error = on',
-    ...(request.validateCerts ? [] : ['check_certificate = off']),
-    ...(request.caPath === undefined ? [] : [`ca_certificate = ${request.caPath}`]),
-    ...(request.clientCert === undefined ? [] : [`certificate = ${request.clientCert}`]),
-    ...(request.clientKey === undefined ? [] : [`private_key = ${request.clientKey}`]),
-    ...(request.useProxy ? [] : ['use_proxy = off']),
-    ...(request.useNetrc ? [] : ['netrc = off']),
-  ];
-};
+/** A body that will be held in memory is limited on the host, where an endless one would fill the disk. ulimit counts blocks of 512 bytes. */
+const LIMIT_BODY = `trap '' XFSZ; ulimit -f ${LIMITS.content.max / 512} 2>/dev/null`;
+const EXPLAIN_LIMIT = sh`[ "$(wc -c <"$b")" -lt ${LIMITS.content.max} ] ||
+  echo ${`the response exceeds the limit of ${limitText('content')}: save it to a file with dest or get_url`} >"$d/e"`;
 
-/** busybox' wget supports GET and POST only, no client certificates, and no bodies of errors; headers must be arguments. */
-const busyboxArguments = (request: HttpRequest): readonly string[] | undefined => {
-  const { method, body, user } = request;
-  if (request.mustNotFollow) return undefined;
-  if (!(method === 'GET' && body === undefined) && !(method === 'POST' && body === 'stdin')) return undefined;
-  if (user !== undefined || request.unixSocket !== undefined || request.clientCert !== undefined || request.caPath !== undefined)
-    return undefined;
-  if (request.headers.some(([name]) => /^(authorization|cookie|x-.*token.*|proxy-authorization)$/i.test(name))) return undefined;
-  return [
-    '-U',
-    request.agent,
-    ...request.headers.flatMap(([name, value]) => ['--header', `${name}: ${value}`]),
-    ...(request.validateCerts ? [] : ['--no-check-certificate']),
-    ...(request.useProxy ? [] : ['-Y', 'off']),
-  ];
-};
-
-/** Files in a private directory: headers in `h`, body in `b`; the outcome is on stdout, first tool and status, then where it ended. */
-const PREPARE = `umask 077; ${makeTempDirectory('d', 'small')}
-trap 'rm -rf "$d"' EXIT; trap 'exit 143' HUP INT TERM PIPE
-: >"$d/h"; : >"$d/b"; : >"$d/e"; start=$(date +%s)`;
-
-/** A body that is too large for memory goes to a disk. */
-const BODY_ON_DISK = `${makeTempDirectory('much', 'large')}
-trap 'rm -rf "$d" "$much"' EXIT
-: >"$much/b"; ln -sf "$much/b" "$d/b"`;
-
-/**
- * A body that will be held in memory is cut off on the host already, where an endless one would fill the disk. ulimit counts blocks of 512
- * bytes.
- */
-const BODY_LIMITED = `trap '' XFSZ; ulimit -f ${LIMITS.content.max / 512} 2>/dev/null`;
-
-/** A transfer that stalled or broke off is no answer, whatever its status was: half a file must never be installed. */
-const unlessBroken = (size: 'little' | 'much'): string => sh`if [ -n "$broken" ]; then
-  status=-1; : >"$d/h"
-  if ${raw(size === 'little' ? sh`[ "$(wc -c <"$d/b")" -ge ${LIMITS.content.max} ]` : 'false')}; then
-    echo ${`the response exceeds the limit of ${limitText('content')}: save it to a file with dest or get_url`} >"$d/e"
-  elif [ "$tool" != curl ] && [ -s "$d/b" ]; then echo 'the transfer timed out or broke off' >"$d/e"; fi
-  : >"$d/b"
+/** A `file:` URL is a path on the host, which is answered as a server would. */
+const readFile = (url: string): string => sh`tool=file url=${url}
+if cat -- ${percentDecode(new URL(url).pathname)} >"$b" 2>"$d/e"; then
+  status=200; printf '@ %s\nHTTP/1.1 200 OK\ncontent-length: %s\n' "$url" "$(wc -c <"$b")" >"$d/all"
 fi`;
 
-const APPEND_URL = sh`printf '%s\n' "$url" | sed 's/[\\"]/\\&/g; s/.*/url = "&"/' >>"$d/c"`;
-
-/** What `file:` names is on the host itself; it answers as a server would. */
-const readFile = (url: string): string => sh`: && {
-  if cat -- ${decodeURIComponent(new URL(url).pathname)} >"$d/b" 2>"$d/e"; then
-    status=200; printf 'HTTP/1.1 200 OK\ncontent-length: %s\n' "$(wc -c <"$d/b")" >"$d/h"
-  fi
-}`;
-
 /**
- * A program that makes one request with curl, GNU wget or busybox' wget. Everything about it goes through files and stdin: no password or token is
- * in a list of processes. Prints `tool status seconds url`, the messages, the headers, and what `saveScript` prints, which finds the body
- * in $d/b; with `\0` between.
+ * A script that makes a request with curl, GNU wget or BusyBox wget. Everything about it goes through files and stdin, so that no password
+ * or token is in the process list. `saveScript` then finds `$status`, the last `$url`, the headers in `$d/h` and the body in `$d/b`.
  */
-export const httpScript = (request: HttpRequest, saveScript: string, size: 'little' | 'much' = 'little'): string => {
-  const { url, urlVariable, method, body, newerThan } = request;
-  const [wget, busybox] = [wgetConfig(request), busyboxArguments(request)];
-  const stdin = body === 'stdin';
-  return sh`${raw(PREPARE)}
-${raw(size === 'much' ? BODY_ON_DISK : BODY_LIMITED)}
-newer=; ${raw(newerThan === undefined ? ':' : sh`newer=${newerThan}; [ -f "$newer" ] || newer=`)}
-tool=; broken=; status=-1; url=${urlVariable === undefined ? url : raw(`$${urlVariable}`)}
-if ${raw(url.startsWith('file:') ? readFile(url) : 'false')}; then tool=file
-elif command -v curl >/dev/null 2>&1; then
-  tool=curl
-  printf '%s\n' ${curlConfig(request)} >"$d/c"
-  ${raw(urlVariable === undefined ? ':' : APPEND_URL)}
-  out=$(curl -K "$d/c" ${raw('${newer:+-z "$newer"}')} -D "$d/h" -o "$d/b" -w '%{http_code} %{url_effective}' ${raw(stdin ? '' : '</dev/null')} 2>"$d/e")
-  # Partial file, write error, timeout, receive error, HTTP/2 errors.
-  case $? in 18 | 23 | 28 | 56 | 16 | 92) broken=1 ;; esac
-  status=${raw('${out%% *}')}; url=${raw('${out#* }')}
-  [ "$status" != 000 ] || status=-1
-elif ${raw(wget === undefined ? 'false' : 'wget --version >/dev/null 2>&1')}; then
-  tool=wget
-  ${raw(stdin ? 'cat >"$d/body"' : ':')}
-  printf '%s\n' ${(wget ?? []).join('\n')} >"$d/c"
-  wget --config="$d/c" -S -O "$d/b" --method=${method} ${raw(stdin ? '--body-file="$d/body"' : '')} "$url" 2>"$d/e" </dev/null
-  # File error, network failure.
-  case $? in 3 | 4) broken=1 ;; esac
-  sed -n 's/^  //p' "$d/e" >"$d/h"
-elif ${raw(busybox === undefined ? 'false' : 'command -v wget >/dev/null 2>&1 && ! wget --version >/dev/null 2>&1')}; then
-  tool=busybox
-  ${raw(stdin ? 'cat >"$d/body"' : ':')}
-  # Some builds crash on -T.
-  slow=; ! command -v timeout >/dev/null 2>&1 || slow='timeout '${request.timeoutSeconds}
-  $slow wget -S -O "$d/b" ${busybox ?? []} ${raw(stdin ? '--post-file "$d/body"' : '')} "$url" 2>"$d/e" </dev/null ||
-    grep -q 'server returned error' "$d/e" || broken=1
-  sed -n 's/^  //p' "$d/e" >"$d/h"
+export const httpScript = (request: HttpRequest, saveScript: string, size: 'little' | 'much' = 'little'): string =>
+  sh`${raw(prepareScript(request, size))}
+(
+tool=; status=-1 notes=-
+${raw(size === 'little' ? LIMIT_BODY : '')}
+${raw(/^file:/i.test(request.url) ? readFile(request.url) : exchangeScript(request))}
+if [ "$status" = -1 ]; then
+  ${raw(size === 'little' ? EXPLAIN_LIMIT : '')}
+  : >"$d/h"; : >"$b"
 fi
-${raw(unlessBroken(size))}
-printf '%s %s %s %s\0' "$tool" "$status" "$(($(date +%s) - start))" "$url"
-cat "$d/e"; printf '\0'; cat "$d/h"; printf '\0'
+printf '%s\n' "${raw('${tool:--}')} $status $notes $url" >"$d/outcome"
+)
+read -r tool status notes url <"$d/outcome" || exit
+printf '%s %s %s %s %s\0' "$tool" "$status" "$(($(date +%s) - start))" "$notes" "$url"
+cat "$d/e"; printf '\0'; cat "$d/all"; printf '\0'
 ${raw(saveScript)}`;
-};
-
-/**
- * A `saveScript` that replaces `$dest` with the body in one rename, or exits with everything as it was. `attributesScript` sets owner and permissions of
- * `$new` before anything is written to it.
- */
-export const replaceWithBody = (bits: number, attributesScript: string): string => sh`set -e
-case $dest in */*) new=${raw('${dest%/*}')}/ ;; *) new=./ ;; esac
-[ -d "$new" ] || { echo "Destination $new does not exist" >&2; exit 1; }
-new=$(cd -- "$new" && pwd)
-${raw(trackHostTempDirectory('$new'))}
-new=$(mktemp -- "$new/${TEMP_PREFIX}XXXXXX")
-trap 'rm -rf -- "$d" "$new"' EXIT
-exec 3>"$new"
-if [ -e "$dest" ]; then
-${raw(COPY_DEST_ATTRIBUTES)}
-else chmod ${bits.toString(8)} -- "$new"; fi
-${raw(attributesScript)}
-cat -- "$d/b" >&3
-exec 3>&-
-mv -f -- "$new" "$dest"`;
-
-export interface HttpResponse {
-  /** -1: no answer came; `message` says why. */
-  readonly status: number;
-  readonly url: string;
-  readonly elapsedSeconds: number;
-  readonly message: string;
-  readonly reason: string;
-  readonly headers: readonly (readonly [name: string, value: string])[];
-  /** What `saveScript` printed. */
-  readonly saved: Buffer;
-}
 
 /** Texts that each end in NUL, and the bytes after them. */
 export const splitFields = (bytes: Buffer, count: number): { readonly fields: readonly string[]; readonly rest: Buffer } => {
@@ -234,48 +81,41 @@ export const splitFields = (bytes: Buffer, count: number): { readonly fields: re
   return { fields, rest: bytes.subarray(from) };
 };
 
-/** E_PROBE where the host has nothing that could make the request. */
-export const parseResponse = (stdout: Buffer): HttpResponse => {
-  const { fields, rest } = splitFields(stdout, 3);
-  const [how = '', said = '', headers = ''] = fields;
-  const [, tool = '', code = '-1', seconds = '0', url = ''] = /^(\S*) (\S+) (\d+) (.*)$/s.exec(how) ?? [];
-  if (tool === '')
+const LOOP = 'The HTTP server returned a redirect error that would lead to an infinite loop.\nThe last 30x error message was:\n';
+const WITHHELD = 'The Authorization and Cookie headers were not sent after a redirect to another host, or from HTTPS to HTTP.';
+const FOLLOWED =
+  'BusyBox wget followed a redirect. It sends no cookies and ignores follow_redirects: install curl or GNU wget on the host.';
+
+/** Whether BusyBox has followed a redirect in a way that may have changed the result. */
+const isMisled = (hops: readonly Hop[], { follow, method }: Pick<HttpRequest, 'follow' | 'method'>): boolean =>
+  hops.some(
+    hop =>
+      headerValues(hop, 'location').length > 0 &&
+      hop !== hops.at(-1) &&
+      (follow === 'none' || method !== 'GET' || headerValues(hop, 'set-cookie').length > 0),
+  );
+
+/** E_PROBE if the host has no client that can make the request. */
+export const parseResponse = (stdout: Buffer, request: Pick<HttpRequest, 'follow' | 'method'> = plainGet('')): HttpResponse => {
+  const { fields, rest } = splitFields(stdout, 2);
+  const [outcome = '', message = ''] = fields;
+  const [, tool = '-', code = '-1', seconds = '0', notes = '', url = ''] = /^(\S+) (\S+) (\d+) (\S+) (.*)$/s.exec(outcome) ?? [];
+  if (tool === '-')
     throw new KplayError('E_PROBE', 'the host has no HTTP client that can make this request', {
       hint: 'install curl or wget on the host, or delegate the task',
     });
-  const blocks = headerBlocks(headers);
-  const last = blocks.at(-1);
-  // busybox prints no headers with an error.
-  const [, failedStatus = '-1', failedReason = ''] = /server returned error: HTTP\/[\d.]+ (\d+) ?(.*)/.exec(said) ?? [];
-  const status = tool === 'curl' ? Number(code) : Number(last?.status ?? failedStatus);
-  const redirects =
-    tool === 'curl'
-      ? []
-      : blocks.flatMap(({ headers }) => headers.filter(([name]) => name.toLowerCase() === 'location').map(([, to]) => to));
+  const end = rest.indexOf(0);
+  const hops = parseHops(rest.subarray(0, end));
+  const last = code === '-1' ? undefined : hops.at(-1);
   return {
-    status,
-    url: redirects.reduce((from, to) => new URL(to.split(' ')[0] ?? '', from).href, url),
-    elapsedSeconds: Number(seconds),
-    message: said.trim(),
-    reason: last?.reason ?? failedReason,
+    url,
+    status: Number(code),
+    reason: (notes.includes('loop') ? LOOP : '') + (last?.reason ?? ''),
     headers: last?.headers ?? [],
-    saved: rest,
+    message: message.trim(),
+    elapsedSeconds: Number(seconds),
+    hops,
+    warnings: [...(notes.includes('withheld') ? [WITHHELD] : []), ...(tool === 'busybox' && isMisled(hops, request) ? [FOLLOWED] : [])],
+    saved: rest.subarray(end + 1),
   };
-};
-
-interface Block {
-  readonly status: string;
-  readonly reason: string;
-  readonly headers: readonly (readonly [name: string, value: string])[];
-}
-/** One block for each answer on the way: redirects, interim answers, the last one. */
-const headerBlocks = (text: string): readonly Block[] => {
-  const blocks: { status: string; reason: string; headers: (readonly [string, string])[] }[] = [];
-  for (const line of text.split(/\r?\n/)) {
-    const start = /^HTTP\/[\d.]+ (\d+) ?(.*)$/.exec(line);
-    const header = /^([^\s:]+):\s*(.*?)\s*$/.exec(line);
-    if (start !== null) blocks.push({ status: start[1] ?? '', reason: start[2] ?? '', headers: [] });
-    else if (header !== null) blocks.at(-1)?.headers.push([header[1] ?? '', header[2] ?? '']);
-  }
-  return blocks;
 };

@@ -4,7 +4,7 @@ import { failureReason } from '../../model/text/reason.ts';
 import type { Changes } from '../../model/module.ts';
 import { type FirewallAnswer, firewall, firewallSubject } from '../../hosts/probes/system/iptables.ts';
 import { sh } from '../../hosts/shell/sh.ts';
-import { argsOf, bool, choice, optional, str } from '../arguments/args.ts';
+import { argsOf, bool, choice, nonEmpty, optional, str } from '../arguments/args.ts';
 import { definePrepared } from '../arguments/define.ts';
 import { outputFields } from '../program.ts';
 import { ruleArgs, ruleOf } from './firewall-rule.ts';
@@ -16,7 +16,7 @@ const args = argsOf(() => ({
     .default('present')
     .describe('Whether the rule should be present. Without a rule, applies to the chain.'),
   action: choice('append', 'insert').default('append').describe('Whether to append or insert a new rule.'),
-  rule_num: optional(str).describe('Position of an inserted rule.'),
+  rule_num: nonEmpty(str).describe('Position of an inserted rule.'),
   flush: bool.default(false).describe('Remove all rules of the chain, or of the table.'),
   policy: optional(choice('ACCEPT', 'DROP', 'QUEUE', 'RETURN')).describe('Default policy of the chain.'),
   chain_management: bool.default(false).describe('Create or remove the chain if the task has no rule.'),

@@ -2,7 +2,8 @@ import { shellPath } from '../../hosts/shell/path.ts';
 import { type Node, NODE_FORMAT, parseNode } from '../../hosts/probes/stat.ts';
 import { raw, sh } from '../../hosts/shell/sh.ts';
 import { applyAttributes } from '../files/attributes.ts';
-import { replaceWithBody, splitFields } from './http.ts';
+import { nameInDirectory, replaceWithBody } from './download.ts';
+import { splitFields } from './http.ts';
 import type { UriArgs } from './uri-args.ts';
 
 /** Where the host has saved a response's body. */
@@ -34,16 +35,11 @@ export const saveBodyScript = (params: UriArgs): string => {
     ...(attributes !== undefined && attributes !== '' && { flags: /^[-+=]/.test(attributes) ? attributes : `=${attributes}` }),
   });
   return sh`dest=${raw(shellPath(dest).text)}
-[ "$status" != -1 ] || status=$(sed -n 's/^HTTP[^ ]* \([0-9]*\).*/\1/p' "$d/h" | tail -n 1)
-if [ -d "$dest" ]; then
-  name=$(sed -n 's/^[Cc]ontent-[Dd]isposition:.*filename="\{0,1\}\([^";]*\).*/\1/p' "$d/h" | tr -d '\r' | tail -n 1); name=${raw('${name##*/}')}
-  [ -n "$name" ] || { name=${raw('${url%%[?#]*}')}; name=${raw('${name#*://}')}; case $name in */*) name=${raw('${name##*/}')} ;; *) name= ;; esac; }
-  dest=$dest/${raw('${name:-index.html}')}
-fi
+${raw(nameInDirectory('uri'))}
 written= wanted=1
 case ${` ${status_code.filter(code => code !== 304).join(' ')} `} in
   *" $status "*)
-    ${raw(replaceWithBody(0o644, [owns, octal === '' ? '' : sh`chmod -- ${octal} "$new"`].join('\n')))}
+    ${raw(replaceWithBody([owns, octal === '' ? '' : sh`chmod -- ${octal} "$new"`].join('\n')))}
     ${raw(lasting || ':')}
     written=1
     ${raw(return_content ? ':' : `case $status in 2*) grep -qi '^content-type:.*json' "$d/h" || wanted= ;; esac`)} ;;

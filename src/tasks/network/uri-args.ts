@@ -1,14 +1,14 @@
 import type * as z from 'zod';
-import { any, argsOf, bool, choice, dict, int, list, listOf, optional, path, str } from '../arguments/args.ts';
+import { any, argsOf, bool, choice, int, listOf, nonEmpty, optional, path, str } from '../arguments/args.ts';
+import { urlArgs } from './url-args.ts';
 
 export const uriArgs = argsOf(() => ({
   url: str.describe('HTTP or HTTPS URL.'),
   method: str.default('GET').describe('HTTP method, in upper case.'),
   body: optional(any).describe('Request body: a string, or structured data with `body_format`.'),
   body_format: choice('raw', 'json', 'form-urlencoded').default('raw').describe('Serialization and Content-Type of the body.'),
-  src: optional(path).describe('File to send, from the controller or with `remote_src` from the host.'),
+  src: nonEmpty(path).describe('File to send, from the controller or with `remote_src` from the host.'),
   remote_src: bool.default(false).describe('`src` is on the host.'),
-  headers: dict.default({}).describe('Additional HTTP headers.'),
   status_code: listOf(int).default([200]).describe('Status codes that count as success.'),
   return_content: bool.default(false).describe('Return the response body as `content`.'),
   dest: optional(path).describe('File or directory on the host to save the response body in.'),
@@ -20,29 +20,17 @@ export const uriArgs = argsOf(() => ({
   setype: optional(str).describe('Type part of the SELinux context of `dest`.'),
   selevel: optional(str).describe('Level part of the SELinux context of `dest`.'),
   attributes: optional(str).describe('File attributes of `dest`, in chattr(1) syntax.'),
-  unsafe_writes: bool.default(false).describe('Accepted and ignored: `dest` is always replaced atomically.'),
+  unsafe_writes: bool.default(false).describe('No effect, as in Ansible: `dest` is always replaced atomically.'),
   creates: optional(path).describe('Skip the request if this path exists on the host.'),
   removes: optional(path).describe('Skip the request unless this path exists on the host.'),
   timeout: int.default(30).describe('Seconds to wait for a connection, and for data.'),
   follow_redirects: choice('all', 'yes', 'safe', 'urllib2', 'none', 'no')
     .default('safe')
     .describe('Redirect policy. `safe` follows redirects only for GET and HEAD.'),
-  validate_certs: bool.default(true).describe("Verify the server's TLS certificate."),
-  url_username: optional(str).describe('User for basic authentication.'),
-  url_password: optional(str).describe('Password for basic authentication.'),
-  force_basic_auth: bool.default(false).describe('Accepted and ignored: credentials are always sent with the first request.'),
   force: bool.default(false).describe('Do not accept a cached response.'),
-  use_proxy: bool.default(true).describe("Use the host's proxy settings."),
-  use_netrc: bool.default(true).describe("Use the remote user's .netrc."),
-  http_agent: str.default('ansible-httpget').describe('User-Agent header.'),
-  ca_path: optional(path).describe('CA certificates to trust.'),
-  client_cert: optional(path).describe('TLS client certificate.'),
-  client_key: optional(path).describe('Private key of the client certificate.'),
-  unix_socket: optional(path).describe('Connect through this Unix socket.'),
-  use_gssapi: bool.default(false).describe('Accepted and ignored.'),
-  ciphers: optional(list).describe('Accepted and ignored.'),
-  unredirected_headers: listOf(str).default([]).describe('Headers that are not sent after a redirect.'),
-  decompress: bool.default(true).describe('Accepted and ignored: kplay does not request compressed responses.'),
+  ca_path: nonEmpty(path).describe('CA certificates to trust.'),
+  unix_socket: nonEmpty(path).describe('Connect through this Unix socket.'),
+  ...urlArgs(),
 })).superRefine(({ method, body, src }, context) => {
   if (!/^[A-Z]+$/.test(method.toUpperCase()))
     context.addIssue("Parameter 'method' needs to be a single word in uppercase, like GET or POST.");

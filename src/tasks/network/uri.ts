@@ -1,24 +1,27 @@
 import { readFile } from '../../model/files/reads.ts';
 import { KplayError } from '../../model/errors.ts';
-import { parseJson, parsePlain } from '../../model/json.ts';
-import type { Fields, Plain } from '../../model/module.ts';
+import { isFields } from '../../model/json.ts';
+import type { Plain } from '../../model/module.ts';
 import { toJson } from '../../ansible/value/json.ts';
 import { splitLines } from '../../ansible/value/text/methods.ts';
 import { fromPlain } from '../../ansible/value/value.ts';
 import { glob } from '../../hosts/probes/glob.ts';
+import { shellPath } from '../../hosts/shell/path.ts';
+import { sh } from '../../hosts/shell/sh.ts';
 import { escapeGlob } from '../../hosts/shell/expand.ts';
-import { nodeFields } from '../files/attributes.ts';
+import { str } from '../arguments/args.ts';
 import { definePrepared } from '../arguments/define.ts';
-import type { HttpResponse } from './http.ts';
-import { parseAnswer, requestScript, withoutUrlCredentials } from './redirect.ts';
-import { type SavedBody, saveBodyScript, parseSavedBody } from './saved-body.ts';
+import { type Header, type HttpRequest, withoutUrlCredentials } from './http-request.ts';
+import { httpScript, parseResponse } from './http.ts';
+import { saveBodyScript, parseSavedBody } from './saved-body.ts';
 import { type UriArgs, uriArgs } from './uri-args.ts';
+import { uriResult } from './uri-result.ts';
+import { gssapiNeedsAnsible, urlRequest } from './url-args.ts';
 
 interface Prepared {
   readonly args: UriArgs;
   readonly check: boolean;
-  readonly body?: Uint8Array;
-  readonly contentType?: string;
+  readonly body: Uint8Array | undefined;
 }
 interface Seen {
   readonly creates: boolean | undefined;
@@ -26,32 +29,30 @@ interface Seen {
 }
 
 const json = (value: Plain): string => toJson(fromPlain(value));
-const formText = (value: Plain): string =>
-  value === true ? 'True' : value === false ? 'False' : typeof value === 'string' ? value : json(value);
+const formText = (value: Plain): string => str.parse(value ?? 'None');
 const formEncode = (text: string): string =>
   encodeURIComponent(text)
     .replaceAll('%20', '+')
     .replace(/[!'()*]/g, character => `%${character.charCodeAt(0).toString(16).toUpperCase()}`);
-/** A mapping, or a list of pairs; a list as value gives its name several times. */
-const urlEncoded = (body: Plain): string => {
-  const entries = Array.isArray(body)
-    ? (body as readonly (readonly Plain[])[])
-    : Object.entries((body ?? {}) as Readonly<Record<string, Plain>>);
-  return entries
-    .flatMap(([key = '', values = null]) =>
-      (Array.isArray(values) ? (values as readonly Plain[]) : [values as Plain])
-        .filter(value => value !== null)
-        .map(value => `${formEncode(formText(key as Plain))}=${formEncode(formText(value))}`),
-    )
-    .join('&');
-};
+const itemsOf = (value: Plain): readonly Plain[] => (Array.isArray(value) ? value : isFields(value) ? Object.keys(value) : [value]);
 
-const requestBody = ({ body, body_format }: UriArgs): { readonly text?: string; readonly contentType?: string } => {
-  if (body_format === 'json') return { text: typeof body === 'string' ? body : json(body ?? null), contentType: 'application/json' };
-  if (body_format === 'form-urlencoded')
-    return { text: typeof body === 'string' ? body : urlEncoded(body ?? null), contentType: 'application/x-www-form-urlencoded' };
-  if (body === undefined) return {};
-  return { text: typeof body === 'string' ? body : json(body) };
+/** A mapping, or a list of pairs. A list as a value repeats its name. */
+const urlEncoded = (body: Plain): string =>
+  (isFields(body) ? Object.entries(body) : itemsOf(body).map(itemsOf))
+    .flatMap(pair => {
+      const [key = null, values = null] = pair;
+      if (pair.length === 2) return itemsOf(values).flatMap(value => (value === null ? [] : [[key, value]]));
+      const why =
+        pair.length > 2 ? 'too many values to unpack (expected 2)' : `not enough values to unpack (expected 2, got ${pair.length})`;
+      throw new KplayError('E_ARGS', `failed to parse body as form_urlencoded: ${why}`, { fields: { elapsed: 0 } });
+    })
+    .map(pair => pair.map(part => formEncode(formText(part))).join('='))
+    .join('&');
+
+const bodyText = ({ body = null, body_format }: UriArgs): string | undefined => {
+  if (typeof body === 'string') return body;
+  if (body === null && body_format !== 'json') return undefined;
+  return body_format === 'form-urlencoded' ? urlEncoded(body) : json(body);
 };
 
 const skipReason = ({ args: { creates, removes } }: Prepared, seen: Seen): string | undefined => {
@@ -59,77 +60,29 @@ const skipReason = ({ args: { creates, removes } }: Prepared, seen: Seen): strin
   return seen.removes === false ? `skipped, since '${removes}' does not exist` : undefined;
 };
 
-const follows = ({ follow_redirects, method }: UriArgs): boolean => {
-  if (follow_redirects === 'all' || follow_redirects === 'yes') return true;
-  return follow_redirects !== 'none' && follow_redirects !== 'no' && ['GET', 'HEAD'].includes(method.toUpperCase());
+const CONTENT_TYPES: Readonly<Record<UriArgs['body_format'], readonly Header[]>> = {
+  raw: [],
+  json: [['Content-Type', 'application/json']],
+  'form-urlencoded': [['Content-Type', 'application/x-www-form-urlencoded']],
 };
 
-const headersOf = ({ args: { headers, force }, contentType }: Prepared): readonly (readonly [string, string])[] => {
-  const said = Object.entries(headers).map(([name, value]) => [name, formText(value)] as const);
-  const isTyped = said.some(([name]) => name.toLowerCase() === 'content-type');
-  return [
-    ...said,
-    ...(contentType === undefined || isTyped ? [] : ([['Content-Type', contentType]] as const)),
-    ...(force ? ([['Cache-Control', 'no-cache']] as const) : []),
-  ];
-};
-
-/** Header names as variables; those that come several times are joined. */
-const headerFields = (headers: HttpResponse['headers']): Fields => {
-  const joined = new Map<string, string>();
-  for (const [name, value] of headers) {
-    const key = name.toLowerCase().replaceAll('-', '_');
-    const before = joined.get(key);
-    joined.set(key, before === undefined ? value : `${before}, ${value}`);
-  }
-  return Object.fromEntries(joined);
-};
-const cookieFields = (headers: HttpResponse['headers']): Fields => {
-  const pairs = headers
-    .filter(([name]) => name.toLowerCase() === 'set-cookie')
-    .map(([, value]) => /^([^=;]+)=([^;]*)/.exec(value) ?? [])
-    .map(([, name = '', value = '']) => [name, value] as const);
-  return { cookies: Object.fromEntries(pairs), cookies_string: pairs.map(pair => pair.join('=')).join('; ') };
-};
-
-const JSON_TYPE = /^[^/;]+\/(?:[^;+]*\+)?(?:json|javascript)\s*(?:;|$)/i;
-
-const resultFields = (params: UriArgs, answer: HttpResponse, kept: SavedBody): Fields => {
-  const { status, headers, elapsedSeconds } = answer;
-  const [url, asked] = [withoutUrlCredentials(answer.url), withoutUrlCredentials(params.url)];
-  const fields = headerFields(headers);
-  const type = String(fields['content_type'] ?? '');
-  const content = kept.body.toString(/charset="?(iso-8859-1|latin-?1)/i.test(type) ? 'latin1' : 'utf8');
-  const isOk = params.status_code.includes(status);
-  const isGood = status >= 200 && status < 300;
-  const isJson = JSON_TYPE.test(type);
-  const json = isJson ? (parseJson(content, parsePlain) as Plain | undefined) : undefined;
-  const said =
-    status === -1
-      ? `Request failed: <urlopen error ${answer.message.replace(/^curl: \(\d+\) /, '')}>`
-      : isGood
-        ? `OK (${String(fields['content_length'] ?? 'unknown')} bytes)`
-        : `HTTP Error ${status}: ${answer.reason}`;
+const requestOf = ({ args: params, body }: Prepared): HttpRequest => {
+  const { follow_redirects: follow, src } = params;
+  const request = urlRequest(params);
   return {
-    ...fields,
-    ...(typeof fields['location'] === 'string' ? { location: withoutUrlCredentials(new URL(fields['location'], asked).href) } : {}),
-    changed: isOk && kept.isWritten,
-    ...(isGood ? cookieFields(headers) : {}),
-    elapsed: elapsedSeconds,
-    redirected: sameUrl(url) !== sameUrl(asked),
-    status,
-    url,
-    ...(kept.path === undefined || status === -1 ? {} : { path: kept.path, ...nodeFields(kept.node) }),
-    ...(json === undefined ? {} : { json }),
-    ...(params.return_content ? { content } : {}),
-    // Ansible leaves in what it read of an error, where nothing else takes it.
-    ...(isOk && !isGood && !isJson && !params.return_content ? { body: content } : {}),
-    msg: isOk ? said : `Status code was ${status} and not [${params.status_code.join(', ')}]: ${said}`,
-    ...(isOk ? {} : { failed: true }),
+    ...request,
+    method: params.method.toUpperCase(),
+    headers: [...CONTENT_TYPES[params.body_format], ...request.headers],
+    body: src !== undefined && params.remote_src ? { file: src } : body && { stdinBytes: body.length },
+    follow: follow === 'yes' ? 'all' : follow === 'no' ? 'none' : follow,
+    caPath: params.ca_path,
+    unixSocket: params.unix_socket,
+    newerThan: params.force ? undefined : params.dest,
   };
 };
-/** curl and URL add the slash that an address without a path stands for. */
-const sameUrl = (url: string): string => url.replace(/^(\w+:\/\/[^/?#]+)\/$/, '$1');
+
+const requireReadable = (file: string): string =>
+  sh`[ -r ${shellPath(file)} ] || { printf 'Unable to open source file %s\n' ${shellPath(file)} >&2; exit 1; }`;
 
 export const uri = definePrepared<Seen, Prepared>()({
   name: 'uri',
@@ -140,17 +93,13 @@ export const uri = definePrepared<Seen, Prepared>()({
   writes: ({ method, dest }) => (dest === undefined && /^(GET|HEAD|OPTIONS)$/i.test(String(method)) ? [] : undefined),
   aside: true,
   checkMode: 'skip',
+  needsAnsible: gssapiNeedsAnsible,
 
   async prepare(params, controller): Promise<Prepared> {
     if (params.src !== undefined && !params.remote_src)
       return { args: params, check: controller.check, body: await readFile(controller.find(params.src, 'files')) };
-    const { text, contentType } = requestBody(params);
-    return {
-      args: params,
-      check: controller.check,
-      ...(text === undefined ? {} : { body: Buffer.from(text) }),
-      ...(contentType === undefined ? {} : { contentType }),
-    };
+    const text = bodyText(params);
+    return { args: params, check: controller.check, body: text === undefined ? undefined : Buffer.from(text) };
   },
 
   observe: ({ args: { creates, removes } }) => ({
@@ -165,31 +114,11 @@ export const uri = definePrepared<Seen, Prepared>()({
 
   act(ready) {
     const { args: params, body } = ready;
-    const { url_username, url_password, ca_path, client_cert, client_key, unix_socket, src, dest } = params;
-    if (!/^https?:\/\//i.test(params.url)) throw new KplayError('E_ARGS', `unknown url type: ${params.url}`);
-    const request = {
-      url: params.url,
-      method: params.method.toUpperCase(),
-      headers: headersOf(ready),
-      follow: follows(params),
-      unredirected: params.unredirected_headers,
-      isLoginHeader: params.force_basic_auth,
-      validateCerts: params.validate_certs,
-      timeoutSeconds: params.timeout,
-      useProxy: params.use_proxy,
-      useNetrc: params.use_netrc,
-      agent: params.http_agent,
-      ...(body === undefined ? {} : { body: 'stdin' as const }),
-      ...(src !== undefined && params.remote_src ? { body: { file: src } } : {}),
-      ...(url_username === undefined ? {} : { user: url_username }),
-      ...(url_password === undefined ? {} : { password: url_password }),
-      ...(ca_path === undefined ? {} : { caPath: ca_path }),
-      ...(client_cert === undefined ? {} : { clientCert: client_cert }),
-      ...(client_key === undefined ? {} : { clientKey: client_key }),
-      ...(unix_socket === undefined ? {} : { unixSocket: unix_socket }),
-      ...(dest === undefined || params.force ? {} : { newerThan: dest }),
-    };
-    const script = requestScript(request, saveBodyScript(params), dest === undefined ? 'little' : 'much');
+    if (!/^https?:\/\//i.test(params.url)) throw new KplayError('E_ARGS', `unknown url type: ${withoutUrlCredentials(params.url)}`);
+    const script = [
+      params.src !== undefined && params.remote_src ? requireReadable(params.src) : '',
+      httpScript(requestOf(ready), saveBodyScript(params), params.dest === undefined ? 'little' : 'much'),
+    ].join('\n');
     return [{ script, ...(body === undefined ? {} : { stdin: body }) }];
   },
 
@@ -198,7 +127,7 @@ export const uri = definePrepared<Seen, Prepared>()({
     const [output] = outputs ?? [];
     if (output === undefined)
       return { changed: false, stdout: skipReason(ready, seen) ?? '', stdout_lines: splitLines(skipReason(ready, seen) ?? '') };
-    const answer = parseAnswer(output.stdout);
-    return resultFields(ready.args, answer, parseSavedBody(answer.saved));
+    const response = parseResponse(output.stdout, requestOf(ready));
+    return uriResult(ready.args, response, parseSavedBody(response.saved), output.endedAt);
   },
 });

@@ -5,7 +5,8 @@ import type { Fields, Plain } from '../../model/module.ts';
 import { shellPath } from '../../hosts/shell/path.ts';
 import { NODE_FORMAT, parseNode } from '../../hosts/probes/stat.ts';
 import { raw, sh } from '../../hosts/shell/sh.ts';
-import { argsOf, choice, int, list, optional, path, str } from '../arguments/args.ts';
+import { pythonRegex } from '../../ansible/value/text/python-regex.ts';
+import { argsOf, choice, int, list, nonEmpty, optional, path, str } from '../arguments/args.ts';
 import { defineModule } from '../arguments/define.ts';
 import { writesNothing } from '../arguments/writes.ts';
 import { octal } from '../arguments/mode.ts';
@@ -22,19 +23,19 @@ const TCP_STATES: Readonly<Record<string, string>> = {
 
 const args = argsOf(() => ({
   host: str.default('127.0.0.1').describe('Name or address, as resolved on the host.'),
-  port: optional(int).describe('Port to wait for.'),
-  path: optional(path).describe('File on the host to wait for.'),
+  port: optional(int.transform(port => port || undefined)).describe('Port to wait for.'),
+  path: nonEmpty(path).describe('File on the host to wait for.'),
   state: choice('started', 'stopped', 'present', 'absent', 'drained')
     .default('started')
     .describe('State to wait for. A port can be open, closed or drained of connections; a file can be present or absent.'),
-  search_regex: optional(str).describe('Regular expression that a line of the file, or data from the port, must match.'),
+  search_regex: nonEmpty(str).describe('Regular expression that the file, or data from the port, must match.'),
   timeout: int.default(300).describe('Total timeout in seconds.'),
   connect_timeout: int.default(5).describe('Seconds to wait for one connection.'),
   delay: int.default(0).describe('Seconds to wait before the first check.'),
   sleep: int.default(1).describe('Seconds between checks.'),
   exclude_hosts: optional(list).describe('With drained: addresses whose connections are ignored.'),
   active_connection_states: list.default(Object.keys(TCP_STATES)).describe('With drained: TCP states that count as active.'),
-  msg: optional(str).describe('Error message on timeout.'),
+  msg: nonEmpty(str).describe('Error message on timeout.'),
 })).superRefine((params, context) => {
   if (params.port !== undefined && params.path !== undefined)
     context.addIssue('port and path parameter can not both be passed to wait_for');
@@ -58,9 +59,11 @@ connects() {
 } 2>/dev/null
 sends() {
   case $tool in
-    bash) $limit bash -c 'exec 3<>"/dev/tcp/$1/$2"; shift 2; exec "$@" <&3' - "$host" "$port" grep -m 1 -q $kind -- "$pattern" ;;
-    nc|busybox-nc) nc -w "$wait" "$host" "$port" </dev/null | grep -m 1 -q $kind -- "$pattern" ;;
-    curl) curl -s -N -m "$wait" "telnet://$at:$port" </dev/null | grep -m 1 -q $kind -- "$pattern" ;;
+    bash) $limit bash -c 'exec 3<>"/dev/tcp/$1/$2"; shift 2; exec "$@" <&3' - "$host" "$port" grep -m 1 -q $kind -- "$pattern" || {
+      # grep never sees a last line without a line break, such as a prompt, while the connection is open.
+      [ $? = 124 ] || [ -n "$whole" ] && $limit bash -c 'exec cat <"/dev/tcp/$1/$2"' - "$host" "$port" | contains -q; } ;;
+    nc|busybox-nc) nc -w "$wait" "$host" "$port" </dev/null | contains -q ;;
+    curl) curl -s -N -m "$wait" "telnet://$at:$port" </dev/null | contains -q ;;
   esac
 } 2>/dev/null
 case $host in *:*) at="[$host]" ;; *) at=$host ;; esac
@@ -72,7 +75,12 @@ else echo tool; exit 0
 fi`;
 
 /** GNU's grep reads the expressions of Perl, which are nearest to Python's; others get extended ones. */
-const GREP = `kind=-E; echo x | grep -qP x 2>/dev/null && kind=-aP`;
+const GREP = `kind=-E; echo x | grep -qP x 2>/dev/null && kind=-aP
+contains() {
+  if [ -n "$whole" ] && [ $kind = -aP ]; then grep -m 1 -zaoP "$@" -- "(?m)$pattern"; else grep -m 1 $kind "$@" -- "$pattern"; fi
+}`;
+/** Whether a match may span lines. Other expressions are matched line by line, which needs little memory. */
+const SPANS_LINES = /\n|\\[nsSWD]|\[\^|\(\?[a-z]*s/;
 
 const LOOP = `start=$(date +%s); end=$((start + limit_all))
 told() { echo "$1 $(($(date +%s) - start))"; }
@@ -87,12 +95,16 @@ told late`;
 
 /** An address as /proc/net/tcp writes it: each four bytes in the order of a little-endian machine. */
 const kernelAddress = (address: string): string => {
-  const known = address === 'localhost' ? '127.0.0.1' : address;
-  const words = isIP(known) === 4 ? [known.split('.').map(Number)] : isIP(known) === 6 ? v6Words(known) : undefined;
-  if (words === undefined)
-    throw new KplayError('E_ARGS', `state=drained requires IP addresses, not the name ${address}`, { hint: 'use the IP address' });
+  const words = isIP(address) === 4 ? [address.split('.').map(Number)] : v6Words(address);
   return words.map(bytes => bytes.toReversed().map(hex).join('')).join('');
 };
+/** A socket that listens on both families shows an IPv4 address in its IPv6 form. */
+const kernelAddresses = (hosts: readonly string[]): string =>
+  ` ${hosts
+    .map(host => (host === 'localhost' ? '127.0.0.1' : host))
+    .flatMap(address => (isIP(address) === 4 ? [address, `::ffff:${address}`] : [address]))
+    .map(kernelAddress)
+    .join(' ')} `;
 const hex = (byte: number): string => byte.toString(16).padStart(2, '0').toUpperCase();
 const v6Words = (address: string): readonly number[][] => {
   const [head = '', tail] = new URL(`http://[${address}]`).hostname.slice(1, -1).split('::');
@@ -107,9 +119,9 @@ const drainedCondition = ({ host, port = 0, exclude_hosts = [], active_connectio
   const states = active_connection_states.map(state => TCP_STATES[state] ?? '').join(' ');
   const everywhere = host === '0.0.0.0' || host === '::' ? '1' : '';
   return sh`met() {
-  cat /proc/net/tcp /proc/net/tcp6 2>/dev/null | awk -v states=${` ${states} `} -v here=${kernelAddress(host)} -v all=${everywhere} -v port=${port.toString(16).padStart(4, '0').toUpperCase()} -v away=${` ${exclude_hosts.map(kernelAddress).join(' ')} `} '
+  cat /proc/net/tcp /proc/net/tcp6 2>/dev/null | awk -v states=${` ${states} `} -v here=${kernelAddresses([host])} -v all=${everywhere} -v port=${port.toString(16).padStart(4, '0').toUpperCase()} -v away=${kernelAddresses(exclude_hosts)} '
     $2 ~ /:/ { split($2, mine, ":"); split($3, theirs, ":")
-      if (mine[2] == port && index(states, " " $4 " ") && !index(away, " " theirs[1] " ") && (all != "" || mine[1] == here)) n++ }
+      if (mine[2] == port && index(states, " " $4 " ") && !index(away, " " theirs[1] " ") && (all != "" || index(here, " " mine[1] " "))) n++ }
     END { exit n > 0 }'
 }`;
 };
@@ -120,10 +132,9 @@ const conditionScript = (params: Args): string => {
   const gone = state === 'absent' || state === 'stopped';
   if (file !== undefined) {
     const word = raw(shellPath(file).text);
-    const there =
-      search_regex === undefined ? sh`[ -e ${word} ]` : sh`[ -e ${word} ] && grep -m 1 -q $kind -- "$pattern" ${word} 2>/dev/null`;
+    const there = search_regex === undefined ? sh`[ -e ${word} ]` : sh`[ -e ${word} ] && contains -q 2>/dev/null <${word}`;
     return `${search_regex === undefined ? '' : GREP}\nmet() { ${gone ? sh`! [ -e ${word} ]` : there}; }
-found() { echo "$(stat -c '${NODE_FORMAT}' -- ${word.text} 2>/dev/null)"; ${search_regex === undefined || gone ? ':' : sh`grep -m 1 $kind -- "$pattern" ${word}`}; }`;
+found() { echo "$(stat -c '${NODE_FORMAT}' -- ${word.text} 2>/dev/null)"; ${search_regex === undefined || gone ? ':' : sh`grep -m 1 $kind -- "$pattern" ${word} || contains <${word}`}; }`;
   }
   if (port === undefined) return 'met() { false; }';
   return `${CONNECT}\n${search_regex === undefined ? '' : GREP}\nmet() { ${gone ? '! connects' : search_regex === undefined ? 'connects' : 'sends'}; }`;
@@ -145,7 +156,7 @@ const matchFields = (
 ): { readonly match_groups: readonly Plain[]; readonly match_groupdict: Fields } => {
   const none = { match_groups: [], match_groupdict: {} };
   if (regex === undefined || text === '') return none;
-  const found = compileRegex(regex).exec(text);
+  const found = compileRegex(regex).exec(text.replace(/\0.*/s, ''));
   if (found === null) return none;
   return {
     match_groups: found.slice(1).map(group => group ?? null),
@@ -154,7 +165,7 @@ const matchFields = (
 };
 const compileRegex = (regex: string): RegExp => {
   try {
-    return new RegExp(regex.replaceAll('(?P<', '(?<'), 'm');
+    return pythonRegex(regex, { multiline: true });
   } catch (cause) {
     throw new KplayError('E_ARGS', `Invalid regular expression: ${regex}`, { cause });
   }
@@ -178,6 +189,11 @@ export const waitFor = defineModule<undefined>()({
   writes: writesNothing,
   aside: true,
   checkMode: 'skip',
+  needsAnsible(params) {
+    const { state, host, exclude_hosts = [] } = params as Args;
+    const name = [host, ...exclude_hosts].find(address => address !== 'localhost' && isIP(address) === 0);
+    return state === 'drained' && name !== undefined ? `state=drained with the host name ${name}` : undefined;
+  },
   observe: () => undefined,
   analyze(params) {
     if (params.search_regex !== undefined) compileRegex(params.search_regex);
@@ -194,6 +210,7 @@ export const waitFor = defineModule<undefined>()({
     const { host, port, connect_timeout, timeout, delay, sleep, search_regex } = params;
     const idle = port === undefined && params.path === undefined && params.state !== 'drained';
     const settings = sh`host=${host} port=${port ?? ''} wait=${connect_timeout} limit_all=${timeout} delay=${delay} pause=${sleep} pattern=${search_regex ?? ''}
+whole=${SPANS_LINES.test(search_regex ?? '') ? '1' : ''}
 found() { :; }`;
     const script = idle ? sh`sleep ${delay + timeout}; echo met ${delay + timeout}` : [settings, conditionScript(params), LOOP].join('\n');
     return [{ script, exit: 'any', timeoutMs: (delay + timeout + connect_timeout + sleep + 30) * 1000 }];

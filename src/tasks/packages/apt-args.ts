@@ -1,5 +1,5 @@
 import * as z from 'zod';
-import { bool, choice, int, list, optional, path, str } from '../arguments/args.ts';
+import { bool, choice, int, list, nonEmpty, optional, path, str } from '../arguments/args.ts';
 
 const shape = {
   package: optional(list).describe('Packages: `name`, `name=1.2*` or `name>=1.2`. `*` with state latest upgrades all packages.'),
@@ -13,13 +13,15 @@ const shape = {
   upgrade: optional(choice('dist', 'full', 'no', 'safe', 'yes')).describe(
     'Upgrade installed packages; `dist` and `full` may also remove packages. Always uses apt-get, not aptitude.',
   ),
-  deb: optional(path).describe('Path of a .deb file on the host, or a comma-separated list of paths.'),
+  deb: nonEmpty(path).describe("Path of a .deb file on the host, or a comma-separated list of paths. A URL needs Ansible's module."),
   purge: bool.default(false).describe('With absent: also remove configuration files.'),
   autoremove: bool.default(false).describe('Remove dependencies that are no longer needed.'),
   autoclean: bool.default(false).describe('Without packages: delete cached package files that can no longer be downloaded.'),
   clean: bool.default(false).describe('Delete all downloaded package files first.'),
-  default_release: optional(str).describe('Prefer this release.'),
-  install_recommends: optional(bool).describe("Install recommended packages. Unset: the host's apt configuration decides."),
+  default_release: nonEmpty(str).describe('Prefer this release.'),
+  install_recommends: optional(bool).describe(
+    "Install recommended packages. Unset: the host's apt configuration decides, but not for `deb`.",
+  ),
   only_upgrade: bool.default(false).describe('Only upgrade; skip packages that are not installed.'),
   fail_on_autoremove: bool.default(false).describe('Fail if a package would be removed.'),
   force: bool.default(false).describe('Pass --force-yes to apt-get. Not recommended.'),
@@ -29,7 +31,7 @@ const shape = {
   dpkg_options: str.default('force-confdef,force-confold').describe('Comma-separated dpkg options.'),
   policy_rc_d: optional(int).describe('Exit status of policy-rc.d during the task. 101 prevents services from starting.'),
   lock_timeout: int.default(60).describe('Seconds to wait for the apt lock.'),
-  force_apt_get: bool.default(false).describe('Accepted and ignored: apt-get is always used.'),
+  force_apt_get: bool.default(false).describe('No effect: kplay always uses apt-get, never aptitude.'),
 };
 interface Stated {
   readonly package?: readonly string[] | undefined;
@@ -42,11 +44,7 @@ const consistent = (params: Stated, context: z.RefinementCtx): void => {
   if ([names, deb, upgrade].filter(value => value !== undefined).length > 1)
     context.addIssue('parameters are mutually exclusive: deb|package|upgrade');
   if (deb !== undefined && state !== 'present') context.addIssue('deb only supports state=present');
-  if (deb?.includes('://') === true) context.addIssue('deb must be a file on the host: download it with get_url first');
-  for (const name of names ?? []) {
-    if (name.split('=').length > 2) context.addIssue(`invalid package spec: ${name}`);
-    if (/^[^=>]*[*?[]/.test(name) && name !== '*') context.addIssue(`wildcards are not supported in package names: ${name}`);
-  }
+  for (const name of names ?? []) if (name.split('=').length > 2) context.addIssue(`invalid package spec: ${name}`);
   if (state === 'latest' && names?.includes('*') === true && names.length > 1)
     context.addIssue('unable to install additional packages when upgrading all installed packages');
 };
@@ -58,3 +56,10 @@ export const packageArgs = z
   })
   .superRefine(consistent);
 export type AptArgs = z.output<typeof args>;
+
+export const aptNeedsAnsible = (params: Readonly<Record<string, unknown>>): string | undefined => {
+  const { deb, package: names = [] } = params as AptArgs;
+  if (deb?.includes('://') === true) return 'a URL in deb';
+  const pattern = names.find(name => name !== '*' && /^[^=>]*[*?[]/.test(name));
+  return pattern && `the wildcard in the package name ${pattern}`;
+};

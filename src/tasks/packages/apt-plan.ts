@@ -1,12 +1,12 @@
 import { KplayError } from '../../model/errors.ts';
 import type { Change, Mode } from '../../model/module.ts';
-import type { Deb, SimulatedChange, AptListsState, Package } from '../../hosts/probes/apt.ts';
+import type { Deb, SimulatedChange, Simulation, AptListsState, Package } from '../../hosts/probes/apt.ts';
 import type { AptArgs } from './apt-args.ts';
 import { type PackageChange, packageChanges, readSpec, type PackageSpec } from './package-changes.ts';
 
 export interface AptSeen {
   readonly lists: AptListsState;
-  readonly intents: readonly SimulatedChange[] | undefined;
+  readonly intents: Simulation | undefined;
   readonly packages: readonly Package[];
   readonly debs: readonly (Deb | undefined)[];
 }
@@ -17,11 +17,14 @@ export const upgradeVerb = ({ upgrade = 'no', package: names, state }: AptArgs):
   if (upgrade === 'dist' || upgrade === 'full') return ['dist-upgrade'];
   return upgrade !== 'no' || (state === 'latest' && names?.includes('*') === true) ? ['upgrade', '--with-new-pkgs'] : [];
 };
+export const hasTargets = (params: AptArgs): boolean =>
+  packageSpecs(params).length > 0 || params.deb !== undefined || upgradeVerb(params).length > 0;
 /** The command with which apt-get itself decides what to change; a simulation tells what that is. */
 export const upgradeCommand = (params: AptArgs): readonly string[] => {
   const verb = upgradeVerb(params);
-  const alone = verb.length === 0 && packageSpecs(params).length === 0 && params.deb === undefined;
-  return alone && params.autoremove ? ['autoremove', ...(params.purge ? ['--purge'] : [])] : verb;
+  if (!params.autoremove) return verb;
+  if (verb.length > 0) return [...verb, '--auto-remove'];
+  return hasTargets(params) ? [] : ['autoremove', ...(params.purge ? ['--purge'] : [])];
 };
 export const releaseOptions = ({ default_release }: AptArgs): readonly string[] =>
   default_release === undefined ? [] : ['-t', default_release];
@@ -52,18 +55,18 @@ export const planApt = (params: AptArgs, seen: AptSeen, { check }: Pick<Mode, 'c
   const requiredNames = stale && params.state !== 'absent' ? repositoryChanges.map(({ change }) => change.key) : [];
   const fileChanges = debChanges(params, seen.debs);
   const upgrade = upgradeCommand(params);
-  const upgrades = upgrade.length > 0 && (stale || (intents?.length ?? 0) > 0);
+  const upgrades = upgrade.length > 0 && (stale || (intents?.changes.length ?? 0) > 0);
   const manualNames = params.state === 'absent' ? [] : specs.filter((_, i) => found[i]?.isAuto).map(({ name }) => name);
   const verb = params.state === 'absent' ? ['remove', ...(params.purge ? ['--purge'] : [])] : ['install'];
   const targets = [...repositoryChanges, ...fileChanges].map(({ word }) => word);
-  const autocleans = params.autoclean && specs.length === 0 && upgrade.length === 0 && params.deb === undefined;
+  const autocleans = params.autoclean && !hasTargets(params);
   return {
     updatesLists,
     requiredNames,
     resumesDpkg: fetched.isInterrupted,
     commands: [
       ...(params.clean ? [['clean']] : []),
-      ...(upgrades ? [[...upgrade, ...releaseOptions(params)]] : []),
+      ...(upgrades ? [[...upgrade, ...upgradeOptions(params), ...releaseOptions(params)]] : []),
       ...(targets.length > 0 ? [[...verb, ...aptOptions(params), '--', ...targets]] : []),
       ...(autocleans ? [['autoclean']] : []),
     ],
@@ -71,7 +74,7 @@ export const planApt = (params: AptArgs, seen: AptSeen, { check }: Pick<Mode, 'c
     changes: [
       ...(params.clean ? [{ key: 'clean', before: null, after: true }] : []),
       ...(updatesLists ? [{ key: 'update_cache', before: fetched.fetchedAt, after: fetched.now }] : []),
-      ...(upgrades ? upgradeChanges(upgrade, stale ? [] : (intents ?? [])) : []),
+      ...(upgrades ? upgradeChanges(upgrade, stale ? [] : (intents?.changes ?? [])) : []),
       ...[...repositoryChanges, ...fileChanges].map(({ change }) => change),
       ...(autocleans ? [{ key: 'autoclean', before: null, after: true }] : []),
       ...manualNames.map(name => ({ key: 'manual', path: name, before: false, after: true })),
@@ -93,9 +96,19 @@ const debChanges = (params: AptArgs, seen: readonly (Deb | undefined)[]): readon
     return [{ word, change: { key: found.name, before: found.installed ?? null, after: found.version } }];
   });
 
+const enabled = (flags: Readonly<Record<string, boolean>>): readonly string[] => Object.keys(flags).filter(flag => flags[flag] === true);
+
+const upgradeOptions = (params: AptArgs): readonly string[] =>
+  enabled({
+    '--force-yes': params.force,
+    '--no-remove': params.fail_on_autoremove && upgradeVerb(params).length > 0,
+    '--allow-unauthenticated': params.allow_unauthenticated,
+    '--allow-downgrades': params.allow_downgrade,
+  });
+
 const aptOptions = (params: AptArgs): readonly string[] => {
   const flags: Readonly<Record<string, boolean>> = {
-    '--auto-remove': params.autoremove,
+    '--auto-remove': params.autoremove && params.deb === undefined,
     '--allow-change-held-packages': params.allow_change_held_packages,
     '--force-yes': params.force,
     ...(params.state === 'absent'
@@ -103,12 +116,13 @@ const aptOptions = (params: AptArgs): readonly string[] => {
       : {
           '--fix-broken': params.state === 'fixed',
           '--no-remove': params.fail_on_autoremove,
-          '--only-upgrade': params.only_upgrade,
+          '--only-upgrade': params.only_upgrade && params.deb === undefined,
           '--allow-unauthenticated': params.allow_unauthenticated,
           '--allow-downgrades': params.allow_downgrade,
-          '--no-install-recommends': params.install_recommends === false,
+          // Ansible installs a file with dpkg, which ignores its recommendations.
+          '--no-install-recommends': !(params.install_recommends ?? params.deb === undefined),
           '--install-recommends': params.install_recommends === true,
         }),
   };
-  return [...Object.keys(flags).filter(flag => flags[flag] === true), ...(params.state === 'absent' ? [] : releaseOptions(params))];
+  return [...enabled(flags), ...(params.state === 'absent' ? [] : releaseOptions(params))];
 };

@@ -3,8 +3,18 @@ import { deb as debFile, lists, packages, packageSubject, parseLists, simulation
 import { quote } from '../../hosts/shell/sh.ts';
 import { defineModule, type Definition } from '../arguments/define.ts';
 import { outputFields } from '../program.ts';
-import { type AptArgs, args, packageArgs } from './apt-args.ts';
-import { type AptPlan, type AptSeen, debFiles, planApt, releaseOptions, packageSpecs, upgradeVerb, upgradeCommand } from './apt-plan.ts';
+import { type AptArgs, aptNeedsAnsible, args, packageArgs } from './apt-args.ts';
+import {
+  type AptPlan,
+  type AptSeen,
+  debFiles,
+  hasTargets,
+  planApt,
+  releaseOptions,
+  packageSpecs,
+  upgradeVerb,
+  upgradeCommand,
+} from './apt-plan.ts';
 import { aptScript } from './apt-script.ts';
 import type { PackageSpec } from './package-changes.ts';
 
@@ -26,6 +36,7 @@ const settings = {
     allow_downgrades: 'allow_downgrade',
     'allow-downgrades': 'allow_downgrade',
   },
+  needsAnsible: aptNeedsAnsible,
   disruptive: true,
   reach: 'world',
 
@@ -50,24 +61,35 @@ const settings = {
   result(params, seen, { changes, commands }, outputs): Fields {
     const { fetchedAt } = seen.lists;
     const real = changes.filter(({ key }) => !MARKERS.includes(key));
-    const alone = packageSpecs(params).length === 0 && params.deb === undefined && upgradeVerb(params).length === 0;
+    const alone = !hasTargets(params);
     const [output] = outputs ?? [];
     const updatesLists = changes.some(({ key }) => key === 'update_cache');
     if (output === undefined)
-      return { changed: real.length > 0 || (alone && updatesLists), cache_updated: updatesLists, cache_update_time: fetchedAt };
+      return {
+        changed: real.length > 0 || (alone && updatesLists),
+        ...((seen.intents !== undefined || params.deb !== undefined) && printed(params, seen.intents?.stdout ?? '', '')),
+        cache_updated: updatesLists,
+        cache_update_time: fetchedAt,
+      };
     if (output.rc !== 0) return failure(output, commands);
     const [stdout = '', after = ''] = output.stdout.toString().split('\0');
     const lookedAt = parseLists(after).fetchedAt;
-    const isMoved = real.length > 0 && !stdout.includes(ZERO) && (real[0]?.key !== 'autoclean' || /^Del /m.test(stdout));
+    const isMoved =
+      /^Del /m.test(stdout) || (real.some(({ key }) => key !== 'autoclean') && !stdout.includes(ZERO)) || (alone && params.clean);
     const cache_updated = updatesLists && lookedAt !== fetchedAt;
     return {
       changed: isMoved || (alone && cache_updated),
-      ...outputFields(stdout, output.stderr.toString()),
+      ...printed(params, stdout, output.stderr.toString()),
       cache_updated,
       cache_update_time: lookedAt,
     };
   },
 } satisfies Omit<Definition<typeof args, AptSeen, AptArgs, AptPlan>, 'name'>;
+
+const printed = (params: AptArgs, stdout: string, stderr: string): Fields => ({
+  ...outputFields(stdout, stderr),
+  ...((upgradeVerb(params).length > 0 || (params.clean && !hasTargets(params))) && { msg: stdout }),
+});
 
 const failure = ({ rc, stdout, stderr }: Output, commands: readonly (readonly string[])[]): Fields => {
   const said = stderr.toString();

@@ -5,21 +5,22 @@ import { aptKeys, keyIdsIn, listKeysScript } from '../../hosts/probes/packages/a
 import { content } from '../../hosts/probes/content.ts';
 import { shellPath } from '../../hosts/shell/path.ts';
 import { raw, sh } from '../../hosts/shell/sh.ts';
-import { argsOf, bool, choice, optional, path, str } from '../arguments/args.ts';
+import { argsOf, bool, choice, nonEmpty, optional, path, str } from '../arguments/args.ts';
 import { defineModule } from '../arguments/define.ts';
 import { httpProbe } from '../network/http-probe.ts';
-import { httpScript, type HttpResponse, plainGet } from '../network/http.ts';
+import type { HttpResponse } from '../network/http-response.ts';
+import { httpScript, plainGet } from '../network/http.ts';
 import { keyIdOf } from './openpgp.ts';
 
 const SOURCES = ['data', 'file', 'keyserver', 'url'] as const;
 
 const args = argsOf(() => ({
-  id: optional(str).describe('ID or fingerprint of the key. Unset: the first key in `data`, `file` or `url`.'),
+  id: nonEmpty(str).describe('ID or fingerprint of the key. Unset: the first key in `data`, `file` or `url`.'),
   data: optional(str).describe('Content of the key.'),
   file: optional(path).describe('Path of a key file on the host.'),
   url: optional(str).describe('URL that the host downloads the key from.'),
   keyserver: optional(str).describe('Keyserver that the host fetches `id` from.'),
-  keyring: optional(path).describe('Keyring to use, in /etc/apt/trusted.gpg.d; unset: /etc/apt/trusted.gpg.'),
+  keyring: nonEmpty(path).describe('Keyring to use, in /etc/apt/trusted.gpg.d; unset: /etc/apt/trusted.gpg.'),
   state: choice('present', 'absent').default('present').describe('Whether apt should trust the key.'),
   validate_certs: bool.default(true).describe("Verify the server's TLS certificate."),
 })).refine(params => SOURCES.filter(name => params[name] !== undefined).length < 2, {

@@ -22,9 +22,9 @@ const args = argsOf(() => ({
   update_cache: bool.default(true).describe('Update the package cache after a change. If the update fails, the change is rolled back.'),
   update_cache_retries: int.default(5).describe('Number of attempts to update the cache.'),
   update_cache_retry_max_delay: int.default(12).describe('Maximum delay between attempts, in seconds.'),
-  codename: optional(str).describe('Accepted and ignored: applies only to PPAs.'),
-  install_python_apt: bool.default(true).describe('Accepted and ignored: Python is not required.'),
-  validate_certs: bool.default(true).describe('Accepted and ignored: applies only to PPAs.'),
+  codename: optional(str).describe("Only for PPAs, which need Ansible's module."),
+  install_python_apt: bool.default(true).describe('No effect: kplay does not need Python.'),
+  validate_certs: bool.default(true).describe("Only for PPAs, which need Ansible's module."),
 }));
 type Args = z.output<typeof args>;
 
@@ -33,10 +33,6 @@ const DIRECTORY = `${MAIN_LIST}.d`;
 
 /** E_ARGS where it is no source, or a disabled one. */
 const sourceOf = ({ repo }: Args): string => {
-  if (repo.startsWith('ppa:'))
-    throw new KplayError('E_ARGS', `PPAs are not supported: ${repo}`, {
-      hint: 'write it as `deb [signed-by=KEY] https://ppa.launchpadcontent.net/OWNER/NAME/ubuntu CODENAME main`, and fetch the key with get_url',
-    });
   const { source, isValid, isEnabled } = readLine(repo);
   if (repo === '') throw new KplayError('E_ARGS', "Please set argument 'repo' to a non-empty value");
   if (!isValid || !isEnabled) throw new KplayError('E_ARGS', `Invalid repository string: ${repo.trim()}`);
@@ -83,6 +79,7 @@ export const aptRepository = defineModule<Seen, Plan>()({
   summary: 'Manage apt repositories in the one-line format.',
   args,
   aliases: { 'update-cache': 'update_cache' },
+  needsAnsible: ({ repo }) => (String(repo).startsWith('ppa:') ? `the PPA ${String(repo)}` : undefined),
   reach: 'host',
   observe: params => ({
     main: observeEdit(editOnly(MAIN_LIST)),

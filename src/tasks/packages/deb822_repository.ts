@@ -6,8 +6,10 @@ import { sh } from '../../hosts/shell/sh.ts';
 import { argsOf, bool, choice, int, list, listOf, mode, optional, str } from '../arguments/args.ts';
 import { defineModule } from '../arguments/define.ts';
 import { editStep, type EditArgs, editOnly, type EditPlan, type EditSeen, observeEdit, planEdit } from '../edit/edit.ts';
+import { nodeFields, printedNode } from '../files/attributes.ts';
 import { httpProbe } from '../network/http-probe.ts';
-import { type HttpResponse, plainGet } from '../network/http.ts';
+import type { HttpResponse } from '../network/http-response.ts';
+import { plainGet } from '../network/http.ts';
 
 /** Fields of the file, by argument; its order is that of their names. */
 const fields = {
@@ -80,7 +82,7 @@ const textOf = (params: Args): string =>
 
 const editArgs = (params: Args): EditArgs => ({ ...editOnly(fileOf(params)), mode: params.mode });
 
-const isUrl = (text: string | undefined): text is string => /^https?:\/\//.test(text ?? '');
+const isUrl = (text: string | undefined): text is string => /^(?:https?|file):\/\//.test(text ?? '');
 const keyArgs = (path: string): EditArgs => ({ ...editOnly(path), mode: '0644' });
 /** The key that a URL gave, in the file that Ansible would keep it in. */
 const keyEdit = (params: Args, { fetched, keyFiles }: Seen, mode: Mode): FileEdit | undefined => {
@@ -142,9 +144,15 @@ export const deb822Repository = defineModule<Seen, Plan>()({
     edits
       ? edits.filter(({ plan }) => plan.changes.length > 0).map(({ args: given, seen, plan }) => editStep(given, seen, plan))
       : [{ script: sh`rm -f -- ${changes.map(({ path = '' }) => path)}` }],
-  result(params, _seen, { edits = [], text = null }) {
+  result(params, { at }, { edits = [], text = null }, outputs) {
     const fetched = edits.length > 1 ? edits[0]?.args.path : undefined;
     const named = params.signed_by?.startsWith('/') === true ? params.signed_by : null;
-    return { repo: text, dest: fileOf(params), key_filename: params.state === 'absent' ? (keysOf(params)[1] ?? null) : (fetched ?? named) };
+    const lastWrite = edits.at(-1)?.plan.changes.length === 0 ? undefined : outputs?.at(-1);
+    return {
+      repo: text,
+      dest: fileOf(params),
+      key_filename: params.state === 'absent' ? (keysOf(params)[1] ?? null) : (fetched ?? named),
+      ...nodeFields(lastWrite ? printedNode(lastWrite.stdout) : at.target),
+    };
   },
 });

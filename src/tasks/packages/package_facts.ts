@@ -11,7 +11,9 @@ const MANAGERS = 'apk apt dnf dnf5 openbsd_pkg pacman pkg pkg5 pkg_info pkgng po
 const ASKED: readonly string[] = ['apt', 'apk'];
 
 const args = argsOf(() => ({
-  manager: list.default(['auto']).describe("Package managers to query; `auto` detects the host's. Only apt and apk are supported."),
+  manager: list
+    .default(['auto'])
+    .describe("Package managers to query; `auto` detects the host's. Others than apt and apk need Ansible's module."),
   strategy: choice('first', 'all').default('first').describe('Whether to stop at the first package manager that responds.'),
 }));
 
@@ -63,6 +65,12 @@ export const packageFacts = defineModule<Seen>()({
   args,
   reach: 'host',
   gathersFacts: true,
+  needsAnsible({ manager }) {
+    const named = (manager as readonly string[]).map(name => name.toLowerCase());
+    return named.length > 0 && named.every(name => MANAGERS.includes(name) && !ASKED.includes(name))
+      ? `manager ${named.join(', ')}`
+      : undefined;
+  },
   observe({ manager }) {
     const wanted = wantedOf(manager);
     return {

@@ -14,7 +14,8 @@ import { nodeFields, printedNode } from '../files/attributes.ts';
 import { atomicWrite } from '../files/atomic-write.ts';
 import { unchangedFile } from '../files/precondition.ts';
 import { httpProbe } from '../network/http-probe.ts';
-import { type HttpResponse, plainGet } from '../network/http.ts';
+import type { HttpResponse } from '../network/http-response.ts';
+import { plainGet } from '../network/http.ts';
 import { editKeys, type Key, keyIn, optionsOf } from './authorized-keys.ts';
 
 const args = argsOf(() => ({

@@ -55,7 +55,7 @@ export const createScript = (wanted: UserArgs, groups: readonly string[], gid: n
       ['-e', expires === undefined ? undefined : dateOf(expires)],
       ['-f', wanted.password_expire_account_disable],
     ]),
-    ...(wanted.non_unique ? ['-o'] : []),
+    ...(wanted.non_unique && uid !== undefined ? ['-o'] : []),
     ...(group === undefined && hasOwnGroup ? ['-N'] : []),
     ...(create_home ? ['-m', ...words([['-k', skeleton]]), ...settings({ UMASK: wanted.umask })] : ['-M']),
     ...(system ? ['-r'] : []),

@@ -4,7 +4,7 @@ import type { Change } from '../../model/module.ts';
 import { type Alternative, type Alternatives, alternatives as known, type Subcommand } from '../../hosts/probes/system/alternatives.ts';
 import { type Stat, stat } from '../../hosts/probes/stat.ts';
 import { sh } from '../../hosts/shell/sh.ts';
-import { argsOf, choice, int, listOf, optional, path, str } from '../arguments/args.ts';
+import { argsOf, choice, int, listOf, nonEmpty, optional, path, str } from '../arguments/args.ts';
 import { defineModule } from '../arguments/define.ts';
 
 const subcommand = z.strictObject({
@@ -16,7 +16,7 @@ const args = argsOf(() => ({
   name: str.describe('Name of the link group, such as `editor`.'),
   path: optional(path).describe('Program that the link should point to.'),
   family: optional(str).describe('Family of the alternative. Red Hat and derivatives only.'),
-  link: optional(path).describe('Path of the symlink, such as `/usr/bin/editor`. Required for a new group.'),
+  link: nonEmpty(path).describe('Path of the symlink, such as `/usr/bin/editor`. Required for a new group.'),
   priority: optional(int).describe('Priority. In auto mode, the highest priority is selected. Defaults to 50 for a new alternative.'),
   state: choice('present', 'selected', 'auto', 'absent')
     .default('selected')

@@ -2,11 +2,12 @@ import { hash } from 'node:crypto';
 import { posix } from 'node:path';
 import type * as z from 'zod';
 import type { Change, Fields, Step } from '../../model/module.ts';
+import { bytesFromText, textFromBytes } from '../../model/text/bytes-as-text.ts';
 import { content } from '../../hosts/probes/content.ts';
 import { CRONTAB, crontab } from '../../hosts/probes/crontab.ts';
 import { type Stat, stat } from '../../hosts/probes/stat.ts';
 import { raw, sh } from '../../hosts/shell/sh.ts';
-import { argsOf, bool, choice, optional, path, str } from '../arguments/args.ts';
+import { argsOf, bool, choice, nonEmpty, optional, path, str } from '../arguments/args.ts';
 import {
   type Crontab,
   jobNames,
@@ -28,8 +29,8 @@ const args = argsOf(() => ({
   name: str.describe('Name of the job, stored in a `#Ansible: NAME` comment above it. With `env`, the name of the variable.'),
   job: optional(str).describe('The command, or with `env` the value of the variable. Required with state present.'),
   state: choice('present', 'absent').default('present').describe('Desired state.'),
-  user: optional(str).describe('Owner of the crontab; defaults to the remote user. With `cron_file`, the user that runs the job.'),
-  cron_file: optional(path).describe("File to edit instead of a user's crontab, relative to /etc/cron.d."),
+  user: nonEmpty(str).describe('Owner of the crontab; defaults to the remote user. With `cron_file`, the user that runs the job.'),
+  cron_file: nonEmpty(path).describe("File to edit instead of a user's crontab, relative to /etc/cron.d."),
   minute: when('Minute'),
   hour: when('Hour'),
   day: when('Day of the month'),
@@ -40,8 +41,8 @@ const args = argsOf(() => ({
   ),
   disabled: bool.default(false).describe('Comment out the job.'),
   env: bool.default(false).describe('Manage an environment variable instead of a job. New variables are added at the top.'),
-  insertafter: optional(str).describe('Insert the variable after this variable.'),
-  insertbefore: optional(str).describe('Insert the variable before this variable.'),
+  insertafter: nonEmpty(str).describe('Insert the variable after this variable.'),
+  insertbefore: nonEmpty(str).describe('Insert the variable before this variable.'),
   backup: bool.default(false).describe('Back up the previous crontab to a temporary file.'),
 })).superRefine((params, context) => {
   const { minute, hour, day, month, weekday, special_time, cron_file, user, job, name, env, insertafter, insertbefore } = params;
@@ -84,7 +85,7 @@ interface Plan {
 }
 const plan = (params: Args, { tab, at, bytes }: Seen): Plan => {
   const { name, job = '', env, state, insertafter: after, insertbefore: before } = params;
-  const text = tab === undefined ? (bytes?.toString() ?? '') : withoutHeader(tab.toString());
+  const text = tab === undefined ? textFromBytes(bytes ?? Buffer.alloc(0)) : withoutHeader(textFromBytes(tab));
   const old = readCrontab(text);
   const place = { ...(after !== undefined && { after }), ...(before !== undefined && { before }) };
   const present = (): Crontab => (env ? withVariable(old, name, job, place) : withJob(old, name, lineOf(params)));
@@ -117,13 +118,13 @@ const unchangedCrontab = ({ user = '' }: Args, tab: Buffer): Precondition => ({
 const keepOld = (text: string, precondition: Precondition): Step => ({
   script: `${requireUnchanged(precondition)}
 f=$(mktemp "\${TMPDIR:-/tmp}/crontab.XXXXXX") && { cat >"$f" || { rm -f "$f"; exit 1; }; } && printf %s "$f"`,
-  stdin: Buffer.from(text),
+  stdin: bytesFromText(text),
 });
 const install = ({ user = '' }: Args, text: string, precondition: Precondition): Step => ({
   script: sh`${raw(CRONTAB)}
 ${raw(requireUnchanged(precondition))}
 tab ${user} -`,
-  stdin: Buffer.from(text),
+  stdin: bytesFromText(text),
 });
 
 /** ansible.builtin.cron: jobs and variables of crontabs and of files like those in /etc/cron.d. */
@@ -153,7 +154,7 @@ export const cron = defineModule<Seen, Plan>()({
         ? install(params, text, precondition)
         : remove
           ? removeFile(file, precondition)
-          : writeTextFile(file, text, precondition, at?.target);
+          : writeTextFile(file, bytesFromText(text), precondition, at?.target);
     return [...(params.backup ? [keepOld(renderCrontab(readCrontab(before)), precondition)] : []), move];
   },
 

@@ -17,15 +17,17 @@ const args = argsOf(() => ({
     'Command whose output changes with every boot. Unset: the boot ID and the start time of PID 1.',
   ),
   reboot_command: optional(str).describe('Command to use instead of shutdown(8).'),
-  search_paths: list.default(['/sbin', '/bin', '/usr/sbin', '/usr/bin', '/usr/local/sbin']).describe('Directories to search for shutdown.'),
+  search_paths: optional(list).describe(
+    "Directories to search first for shutdown or `reboot_command`. Then the user's PATH and the system's directories are searched.",
+  ),
 }));
 type Args = z.output<typeof args>;
 
 /** Where there is no shutdown, as with busybox, reboot does it. */
-const rebootScript = ({ reboot_command, search_paths, pre_reboot_delay, msg }: Args): string => {
+const rebootScript = ({ reboot_command, search_paths = [], pre_reboot_delay, msg }: Args): string => {
   const minutes = Math.floor(Math.max(0, pre_reboot_delay) / 60);
   const usual = sh`if command -v shutdown >/dev/null; then shutdown -r ${minutes} ${msg}; else reboot; fi`;
-  return sh`PATH=$PATH:${search_paths.join(':')}; export PATH
+  return sh`PATH=${search_paths.map(directory => `${directory}:`).join('')}$PATH:/sbin:/bin:/usr/sbin:/usr/bin:/usr/local/sbin; export PATH
 exec </dev/null
 ${raw(reboot_command === undefined ? usual : sh`(${raw(EXEC_IN_SESSION)} /bin/sh -c ${reboot_command})`)}`;
 };

@@ -1,4 +1,5 @@
 import type * as z from 'zod';
+import { withoutCollection } from '../../model/builtin.ts';
 import { KplayError } from '../../model/errors.ts';
 import type { Change, Changes, Fields, Step } from '../../model/module.ts';
 import { CONTROL, type InitScript, initScript, initScriptSubject } from '../../hosts/probes/init-script.ts';
@@ -11,7 +12,9 @@ import { missingService, systemdArgs, systemdSettings, type UnitSeen } from './s
 
 /** Of systemd's arguments, those that concern a single service; the others are for hosts without systemd. */
 const args = systemdArgs.safeExtend({
-  use: optional(str).describe('Accepted and ignored: the service manager is detected on the host.'),
+  use: optional(str).describe(
+    "`systemd` uses systemctl even if systemd is not running. Another module's name needs Ansible. Unset: detected on the host.",
+  ),
   arguments: str.default('').describe('Extra arguments for an init script. Not used with systemd.'),
   pattern: optional(str).describe('Treat the service as running if a process matches this text. Not used with systemd.'),
   runlevel: str.default('default').describe("OpenRC's runlevel."),
@@ -23,6 +26,9 @@ interface Seen extends UnitSeen {
   /** Unset where systemd runs. */
   readonly script: InitScript | undefined;
 }
+
+const managerOf = (use: unknown): string => withoutCollection(String(use ?? 'auto').toLowerCase());
+const MANAGERS = ['auto', 'service', 'systemd', 'systemd_service', 'sysvinit', 'openrc'];
 
 const UNUSED = ['pattern', 'runlevel', 'sleep', 'arguments'] as const;
 
@@ -88,11 +94,12 @@ export const service = defineModule<Seen>()({
   summary: 'Manage services.',
   args,
   aliases: { ...systemdSettings.aliases, args: 'arguments' },
+  needsAnsible: ({ use }) => (MANAGERS.includes(managerOf(use)) ? undefined : `use: ${String(use)}`),
 
   observe: wanted => ({
     ...systemdSettings.observe(wanted),
     script:
-      wanted.name === undefined
+      wanted.name === undefined || managerOf(wanted.use).startsWith('systemd')
         ? undefined
         : { kind: initScript, subject: initScriptSubject({ ...wanted, name: wanted.name, pattern: wanted.pattern ?? '' }) },
   }),

@@ -23,7 +23,7 @@ const args = argsOf(() => ({
   name: str.describe('Name of the kernel parameter, in dotted form.'),
   value: optional(str).describe('Value of the parameter. Required with state present. Booleans become 1 and 0.'),
   state: choice('present', 'absent').default('present').describe('Whether the parameter should be in the file.'),
-  sysctl_file: path.default(DEFAULT_FILE).describe('Limits file to edit.'),
+  sysctl_file: path.default(DEFAULT_FILE).describe('File to edit.'),
   reload: bool.default(true).describe('Reload the file if the file or the running value differed.'),
   sysctl_set: bool.default(false).describe('Also set the running value.'),
   ignoreerrors: bool.default(false).describe('Ignore unknown parameters.'),

@@ -151,14 +151,18 @@ const IGNORED = ['arguments', 'pattern', 'runlevel', 'sleep', 'use'] as const;
 const ignored = optional(any).describe('An argument of `service`. Ignored, with a warning.');
 
 /** Ansible refuses these arguments here. kplay 0.1.0 accepted them, so playbooks may still pass them. */
-export const systemd = defineModule<UnitSeen>()({
-  ...systemdSettings,
-  name: 'systemd',
-  args: systemdArgs.safeExtend({ arguments: ignored, pattern: ignored, runlevel: ignored, sleep: ignored, use: ignored }),
-  result(wanted, seen, changes, outputs): Fields {
-    const fields = systemdSettings.result(wanted, seen, changes, outputs);
-    const warnings = IGNORED.filter(key => wanted[key] !== undefined).map(key => `Ignoring "${key}" as it is not used in "systemd"`);
-    return warnings.length === 0 ? fields : { ...fields, warnings: [...[fields['warnings'] ?? []].flat(), ...warnings] };
-  },
-});
-export const systemdService = defineModule<UnitSeen>()({ ...systemdSettings, name: 'systemd_service' });
+const lenientArgs = systemdArgs.safeExtend({ arguments: ignored, pattern: ignored, runlevel: ignored, sleep: ignored, use: ignored });
+
+const systemdModule = (name: string) =>
+  defineModule<UnitSeen>()({
+    ...systemdSettings,
+    name,
+    args: lenientArgs,
+    result(wanted, seen, changes, outputs): Fields {
+      const fields = systemdSettings.result(wanted, seen, changes, outputs);
+      const warnings = IGNORED.filter(key => wanted[key] !== undefined).map(key => `Ignoring "${key}" as it is not used in "systemd"`);
+      return warnings.length === 0 ? fields : { ...fields, warnings: [...[fields['warnings'] ?? []].flat(), ...warnings] };
+    },
+  });
+export const systemd = systemdModule('systemd');
+export const systemdService = systemdModule('systemd_service');

@@ -3,7 +3,7 @@ import { argsOf, bool, choice, float, int, list, optional, path, str } from '../
 
 export const userArgs = argsOf(() => ({
   name: str.describe('Name of the user.'),
-  uid: optional(int).describe('GID of the group.'),
+  uid: optional(int).describe('UID of the user.'),
   non_unique: bool.default(false).describe('Allow a UID that another user already has.'),
   group: optional(str).describe('Primary group, by name or GID.'),
   groups: optional(list).describe('Supplementary groups. An empty list removes the user from all of them.'),
@@ -37,11 +37,11 @@ export const userArgs = argsOf(() => ({
   uid_min: optional(int).describe('Minimum UID of a new user.'),
   uid_max: optional(int).describe('Maximum UID of a new user.'),
   seuser: optional(str).describe('SELinux user of the account.'),
-  hidden: optional(bool).describe('Accepted and ignored: macOS only.'),
-  login_class: optional(str).describe('Accepted and ignored: BSD only.'),
-  profile: optional(str).describe('Accepted and ignored: Solaris only.'),
-  authorization: optional(str).describe('Accepted and ignored: Solaris only.'),
-  role: optional(str).describe('Accepted and ignored: Solaris only.'),
+  hidden: optional(bool).describe('No effect on Linux, as in Ansible: macOS only.'),
+  login_class: optional(str).describe('No effect on Linux, as in Ansible: BSD only.'),
+  profile: optional(str).describe('No effect on Linux, as in Ansible: Solaris only.'),
+  authorization: optional(str).describe('No effect on Linux, as in Ansible: Solaris only.'),
+  role: optional(str).describe('No effect on Linux, as in Ansible: Solaris only.'),
 })).superRefine(({ local, umask, uid_min, uid_max }, context) => {
   for (const [key, value] of Object.entries({ umask, uid_min, uid_max }))
     if (local && value !== undefined) context.addIssue(`'${key}' can not be used with 'local'`);

@@ -38,7 +38,14 @@ const groupNamed = (name: string, table: readonly Group[]): Group => {
   return found;
 };
 const namesOf = (names: readonly string[], table: readonly Group[]): readonly string[] =>
-  [...new Set(names.map(name => name.trim()).filter(name => name !== ''))].map(name => groupNamed(name, table).name);
+  [
+    ...new Set(
+      names
+        .flatMap(name => name.split(','))
+        .map(name => name.trim())
+        .filter(name => name !== ''),
+    ),
+  ].map(name => groupNamed(name, table).name);
 
 const groupChange = (wanted: UserArgs, table: readonly Group[]): Changes => {
   if (wanted.groups === undefined) return [];

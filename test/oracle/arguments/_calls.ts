@@ -10,6 +10,8 @@ import type { Fields, Plain } from '../../../src/model/module.ts';
 import { catalog } from '../../../src/tasks/index.ts';
 import { moduleCases } from '../../tasks/_module-cases.ts';
 import { programCases } from '../../tasks/_program-cases.ts';
+import { scenarios } from '../../tasks/_scenarios.ts';
+import { httpScenarios } from '../../tasks/network/_http-scenarios.ts';
 
 /** A module with its arguments, which a test runs with both tools. */
 export interface Call {
@@ -67,5 +69,6 @@ const playbookCalls = (): readonly Call[] =>
 export const comparedCalls = (): readonly Call[] => [
   ...playbookCalls(),
   ...moduleCases.filter(({ unlike }) => unlike === undefined).map(({ module, args }) => ({ module, args: args as Fields })),
+  ...[...scenarios, ...httpScenarios({ http: 'http://a', https: 'https://a', directory: '/' })].flatMap(({ steps }) => steps),
   ...programCases('/').map(([module, args]) => ({ module, args: args as Fields })),
 ];

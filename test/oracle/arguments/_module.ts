@@ -1,5 +1,6 @@
 import { globSync, readFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
+import * as z from 'zod';
 import { canonical, isAnsibles } from '../../../src/ansible/playbook/module-choice.ts';
 import { AnsibleCore, type AnsibleCoreOptions } from '../../../src/ansible/python/ansible-core.ts';
 import { ModuleFinder } from '../../../src/ansible/python/finder.ts';
@@ -44,9 +45,12 @@ const controller: Controller = {
 
 /** The errors that a module reports for these arguments before it contacts a host. */
 const errorsOf = async (definition: ModuleDefinition, args: Fields): Promise<readonly string[]> => {
-  const parsed = definition.args.safeParse(
-    Object.fromEntries(Object.entries(args).map(([name, value]) => [canonical(name, definition), value])),
-  );
+  const given = Object.fromEntries(Object.entries(args).map(([name, value]) => [canonical(name, definition), value]));
+  // Samples are valid one by one, but not always together.
+  const fields = definition.needsAnsible && z.object(definition.args.shape).safeParse(given).data;
+  const feature = fields && definition.needsAnsible?.(fields);
+  if (feature !== undefined) return [`${feature} is not supported`];
+  const parsed = definition.args.safeParse(given);
   if (!parsed.success) return definition.open === true ? [] : parsed.error.issues.flatMap(messagesOf);
   if (definition.kind === 'action' || isThirdParty(definition)) return [];
   try {

@@ -14,7 +14,7 @@ const fresh = (): string => mkdtempSync(join(tmpdir(), 'kplay-get-'));
 const only = (...names: readonly string[]): Shell => {
   const dir = fresh();
   const tools =
-    'cat chmod chown cmp cp cut date grep mktemp mv readlink rm sed sha1sum md5sum sha256sum stat tail tr uname dirname getent head mkdir touch';
+    'cat ln chmod chown cmp cp cut date grep mktemp mv readlink rm sed sha1sum md5sum sha256sum stat tail tr uname dirname getent head mkdir touch';
   for (const tool of [...tools.split(' '), ...names]) symlinkSync(`/usr/bin/${tool}`, join(dir, tool));
   return { name: names.join(' ') || 'nothing', argv: ['/bin/dash'], path: dir };
 };
@@ -34,7 +34,7 @@ describe.for([dash, only('wget'), busybox])('with $name', shell => {
   test.for(['/stalls', '/breaks'])('a download that %s leaves the file as it was', async path => {
     const dest = join(fresh(), 'file');
     writeFileSync(dest, 'old');
-    await expect(get(path, { dest, force: true, timeout: 1 })).rejects.toThrow('Request failed');
+    await expect(get(path, { dest, force: true, timeout: 1 })).rejects.toThrow(/Request failed|Connection failure/);
     expect(readFileSync(dest, 'utf8')).toBe('old');
   });
 
@@ -122,7 +122,7 @@ test('a host that has nothing to ask with says so', async () => {
 });
 
 test.for([
-  { url: 'ftp://x/y' },
+  { url: 'gopher://x/y' },
   { url: 'http://x/y', checksum: 'abc' },
   { url: 'http://x/y', checksum: 'crc32:abc' },
   { url: 'http://x/y', checksum: 'sha1:xyz' },

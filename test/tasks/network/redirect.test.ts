@@ -5,7 +5,7 @@ import { afterAll, describe, expect, test } from 'vitest';
 import type { Fields } from '../../../src/model/module.ts';
 import { getUrl } from '../../../src/tasks/network/get_url.ts';
 import { uri } from '../../../src/tasks/network/uri.ts';
-import { dash, runOnce, type Shell } from '../_converge.ts';
+import { busybox, dash, runOnce, type Shell } from '../_converge.ts';
 import { webServer } from './_web.ts';
 
 const [base, elsewhere] = [await webServer(), await webServer()];
@@ -43,8 +43,8 @@ describe.for([dash, wget])('with $name', shell => {
   });
 
   test.for([
-    ['stays within its origin', '/a', HEADERS, true],
-    ['does not leave it', `${elsewhere}/a`, HEADERS, false],
+    ['stays with its host', '/a', { ...HEADERS, force_basic_auth: true }, true],
+    ['does not leave it', `${elsewhere.replace('127.0.0.1', 'localhost')}/a`, { ...HEADERS, force_basic_auth: true }, false],
     ['can be an unredirected header', '/a', { force_basic_auth: true, unredirected_headers: ['Authorization'] }, false],
   ] as const)('a login %s', async ([, to, args, isSent]) => {
     const { json, status } = await ask(`${base}/go/302?to=${to}`, { ...LOGIN, ...args });
@@ -60,6 +60,20 @@ describe.for([dash, wget])('with $name', shell => {
     expect(result['location'] ?? result['url']).toBe(`${base}/a`);
     expect(JSON.stringify(result)).not.toContain('Sw0rdfish');
   });
+});
+
+test('credentials stay with their host, with a warning', async () => {
+  const url = `${base}/go/302?to=${elsewhere.replace('127.0.0.1', 'localhost')}/a`;
+  const { result } = await runOnce(uri, { url, use_proxy: false, headers: { Authorization: 'Bearer t' } });
+  expect(result['json']).not.toHaveProperty('auth');
+  expect(result['warnings']).toEqual([expect.stringContaining('were not sent after a redirect')]);
+});
+
+test('BusyBox follows every redirect, with a warning where that matters', async () => {
+  const ask = async (follow_redirects: string): Promise<Fields> =>
+    (await runOnce(uri, { url: `${base}/go/302?to=/a`, use_proxy: false, follow_redirects }, { shell: busybox })).result;
+  expect(await ask('none')).toMatchObject({ status: 200, url: `${base}/a`, warnings: [expect.stringContaining('BusyBox')] });
+  expect(await ask('safe')).not.toHaveProperty('warnings');
 });
 
 test('get_url drops unredirected headers, too', async () => {

@@ -10,7 +10,7 @@ import { webServer } from './_web.ts';
 /** coreutils and one program that can ask a web server. */
 const only = (name: string): Shell => {
   const dir = mkdtempSync(join(tmpdir(), 'kplay-uri-'));
-  for (const tool of ['cat', 'chmod', 'chown', 'cp', 'date', 'grep', 'mktemp', 'mv', 'rm', 'sed', 'stat', 'tail', 'tr', name])
+  for (const tool of ['cat', 'chmod', 'chown', 'cp', 'date', 'grep', 'ln', 'mktemp', 'mv', 'rm', 'sed', 'stat', 'tail', 'tr', 'wc', name])
     symlinkSync(`/usr/bin/${tool}`, join(dir, tool));
   return { name, argv: ['/bin/dash'], path: dir };
 };
@@ -77,7 +77,7 @@ describe.for([...full, busybox])('with $name', shell => {
 describe.for(full)('with $name', shell => {
   test('methods, headers and secrets', async () => {
     const args = { method: 'PUT', body: { k: 'ä"\\', n: 1.5 }, body_format: 'json', headers: { 'X-A': 'b "c"' } };
-    const { json } = await ask('/echo', { ...args, url_username: 'me', url_password: 'p"w' }, shell).then(
+    const { json } = await ask('/echo', { ...args, url_username: 'me', url_password: 'p"w', force_basic_auth: true }, shell).then(
       result => result as { json: Fields },
     );
     expect(json).toMatchObject({ method: 'PUT', body: '{"k": "\\u00e4\\"\\\\", "n": 1.5}' });
@@ -147,6 +147,17 @@ test('a file of the controller, a file of the target', async () => {
   const { result } = await runOnce(uri, { url: `${base}/echo`, method: 'POST', src: 'body' }, { controller: { find: () => file } });
   expect(result['json']).toMatchObject({ body: 'sent' });
   expect((await ask('/echo', { method: 'POST', src: file, remote_src: true }))['json']).toMatchObject({ body: 'sent' });
+});
+
+test('a raw body that is not a string is sent as JSON', async () => {
+  expect((await ask('/echo', { method: 'POST', body: { a: 1 } }))['json']).toMatchObject({ body: '{"a": 1}' });
+});
+test('a large body is sent whole', async () => {
+  const body = 'x'.repeat(2 << 20);
+  expect(((await ask('/echo', { method: 'PUT', body }))['json'] as Fields)['body'] === body).toBe(true);
+});
+test('a header cannot contain a line break', async () => {
+  await expect(ask('/echo', { headers: { A: 'b\nC: d' } })).rejects.toMatchObject({ code: 'E_ARGS', message: 'Invalid header: A' });
 });
 
 test('what busybox cannot do is said', async () => {

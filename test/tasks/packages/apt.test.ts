@@ -68,9 +68,7 @@ test.for([false, true])('what dpkg had begun is ended first, and may restart som
 test.for([
   { package: 'a', upgrade: 'dist' },
   { deb: '/a.deb', state: 'absent' },
-  { deb: 'http://x/a.deb' },
   { package: 'a=1=2' },
-  { package: 'lib*' },
   { package: 'a', state: 'build-dep' },
   { package: '*,a', state: 'latest' },
 ])('refuses %o', raw => {

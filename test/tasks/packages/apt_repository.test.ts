@@ -72,7 +72,7 @@ describe.runIf(process.getuid?.() === 0)("apt's repositories in one line", () =>
     expect((await run({ repo, update_cache: false })).changes).toHaveLength(1);
   });
 
-  test.for(['', 'rpm http://a', '# deb http://a b c', 'ppa:owner/name'])('%j is refused', async refused => {
+  test.for(['', 'rpm http://a', '# deb http://a b c'])('%j is refused', async refused => {
     await expect(run({ repo: refused })).rejects.toMatchObject({ code: 'E_ARGS' });
   });
 });

@@ -42,6 +42,9 @@ describe.runIf(process.getuid?.() === 0)('the command', () => {
     expect(said({})).toBe('shutdown -r 0 Reboot initiated by Ansible\n');
     expect(said({ pre_reboot_delay: 119, msg: "it's time" })).toBe("shutdown -r 1 it's time\n");
     expect(said({ reboot_command: "reboot -d 'x y'" })).toBe('reboot -d x y\n');
+    execute(shell, `mkdir /own; sed 's/"shutdown/"own/' /bin/shutdown >/own/shutdown; chmod +x /own/shutdown`);
+    expect(said({ search_paths: ['/own'], msg: 'm' })).toBe('own -r 0 m\n');
+    expect(said({ search_paths: ['/none'], msg: 'm' })).toBe('shutdown -r 0 m\n');
     execute(shell, 'rm /bin/shutdown');
     expect(said({})).toBe('reboot \n');
   });
