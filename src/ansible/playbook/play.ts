@@ -124,8 +124,9 @@ const strategyNamed = (fields: Fields, { vars }: PlayDraft, { diagnostics, optio
   const rendered = written && (holdsTemplate(written.value) ? asText(tryRender(written.value, vars, options)) : written.value);
   if (written && rendered === undefined)
     diagnostics.warn('E_SYNTAX', at, `strategy ${written.value} cannot be evaluated before the run starts; the default strategy is used`);
-  const name = (rendered ?? options.strategy ?? 'linear').replace(/^ansible\.builtin\./, '');
-  if (rendered !== undefined && !STRATEGIES.includes(name)) {
+  const isOmitted = rendered !== written?.value && rendered === tryRender('{{ omit }}', vars, options);
+  const name = ((isOmitted ? undefined : rendered) ?? options.strategy ?? 'linear').replace(/^ansible\.builtin\./, '');
+  if (rendered !== undefined && !isOmitted && !STRATEGIES.includes(name)) {
     const message = `Invalid play strategy specified: ${rendered}`;
     diagnostics[options.runsNothing ? 'warn' : 'error']('E_SYNTAX', at, message, didYouMean(name, STRATEGIES));
   }

@@ -20,6 +20,7 @@ export type EvaluatedKeywords = Map<object, unknown>;
 const TEXTS = ['connection', 'remoteUser', 'debugger', 'becomeMethod', 'becomeUser', 'becomeFlags', 'becomeExe'] as const;
 /** For these, `omit` in Ansible restores the enclosing block's, role's or play's value without templating it, and any text is true. */
 const RESTORED_AS_WRITTEN: readonly string[] = [
+  'become',
   'checkMode',
   'delegateFacts',
   'diff',
@@ -46,12 +47,7 @@ export class Keywords {
   flag(name: keyof InheritedKeywords, otherwise = false): boolean {
     const keyword = this.#task[name] as Located | undefined;
     if (typeof keyword?.value === 'boolean') return keyword.value;
-    const inherited = this.#task.outerKeywords[name] as Located | undefined;
-    if (keyword && typeof inherited?.value === 'string' && RESTORED_AS_WRITTEN.includes(name) && this.#isOmitted(keyword)) {
-      this.#warnOfText(name, 'counts as true, because omit restores the inherited template as text', 'use default(false)');
-      return true;
-    }
-    const value = this.of(keyword);
+    const value = this.value(name);
     return value === undefined ? otherwise : toBoolean(value, false);
   }
   /** Undefined if it cannot be evaluated here: it may need a loop's item, or belong to a task that is skipped. */
@@ -143,7 +139,13 @@ export class Keywords {
   }
 
   readonly value: Keyword = name => {
-    return this.of(this.#task[name] as Located | undefined);
+    const keyword = this.#task[name] as Located | undefined;
+    const inherited = this.#task.outerKeywords[name] as Located | undefined;
+    if (keyword && typeof inherited?.value === 'string' && RESTORED_AS_WRITTEN.includes(name) && this.#isOmitted(keyword)) {
+      this.#warnOfText(name, 'counts as true, because omit restores the inherited template as text', 'use default(false)');
+      return true;
+    }
+    return this.of(keyword);
   };
   /** Undefined if the keyword is not set. If it evaluates to `omit`, the enclosing block's or play's applies. */
   of(keyword: Located | undefined): Value | undefined {

@@ -11,12 +11,14 @@ const COUNT = Number(process.env['KPLAY_KEYWORD_CASES'] ?? CASES.length);
 /** The cases that are meant to differ, by their row in docs/reference/ansible-differences.md. */
 const INTENDED: readonly (readonly [string, RegExp])[] = [
   ['Ansible ends the run', /^action \/ (item|items|no items|undefined)|^(throttle|notify) \/ .*omit|^failed_when \/ item or omit/],
-  [
-    'omit fails in Ansible',
-    /^debugger \/ .*omit|^args \/ item or omit|^(become\w*|connection|remote_user|port|timeout) \/ omit \/ (?!task|handler|include)/,
-  ],
+  ['a play keyword is undefined', /^(gather_subset|gather_timeout|strategy) \/ (registered|undefined)|^gather_timeout \/ other/],
+  ['omit fails in Ansible', /^debugger \/ .*omit|^args \/ item or omit/],
+  ['omit is inherited', /^(become_\w+|connection|remote_user|port|timeout|delegate_to) \/ omit \/ (?!task|handler|include)/],
   ['an undefined variable is ignored', /^ignore_(errors|unreachable) \/ undefined \//],
   ['items', /^delegate_to \/ item or omit/],
+  ['templated tags', /^tags \/ (variable|item|registered|undefined) \/ (role|play|apply|handler)/],
+  ['subsets in one string', /^gather_subset \/ other variable/],
+  ['banners of a free play', /^strategy \/ (literal|variable|own result)/],
 ];
 
 const LIST_KEYWORDS = `

@@ -1,0 +1,1 @@
+argument_specs: { main: { options: { needed: { required: true } } } }

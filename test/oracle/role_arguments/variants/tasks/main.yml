@@ -1,0 +1,1 @@
+- { name: show, debug: { msg: '{{ from_defaults }} {{ from_vars }}' }, changed_when: true, notify: restart }
