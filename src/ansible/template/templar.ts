@@ -1,18 +1,14 @@
-import { isAbsolute, join } from 'node:path';
-import { withRuntimeLimits } from '../../model/limits/limits.ts';
-import { extendError, KplayError } from '../../model/errors.ts';
+import { KplayError } from '../../model/errors.ts';
 import type { TemplateOptions } from '../../model/module.ts';
 import { didYouMean } from '../../model/text/nearest.ts';
 import type { SemanticsVersion } from '../../model/semantics.ts';
 import { type NamedArguments, NO_NAMED_ARGUMENTS } from '../value/call.ts';
-import { isNumber, isText } from '../value/kinds.ts';
+import { isText } from '../value/kinds.ts';
 import { evaluationError } from '../value/errors.ts';
 import { str } from '../value/repr.ts';
 import { type Scope, withTaint } from '../value/scope.ts';
 import type { Value } from '../value/value.ts';
-import { decodeTemplate } from '../../model/text/decode-text.ts';
-import { resultDifference, type OnDifference, conditionDifference } from './difference.ts';
-import type { Template } from './evaluation.ts';
+import { type OnDifference, conditionDifference } from './difference.ts';
 import { FilterPlugins } from './plugins/filter-plugins.ts';
 import type { Filters } from './filters/define.ts';
 import { filterNames, findFilter } from './filters/index.ts';
@@ -21,15 +17,13 @@ import type { TemplateIo } from './io.ts';
 import type { PythonPlugins } from './plugins/python-plugins.ts';
 import type { Statement } from './language/ast.ts';
 import { type Inspection, inspectStatements } from './language/inspect.ts';
-import { CONDITION } from './language/names.ts';
 import { TemplateCache } from './template-cache.ts';
 import { findLookup, lookupList } from './lookups/index.ts';
-import { renderInto } from './render.ts';
-import { JoinedText, withNewlinesOf } from './result.ts';
-import { Instance, EvaluationContext, type TemplateServices } from './evaluation.ts';
+import { Renderer } from './renderer.ts';
+import { EvaluationContext, type TemplateServices } from './evaluation.ts';
 import { contextForFile, scopeForFile, withFileVariables } from './file-context.ts';
 import { chooseSemantics, type Purpose, type Semantics } from './semantics.ts';
-import { FILE_SYNTAX, isTemplate, readHeader, type Syntax, withOptions } from './language/syntax.ts';
+import { FILE_SYNTAX, isTemplate, readHeader, withOptions } from './language/syntax.ts';
 import { findTest, testNames } from './tests.ts';
 
 export interface TemplarOptions {
@@ -63,15 +57,7 @@ export interface ResolveOptions {
   readonly searchPath?: readonly string[];
 }
 
-/** Where a compiled template came from. */
-interface TemplateSource {
-  readonly source: string;
-  readonly newline: string;
-  readonly file?: string;
-}
-
 const TAGGED = 'conditional statements should not include jinja2 templating delimiters such as {{ }} or {% %}. Found: ';
-const SOLE_NAME = /^\{\{\s*(\w*)\s*\}\}\n?$/;
 
 /** What Jinja's extensions add. */
 const TAGS: Readonly<Record<string, readonly string[]>> = { 'jinja2.ext.do': ['do'], 'jinja2.ext.loopcontrols': ['break', 'continue'] };
@@ -82,6 +68,7 @@ export class Templar {
   readonly #io: TemplateIo;
   readonly #searchPath: readonly string[];
   readonly #cache: TemplateCache;
+  readonly #renderer: Renderer;
   readonly #services: TemplateServices;
   readonly #semantics: Semantics;
   readonly #python: PythonPlugins | undefined;
@@ -118,9 +105,9 @@ export class Templar {
         return evaluationError(`lookup plugin (${name}) not found${hint === undefined ? '' : ` (${hint})`}`);
       },
       global: makeGlobal,
-      load: (name, context) => this.#load(name, context),
-      renderFile: (path, context, file) => this.#renderPage(this.#read(path), path, contextForFile(path, context, file)),
-      render: (value, context) => this.#resolve(value, this.#context(context.scope, context)),
+      load: (name, context) => this.#renderer.load(name, context),
+      renderFile: (path, context, file) => this.#renderer.renderPage(this.#renderer.read(path), path, contextForFile(path, context, file)),
+      render: (value, context) => this.#renderer.resolve(value, this.#context(context.scope, context)),
     };
     const { filter, test } = this.#services;
     const tags = extensions.flatMap(name => TAGS[name] ?? []);
@@ -133,6 +120,7 @@ export class Templar {
           .filter(hint => hint !== undefined)
           .join('; '),
     });
+    this.#renderer = new Renderer(this.#services, this.#cache);
   }
 
   /** Whether a number that a template makes stays one: in 2.19, and with `jinja2_native`. */
@@ -146,7 +134,7 @@ export class Templar {
    */
   resolve(value: Value, scope: Scope, options: ResolveOptions = {}): Value {
     if (typeof value === 'string' && !isTemplate(value)) return value;
-    return this.#convert(this.#resolve(value, this.#context(scope, options)), options);
+    return this.#convert(this.#renderer.resolve(value, this.#context(scope, options)), options);
   }
 
   /**
@@ -159,7 +147,7 @@ export class Templar {
     const context = this.#context(scope, options);
     const tagged = this.#isTagged(expression);
     if (tagged && !this.#semantics.native) options.onWarning?.(TAGGED + str(expression));
-    const { value: given, tainted } = withTaint(scope, () => (tagged ? this.#resolve(expression, context) : expression));
+    const { value: given, tainted } = withTaint(scope, () => (tagged ? this.#renderer.resolve(expression, context) : expression));
     if (typeof given === 'boolean') return given;
     if (isText(given) && tainted)
       throw new KplayError('E_TEMPLATE', 'Conditional is marked as unsafe, and cannot be evaluated.', {
@@ -167,7 +155,7 @@ export class Templar {
       });
     const text = this.#semantics.expressionOf(given);
     if (text === '') return false;
-    const verdict = this.#conditionValue(text, context);
+    const verdict = this.#renderer.conditionValue(text, context);
     const message = context.onDifference && conditionDifference(verdict);
     if (message !== undefined) context.onDifference?.({ message, text });
     return this.#semantics.conditionHolds(verdict);
@@ -185,7 +173,7 @@ export class Templar {
       ...options
     }: TemplateOptions & Pick<ResolveOptions, 'speculative' | 'onDifference' | 'onWarning'> = {},
   ): string {
-    const source = this.#read(path);
+    const source = this.#renderer.read(path);
     const context = new EvaluationContext(
       this.#services,
       withFileVariables(scopeForFile(scope, this.#semantics), this.#io.aboutFile(path, options), (value, inner) =>
@@ -200,7 +188,7 @@ export class Templar {
         onWarning,
       },
     );
-    return this.#semantics.fileText(this.#renderPage(source, path, context));
+    return this.#semantics.fileText(this.#renderer.renderPage(source, path, context));
   }
 
   /** What `with_<name>` loops over: a lookup's answers as a list. The terms are evaluated already. */
@@ -211,7 +199,7 @@ export class Templar {
     { named = NO_NAMED_ARGUMENTS, ...options }: ResolveOptions & { readonly named?: NamedArguments | undefined } = {},
   ): readonly Value[] {
     const context = this.#context(scope, options);
-    const found = this.#located(context, `lookup ${name}`, () => lookupList(name, terms, named, context));
+    const found = this.#renderer.located(context, `lookup ${name}`, () => lookupList(name, terms, named, context));
     return found.map(value => this.#convert(value, options));
   }
 
@@ -254,79 +242,5 @@ export class Templar {
   #isTagged(value: Value): boolean {
     if (typeof value !== 'string' || !isTemplate(value)) return false;
     return this.#semantics.native ? /^\s*\{[{%#].*[}%#]\}\s*$/s.test(value) : this.#cache.holdsTag(value);
-  }
-
-  #resolve(value: Value, context: EvaluationContext): Value {
-    if (typeof value === 'string') return isTemplate(value) ? this.#resolveText(value, context) : value;
-    if (value instanceof JoinedText) return isTemplate(value.text) ? this.#resolveText(value.text, context) : value;
-    if (Array.isArray(value)) return Array.from(value, item => this.#resolve(item, context));
-    if (value instanceof Map) return new Map([...value].map(([key, item]) => [key, this.#resolve(item, context)]));
-    return value;
-  }
-  #resolveText(text: string, context: EvaluationContext): Value {
-    const name = SOLE_NAME.exec(text)?.[1];
-    if (name !== undefined && !context.scope.isTemplated?.(name)) {
-      const value = context.scope.lookup(name);
-      if (value === null || isNumber(value)) return value;
-    }
-    const { body, syntax } = readHeader(text, context.syntax, this.#semantics.native);
-    const template = this.#compiled(text, body, syntax);
-    return this.#render(template, context, { source: text, newline: syntax.newline });
-  }
-  #compiled(text: string, body: string, syntax: Syntax): Template {
-    try {
-      return this.#cache.template(body, syntax);
-    } catch (error) {
-      if (!(error instanceof KplayError) || error.code !== 'E_SYNTAX') throw error;
-      const { message } = error;
-      throw extendError(error, { message: `template error while templating string: ${message}. String: ${text}. ${message}` });
-    }
-  }
-  #renderPage(source: string, file: string, context: EvaluationContext): Value {
-    const { body, syntax } = readHeader(source, context.syntax, this.#semantics.native);
-    const inner = syntax === context.syntax ? context : new EvaluationContext(this.#services, context.scope, { ...context, syntax });
-    const template = this.#cache.template(body, syntax, file);
-    return this.#render(template, inner, { source, newline: syntax.newline, file });
-  }
-  #render(template: Template, context: EvaluationContext, { source, newline, file }: TemplateSource): Value {
-    return this.#located(context, file === undefined ? source : undefined, () => {
-      const pieces: Value[] = [];
-      renderInto(new Instance(context, template), pieces);
-      const ended = (result: Value): Value => withNewlinesOf(source, result, newline);
-      const message = context.onDifference && resultDifference(pieces, file !== undefined, ended);
-      if (message !== undefined)
-        context.onDifference?.({ message, ...(file === undefined ? { text: source } : { at: { file, line: 1, col: 1 } }) });
-      return context.budget.sized(ended(context.joinPieces(pieces)));
-    });
-  }
-  #conditionValue(text: string, context: EvaluationContext): Value {
-    const template = this.#cache.condition(text);
-    return this.#located(context, text, () => renderInto(new Instance(context, template), []).lookup(CONDITION));
-  }
-
-  /** Adds the place in the template to errors that have none yet. */
-  #located<T>(context: EvaluationContext, text: string | undefined, evaluate: () => T): T {
-    try {
-      return evaluate();
-    } catch (thrown) {
-      const error = withRuntimeLimits(thrown, 'E_TEMPLATE');
-      if (error instanceof RangeError) throw new KplayError('E_TEMPLATE', error.message, { cause: error });
-      if (!(error instanceof KplayError) || error.at || error.detail !== undefined) throw error;
-      const { file, line } = context.place;
-      throw extendError(
-        error,
-        file === undefined ? { detail: `line ${line} of the template: ${text ?? ''}` } : { at: { file, line, col: 1 } },
-      );
-    }
-  }
-
-  #read(path: string): string {
-    return decodeTemplate(this.#io.readFile(path), path);
-  }
-  #load(name: string, context: EvaluationContext): Template | undefined {
-    const candidates = isAbsolute(name) ? [name] : context.searchPath.map(directory => join(directory, name));
-    const path = candidates.find(candidate => this.#io.kind(candidate, true) === 'file');
-    if (path === undefined) return undefined;
-    return this.#cache.template(this.#read(path), context.syntax.rawStrings ? FILE_SYNTAX : context.syntax, path);
   }
 }
