@@ -1,5 +1,6 @@
 import { KplayError } from '../model/errors.ts';
 import { isTruthy } from '../ansible/value/kinds.ts';
+import { dateAsText } from '../ansible/value/datetime.ts';
 import { str } from '../ansible/value/repr.ts';
 import type { Dict, Value } from '../ansible/value/value.ts';
 import type { YamlNode } from '../ansible/yaml/node.ts';
@@ -139,7 +140,7 @@ class Construction {
       return [...key].map(([name, value]) =>
         value === '' && how.fallback === null && !how.trailing ? str(name) : `${str(name)}${how.separator}${named(value)}`,
       );
-    if (typeof key === 'string') return [named(key)];
+    if (typeof dateAsText(key) === 'string') return [named(key)];
     throw this.#error('keyed_groups', `a key must be a string, a list or a mapping, not ${str(key)}`);
   }
 

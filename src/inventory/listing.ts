@@ -1,4 +1,5 @@
 import { KplayError } from '../model/errors.ts';
+import { Moment } from '../ansible/value/datetime.ts';
 import { jsonKey } from '../ansible/value/plain.ts';
 import { repr, str } from '../ansible/value/repr.ts';
 import { UnsafeText } from '../ansible/value/unsafe.ts';
@@ -173,6 +174,7 @@ const json = (value: Value, indent: string, sorted: boolean): string => {
     );
   }
   if (value === null || typeof value === 'boolean' || typeof value === 'string') return JSON.stringify(value);
+  if (value instanceof Moment) return JSON.stringify(value.isoformat());
   return repr(value)
     .replace(/^(-?)inf$/, '$1Infinity')
     .replace(/^nan$/, 'NaN');

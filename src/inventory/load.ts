@@ -70,7 +70,7 @@ class Loader {
   readonly #readers: readonly Reader[];
   readonly #anyFails: boolean | undefined;
   readonly #ignoredExtensions: readonly string[];
-  readonly #ignored: readonly RegExp[];
+  readonly #ignored: readonly Pick<RegExp, 'test'>[];
   readonly #passesOver: LoadOptions['passesOver'];
   constructor(
     inventory: Inventory,

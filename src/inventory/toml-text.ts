@@ -1,4 +1,5 @@
 import { KplayError } from '../model/errors.ts';
+import { Moment } from '../ansible/value/datetime.ts';
 import { isText, textOf, typeName } from '../ansible/value/kinds.ts';
 import { str } from '../ansible/value/repr.ts';
 import type { Dict, Value } from '../ansible/value/value.ts';
@@ -50,7 +51,7 @@ const keyText = (key: Value): string => {
 
 const valueText = (value: Value, indent: string): string => {
   if (isText(value)) return quoted(textOf(value));
-  if (typeof value === 'boolean') return String(value);
+  if (typeof value === 'boolean' || value instanceof Moment) return String(value);
   if (value instanceof Map) {
     const pairs = [...value].map(([key, item]) => `${keyText(key)} = ${valueText(item, '')}`);
     return pairs.length === 0 ? '{}' : `{ ${pairs.join(', ')} }`;

@@ -1,4 +1,4 @@
-import { isFields } from './json.ts';
+import { isFields, orderedFields } from './json.ts';
 import type { Plain } from './module.ts';
 import { allEncodings, basicEncodings } from './secrets/encodings.ts';
 import { credentialsIn, decodedBase64, hasCredential, namesSecret } from './secrets/patterns.ts';
@@ -225,5 +225,7 @@ const replaced = (text: string, spans: Iterable<Match>, by: (span: Match) => str
 export const withLeaves = (value: Plain, change: (leaf: string | number) => Plain): Plain => {
   if (typeof value === 'string' || typeof value === 'number') return change(value);
   if (Array.isArray(value)) return value.map(item => withLeaves(item, change));
-  return isFields(value) ? Object.fromEntries(Object.entries(value).map(([key, item]) => [change(key), withLeaves(item, change)])) : value;
+  return isFields(value)
+    ? orderedFields(Object.entries(value).map(([key, item]) => [String(change(key)), withLeaves(item, change)]))
+    : value;
 };

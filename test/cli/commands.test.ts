@@ -108,9 +108,9 @@ describe('inventory', () => {
   test('a localhost that no source has is told no Python', async () => {
     expect((await ask('inventory', '--host', 'localhost')).stdout).not.toContain('python');
   });
-  test('a date is a text', async () => {
+  test('a date stays a date', async () => {
     const dir = folder({ 'hosts.yml': 'all: { hosts: { a: { since: 2024-01-01 } } }\n' });
-    expect((await kplay(dir, ['inventory', '-i', 'hosts.yml', '--list', '--yaml'])).stdout).toContain("since: '2024-01-01'");
+    expect((await kplay(dir, ['inventory', '-i', 'hosts.yml', '--list', '--yaml'])).stdout).toContain('since: 2024-01-01\n');
   });
   test('compose may look things up', async () => {
     const made = "plugin: constructed\ncompose: { told: \"lookup('env', 'TOLD')\" }\n";

@@ -58,6 +58,7 @@ const CASE_COUNTS: Readonly<Record<Tier, Readonly<Record<string, string>>>> = {
     KPLAY_LIMIT_RUNS: '25',
     KPLAY_CHAIN_RUNS: '20',
     KPLAY_CONFLICT_RUNS: '10',
+    KPLAY_PYTHON_CASES: '200',
     KPLAY_RANDOM_PLANS: '4',
     KPLAY_RANDOM_PLAYBOOKS: '25',
     KPLAY_SHARD_RUNS: '60',

@@ -1,5 +1,6 @@
 import type { Source } from '../../model/source.ts';
 import type { Value } from '../value/value.ts';
+import { Moment } from '../value/datetime.ts';
 import { UnsafeText } from '../value/unsafe.ts';
 import type { YamlNode } from '../yaml/node.ts';
 import type { Located } from './types.ts';
@@ -7,6 +8,7 @@ import type { Located } from './types.ts';
 /** A text, whether templates in it may be evaluated or not. */
 export const asText = (value: Value | undefined): string | undefined => {
   if (typeof value === 'string') return value;
+  if (value instanceof Moment) return value.toString();
   return value instanceof UnsafeText ? value.text : undefined;
 };
 /** May evaluating this text give something else than the text? */

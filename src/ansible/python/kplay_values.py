@@ -177,7 +177,10 @@ def pack(value):
         return ['set', *map(pack, value)]
     if isinstance(value, datetime.datetime):
         offset = value.utcoffset()
-        return ['datetime', value.replace(tzinfo=datetime.timezone.utc).timestamp(), None if offset is None else offset.total_seconds() // 60]
+        seconds = value.replace(tzinfo=datetime.timezone.utc, microsecond=0).timestamp()
+        return ['datetime', seconds, None if offset is None else offset.total_seconds() / 60, value.microsecond]
+    if isinstance(value, datetime.date):
+        return ['date', value.isoformat()]
     if isinstance(value, tuple):
         return ['tuple', *map(pack, value)]
     if isinstance(value, (list, range, Iterator, MappingView)):
@@ -233,6 +236,7 @@ KINDS = {
     'undefined': lambda parts, _: (StrictUndefined if trust_as_template else template.AnsibleUndefined)(hint=parts[0]),
     'unsafe': lambda parts, _: text(parts[0], True),
     'datetime': lambda parts, _: datetime.datetime.fromtimestamp(parts[0], datetime.timezone.utc).replace(
-        tzinfo=None if parts[1] is None else datetime.timezone(datetime.timedelta(minutes=parts[1]))),
+        microsecond=parts[2], tzinfo=None if parts[1] is None else datetime.timezone(datetime.timedelta(minutes=parts[1]))),
+    'date': lambda parts, _: datetime.date.fromisoformat(parts[0]),
     'held': lambda parts, tainted: (HeldHosts if parts[1] == 'HostVars' else Held)(parts[0], tainted),
 }

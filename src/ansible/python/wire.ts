@@ -1,4 +1,4 @@
-import { DateTime } from '../value/datetime.ts';
+import { CalendarDate, DateTime } from '../value/datetime.ts';
 import { dictOf } from '../value/dict.ts';
 import { Bytes, isMapping, type ObjectMapping, RangeOrView, VerbatimText } from '../value/kinds.ts';
 import { floatRepr, str } from '../value/repr.ts';
@@ -19,7 +19,9 @@ export const pack = (value: Value, hold: (mapping: ObjectMapping) => number): Wi
   if (value instanceof Bytes) return ['bytes', value.bytes.toString('base64')];
   if (value instanceof UnsafeText) return ['unsafe', value.text];
   if (value instanceof VerbatimText) return value.text;
-  if (value instanceof DateTime) return ['datetime', value.fields.getTime() / 1000, value.offsetMinutes ?? null];
+  if (value instanceof DateTime)
+    return ['datetime', Math.floor(value.fields.getTime() / 1000), value.offsetMinutes ?? null, value.microsecond];
+  if (value instanceof CalendarDate) return ['date', value.toString()];
   return isMapping(value) ? ['held', hold(value), value.typeName] : str(value);
 };
 const listName = (value: Value[]): string => {
@@ -47,8 +49,8 @@ export const unpack = (wire: Wire, unsafe: (text: string) => Value = markUnsafe)
       throw new Error(`unknown type ${String(type)}`);
   }
 };
-const SCALARS: ReadonlySet<string> = new Set(['int', 'float', 'bytes', 'undefined', 'verbatim', 'datetime']);
-const unpackScalar = (type: string, [part, offsetMinutes]: readonly Wire[]): Value => {
+const SCALARS: ReadonlySet<string> = new Set(['int', 'float', 'bytes', 'undefined', 'verbatim', 'date', 'datetime']);
+const unpackScalar = (type: string, [part, offsetMinutes, microsecond]: readonly Wire[]): Value => {
   const text = String(part);
   switch (type) {
     case 'int':
@@ -59,9 +61,15 @@ const unpackScalar = (type: string, [part, offsetMinutes]: readonly Wire[]): Val
       return new Bytes(Buffer.from(text, 'base64'));
     case 'undefined':
       return new Undefined(text);
+    case 'date':
+      return new CalendarDate(new Date(text));
     case 'verbatim':
       return new VerbatimText(text);
     default:
-      return new DateTime(new Date(Number(part) * 1000), typeof offsetMinutes === 'number' ? offsetMinutes : undefined);
+      return new DateTime(
+        new Date(Number(part) * 1000),
+        typeof offsetMinutes === 'number' ? offsetMinutes : undefined,
+        Number(microsecond),
+      );
   }
 };

@@ -1,7 +1,8 @@
 import { statSync } from '../../model/files/reads.ts';
 import { controllerHost, controllerUser } from '../../model/identity.ts';
 import type { TemplateOptions } from '../../model/module.ts';
-import { DateTime, strftime } from '../value/datetime.ts';
+import { DateTime } from '../value/datetime.ts';
+import { strftimeAt } from '../value/time/strftime.ts';
 import type { Value } from '../value/value.ts';
 
 /** Owners of the controller's files: this user by name, others by number. Asked once, as it reads /etc/passwd. */
@@ -28,7 +29,7 @@ export const fileVariables = (managed = 'Ansible managed'): ((path: string, name
       part === undefined ? found.charAt(0) : (PARTS[part] ?? ''),
     );
     return new Map<string, Value>([
-      ['ansible_managed', strftime(said, DateTime.local(mtime))],
+      ['ansible_managed', strftimeAt(said, mtime, false)],
       ['template_host', controllerHost()],
       ['template_mtime', DateTime.local(mtime)],
       ['template_run_date', DateTime.local(new Date())],

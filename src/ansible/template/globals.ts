@@ -1,7 +1,9 @@
 import { isText, textOf, isTruthy } from '../value/kinds.ts';
-import type { NamedArguments } from '../value/call.ts';
+import { bindArguments, type NamedArguments } from '../value/call.ts';
 import { update } from '../value/container-methods.ts';
-import { DateTime, strftime } from '../value/datetime.ts';
+import { DateTime } from '../value/datetime.ts';
+import { unsupportedError } from '../value/errors.ts';
+import { strftime } from '../value/time/strftime.ts';
 import { OMIT } from '../value/omit.ts';
 import { str } from '../value/repr.ts';
 import { type Dict, Undefined, type Value } from '../value/value.ts';
@@ -31,10 +33,12 @@ const joiner: Global = ([separator = ', ']) => {
 const now: Global = (args, named, context) => {
   context.rejectIfSpeculative('now()');
   const instant = context.io.now();
-  const utc = isTruthy(args[0] ?? named.get('utc') ?? false);
-  const time = utc ? new DateTime(instant) : DateTime.local(instant);
-  const format = args[1] ?? named.get('fmt') ?? null;
+  const [utc = false, format] = bindArguments('now', ['utc', 'fmt'], args, named);
+  const time = isTruthy(utc) ? new DateTime(instant) : DateTime.local(instant);
   return isText(format) && isTruthy(format) ? strftime(textOf(format), time) : time;
+};
+const lipsum: Global = () => {
+  throw unsupportedError('lipsum()');
 };
 const query: Global = ([name = null, ...terms], named, context) =>
   lookup(str(name), terms, new Map([...named, ['wantlist', true]]), context);
@@ -45,7 +49,7 @@ const globals: ReadonlyMap<string, Global> = new Map<string, Global>([
   ['namespace', namespace],
   ['cycler', args => new Cycler(args)],
   ['joiner', joiner],
-  ['lipsum', () => ''],
+  ['lipsum', lipsum],
   ['now', now],
   ['undef', ([hint], named) => new Undefined(str(hint ?? named.get('hint') ?? 'Mandatory variable has not been overridden'))],
   ['lookup', ([name = null, ...terms], named, context) => lookup(str(name), terms, named, context)],

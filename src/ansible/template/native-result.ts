@@ -1,6 +1,6 @@
 import { withoutCollection } from '../../model/builtin.ts';
 import type { NamedArguments } from '../value/call.ts';
-import { DateTime } from '../value/datetime.ts';
+import { Moment } from '../value/datetime.ts';
 import { evaluationError, undefinedError } from '../value/errors.ts';
 import { isMapping, pairsOf, RangeOrView, VerbatimText, typeName } from '../value/kinds.ts';
 import { OMIT } from '../value/omit.ts';
@@ -45,7 +45,7 @@ const toStorableList = (items: Value[]): Value => {
 };
 /** A result as variables hold it: tuples become lists, and what no YAML could say is E_TEMPLATE. */
 export const toStorable = (value: Value): Value => {
-  if (value === null || typeof value !== 'object' || value instanceof Float || value instanceof DateTime || value === OMIT) return value;
+  if (value === null || typeof value !== 'object' || value instanceof Float || value instanceof Moment || value === OMIT) return value;
   if (value instanceof VerbatimText) return value.text;
   if (Array.isArray(value)) return toStorableList(value);
   if (value instanceof Map) {

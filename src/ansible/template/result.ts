@@ -1,7 +1,8 @@
 import { parseLiteral } from '../value/literal.ts';
 import { undefinedError } from '../value/errors.ts';
-import { isList, RangeOrView, VerbatimText } from '../value/kinds.ts';
-import { str } from '../value/repr.ts';
+import { Bytes, isList, RangeOrView, VerbatimText } from '../value/kinds.ts';
+import { Moment } from '../value/datetime.ts';
+import { str, toText } from '../value/repr.ts';
 import { markUnsafe, UnsafeText } from '../value/unsafe.ts';
 import { VaultedText } from '../value/vaulted.ts';
 import { Float, Tuple, Undefined, type Value } from '../value/value.ts';
@@ -24,13 +25,15 @@ const toPrinted = (value: Value): Value => {
   return value instanceof RangeOrView && value.typeName !== 'set' ? [...value] : value;
 };
 
-const joined = (pieces: readonly Value[]): string => pieces.map(piece => str(toPrinted(piece))).join('');
+const joined = (pieces: readonly Value[]): string => pieces.map(piece => toText(toPrinted(piece))).join('');
 /** The result of a template file is always text. */
 export const textResult: JoinPieces = joined;
 
 /** Whether a value's repr would be read back as the same value: then there is no need to write and read it. */
 const readsBackEqual = (value: Value): boolean => {
   if (value === null || typeof value !== 'object' || value instanceof UnsafeText) return true;
+  // Ansible 2.18 turns a container with a date into its repr; 2.19 keeps the container.
+  if (value instanceof Moment) return true;
   if (value instanceof Float) return Number.isFinite(value.value);
   if (value instanceof Map) return [...value].every(([key, item]) => readsBackEqual(key) && readsBackEqual(item));
   return (isList(value) || value instanceof Tuple) && value.every(readsBackEqual);
@@ -44,7 +47,7 @@ export const playbookResult: JoinPieces = pieces => {
   const only = pieces.length === 1 ? toPrinted(pieces[0] ?? null) : undefined;
   if (only !== undefined) {
     if (only instanceof VaultedText) return markUnsafe(playbookResult([only.text]));
-    if (only instanceof VerbatimText) return only;
+    if (only instanceof VerbatimText && !(only instanceof Bytes)) return only;
     if ((isList(only) || only instanceof Map) && readsBackEqual(only)) return only;
     if (typeof only === 'boolean' || only instanceof RangeOrView) return only;
   }
@@ -56,7 +59,7 @@ export const playbookResult: JoinPieces = pieces => {
 };
 
 /** With the setting `jinja2_native` None is printed too, even in template files. */
-export const typedTextResult: JoinPieces = pieces => pieces.map(piece => str(piece === null ? piece : toPrinted(piece))).join('');
+export const typedTextResult: JoinPieces = pieces => pieces.map(piece => toText(piece === null ? piece : toPrinted(piece))).join('');
 /** Text that was put together, which is no literal and so never becomes anything else. */
 export class JoinedText extends VerbatimText {
   override readonly typeName = 'str';
@@ -87,7 +90,7 @@ const newlines = (text: string): number => /\n*$/.exec(text)?.[0].length ?? 0;
 /** Ansible gives back the newlines at a text's end that Jinja takes away. */
 export const withNewlinesOf = (source: string, result: Value, newline: string): Value => {
   if (!(typeof result === 'string' || result instanceof VerbatimText) || !source.endsWith('\n')) return result;
-  const text = str(result);
+  const text = toText(result);
   const missing = newlines(source) - newlines(text);
   return missing > 0 ? text + newline.repeat(missing) : result;
 };

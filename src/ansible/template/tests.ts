@@ -1,11 +1,13 @@
 import { withoutCollection } from '../../model/builtin.ts';
 import { applyOperator } from '../value/arithmetic.ts';
+import type { BoundArguments } from '../value/call.ts';
+import { isLower, isUpper } from '../value/text/letter-case.ts';
 import { contains, equals, identical, inOrder } from '../value/compare.ts';
-import { requireDefined, evaluationError } from '../value/errors.ts';
+import { requireDefined, evaluationError, unsupportedError } from '../value/errors.ts';
 import { getValue } from '../value/dict.ts';
 import { iterate } from '../value/iterate.ts';
-import { isDict, isInteger, isList, isMapping, isNumber, isText, toNumber, isTruthy, unwrapText } from '../value/kinds.ts';
-import { str } from '../value/repr.ts';
+import { isDict, isInteger, isList, isMapping, isNumber, isString, isText, toNumber, isTruthy, unwrapText } from '../value/kinds.ts';
+import { str, toText } from '../value/repr.ts';
 import { VaultedText } from '../value/vaulted.ts';
 import { isVaulted } from '../vault/envelope.ts';
 import { Float, PyObject, Undefined, type Value } from '../value/value.ts';
@@ -45,14 +47,14 @@ const failed = of(result => flag(result, 'failed'));
 const succeeded = of(result => !flag(result, 'failed'));
 const skipped = of(result => flag(result, 'skipped'));
 
-const regex = (anchored: boolean): Test =>
-  defineTest(['pattern', 'ignorecase', 'multiline'], (value, [pattern = '', ignoreCase = false, multiline = false]) => {
-    const match = pythonRegex(str(pattern), { ignoreCase: isTruthy(ignoreCase), multiline: isTruthy(multiline) });
-    const text = str(value);
-    return anchored ? startsWith(match, text) : match.test(text);
-  });
-/** re.match: at the text's start, whichever way the pattern got there. */
-const startsWith = (pattern: RegExp, text: string): boolean => new RegExp(pattern.source, `${pattern.flags}y`).test(text);
+const matches = (value: Value, [pattern = '', ignoreCase = false, multiline = false]: BoundArguments, type: string): boolean => {
+  const compiled = pythonRegex(str(pattern), { ignoreCase: isTruthy(ignoreCase), multiline: isTruthy(multiline) });
+  if (type === 'match') return compiled.matchesStart(toText(value));
+  if (type === 'fullmatch') return compiled.matchesWhole(toText(value));
+  if (type === 'search' || type === 'findall') return compiled.test(toText(value));
+  throw unsupportedError(`the match_type '${type}'`);
+};
+const regex = (type: string): Test => defineTest(['pattern', 'ignorecase', 'multiline'], (value, bound) => matches(value, bound, type));
 
 const OPERATORS: Readonly<Record<string, (order: number) => boolean>> = {
   eq: order => order === 0,
@@ -140,7 +142,7 @@ const jinja: Readonly<Record<string, Test>> = {
   undefined: of(value => value instanceof Undefined),
   none: of(value => value === null),
   // Ansible's encrypted text is no str, even where it is used as one.
-  string: of(value => isText(value) && !(value instanceof VaultedText)),
+  string: of(value => isString(value) && !(value instanceof VaultedText)),
   number: of(isNumber),
   integer: of(value => isInteger(value) && typeof value !== 'boolean'),
   float: of(value => value instanceof Float),
@@ -152,8 +154,8 @@ const jinja: Readonly<Record<string, Test>> = {
   iterable: of(value => isText(value) || Array.isArray(value) || isMapping(value) || value instanceof Undefined),
   callable: of(value => value instanceof PyObject && value.call !== undefined),
   escaped: of(() => false),
-  lower: of(value => str(value) === str(value).toLowerCase() && /\p{L}/u.test(str(value))),
-  upper: of(value => str(value) === str(value).toUpperCase() && /\p{L}/u.test(str(value))),
+  lower: of(value => isLower(str(value))),
+  upper: of(value => isUpper(str(value))),
   odd: numberOnly(value => remainder(value, 2) === 1),
   even: numberOnly(value => remainder(value, 2) === 0),
   divisibleby: defineComparison((value, by) => remainder(value, by) === 0),
@@ -193,15 +195,10 @@ const ansible: Readonly<Record<string, Test>> = {
   started: of(result => asynchronous(result, 'started')),
   finished: of(result => asynchronous(result, 'finished')),
   timedout: of(timedOut),
-  match: regex(true),
-  search: regex(false),
-  regex: defineTest(
-    ['pattern', 'ignorecase', 'multiline', 'match_type'],
-    (value, [pattern = '', ignoreCase = false, multiline = false, type = 'search']) => {
-      const compiled = pythonRegex(str(pattern), { ignoreCase: isTruthy(ignoreCase), multiline: isTruthy(multiline) });
-      if (str(type) === 'fullmatch') return new RegExp(`^(?:${compiled.source})$`, compiled.flags).test(str(value));
-      return str(type) === 'match' ? startsWith(compiled, str(value)) : compiled.test(str(value));
-    },
+  match: regex('match'),
+  search: regex('search'),
+  regex: defineTest(['pattern', 'ignorecase', 'multiline', 'match_type'], (value, bound) =>
+    matches(value, bound, str(bound[3] ?? 'search')),
   ),
   version,
   version_compare: version,

@@ -1,8 +1,11 @@
 import { checkLimit } from '../../model/limits/limits.ts';
-import { DateTime, TimeDelta } from './datetime.ts';
+import { dateAsText, TimeDelta } from './datetime.ts';
 import { evaluationError, requireDefined, uncaughtError } from './errors.ts';
 import { percentFormat } from './text/percent.ts';
-import { isInteger, isList, isNumber, isText, type PyNumber, textOf, toNumber, typeName, unwrapText } from './kinds.ts';
+import { applyToTimes } from './time/operators.ts';
+import { contains, isSetLike } from './compare.ts';
+import { iterate } from './iterate.ts';
+import { Bytes, RangeOrView, isInteger, isList, isNumber, isText, type PyNumber, textOf, toNumber, typeName, unwrapText } from './kinds.ts';
 import { Float, Tuple, type Value } from './value.ts';
 
 export type Operator = '+' | '-' | '*' | '/' | '//' | '%' | '**';
@@ -119,6 +122,7 @@ const unsupported = (operator: Operator, left: Value, right: Value): never => {
 
 const repeat = (what: Value, times: PyNumber): Value | undefined => {
   const count = Math.max(0, toNumber(times));
+  if (what instanceof Bytes) return new Bytes(Buffer.from(String(repeat(what.bytes.toString('latin1'), times)), 'latin1'));
   if (typeof what === 'string') {
     checkLimit('E_TEMPLATE', 'textLength', 'the repeated string', what.length * count);
     return what.repeat(count);
@@ -133,19 +137,19 @@ const add = (left: Value, right: Value): Value | undefined => {
   if (typeof left === 'string' && typeof right === 'string') return left + right;
   if (left instanceof Tuple && right instanceof Tuple) return Tuple.fromItems([...left, ...right]);
   if (isList(left) && isList(right)) return [...left, ...right];
-  if (left instanceof DateTime && right instanceof TimeDelta) return left.plus(right.seconds);
-  if (left instanceof TimeDelta && right instanceof TimeDelta) return new TimeDelta(left.seconds + right.seconds);
-  return undefined;
+  if (left instanceof Bytes && right instanceof Bytes) return new Bytes(Buffer.concat([left.bytes, right.bytes]));
+  if (typeof left !== 'string' && typeof right !== 'string') return undefined;
+  const [first, second] = [dateAsText(left), dateAsText(right)];
+  return isText(first) && isText(second) ? textOf(first) + textOf(second) : undefined;
 };
+/** The keys and the items of a dict can be subtracted as sets. */
 const subtract = (left: Value, right: Value): Value | undefined => {
-  if (left instanceof DateTime && right instanceof DateTime) {
-    const seconds = left.secondsSince(right);
-    if (seconds === undefined) throw evaluationError("can't subtract offset-naive and offset-aware datetimes");
-    return new TimeDelta(seconds);
-  }
-  if (left instanceof DateTime && right instanceof TimeDelta) return left.plus(-right.seconds);
-  if (left instanceof TimeDelta && right instanceof TimeDelta) return new TimeDelta(left.seconds - right.seconds);
-  return undefined;
+  if (![left, right].some(isSetLike)) return undefined;
+  const seen = [...iterate(right)];
+  return RangeOrView.fromItems(
+    'set',
+    iterate(left).filter(item => !contains(seen, item) && seen.push(item) > 0),
+  );
 };
 
 const multiply = (left: Value, right: Value): Value | undefined => {
@@ -163,12 +167,13 @@ export const applyOperator = (operator: Operator, leftValue: Value, rightValue: 
   if (operator === '+') result = add(left, right);
   else if (operator === '-') result = subtract(left, right);
   else if (operator === '*') result = multiply(left, right);
-  return result ?? unsupported(operator, left, right);
+  return result ?? applyToTimes(operator, left, right) ?? unsupported(operator, left, right);
 };
 
 export const negate = (value: Value): Value => {
   const operand = requireDefined(value);
   if (operand instanceof Float) return new Float(-operand.value);
+  if (operand instanceof TimeDelta) return new TimeDelta(-operand.position);
   if (typeof operand === 'bigint') return integer(-operand);
   if (isInteger(operand)) return Number(operand) === 0 ? 0 : -Number(operand);
   throw evaluationError(`bad operand type for unary -: '${typeName(operand)}'`);
@@ -176,6 +181,6 @@ export const negate = (value: Value): Value => {
 export const positive = (value: Value): Value => {
   const operand = requireDefined(value);
   if (typeof operand === 'boolean') return Number(operand);
-  if (isNumber(operand)) return operand;
+  if (isNumber(operand) || operand instanceof TimeDelta) return operand;
   throw evaluationError(`bad operand type for unary +: '${typeName(operand)}'`);
 };

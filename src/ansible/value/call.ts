@@ -1,3 +1,4 @@
+import { dateAsText, Moment } from './datetime.ts';
 import { evaluationError, undefinedError } from './errors.ts';
 import { isInteger, isNumber, textOf, isText, toNumber, typeName } from './kinds.ts';
 import { Undefined, type Value } from './value.ts';
@@ -30,7 +31,7 @@ export const bindArguments = (
 export type Method<Self> = (self: Self, args: readonly Value[], named: NamedArguments) => Value;
 
 /** A method with these parameters; destructure the bound arguments with their defaults. */
-export const method =
+const method =
   <Self>(
     what: string,
     parameters: readonly string[],
@@ -44,9 +45,19 @@ export const method =
     return run(self, bound);
   };
 
+export type BoundArguments = readonly (Value | undefined)[];
+/** An entry of a table of methods. */
+export const namedMethod = <Self>(
+  name: string,
+  parameters: readonly string[],
+  run: (self: Self, bound: BoundArguments) => Value,
+  required = 0,
+): [string, Method<Self>] => [name, method(name, parameters, run, required)];
+
 /** An argument that must be text. */
 export const textArgument = (value: Value | undefined, what: string): string => {
   if (isText(value)) return textOf(value);
+  if (value instanceof Moment) return String(dateAsText(value));
   if (value instanceof Undefined) throw undefinedError(value);
   throw evaluationError(`${what} must be str, not ${typeName(value ?? null)}`);
 };

@@ -1,7 +1,8 @@
-import { DateTime, TimeDelta } from './datetime.ts';
+import { dateAsText, Moment, TimeValue } from './datetime.ts';
 import { hasKey, getValue } from './dict.ts';
 import { requireDefined, evaluationError } from './errors.ts';
 import {
+  Bytes,
   RangeOrView,
   VerbatimText,
   isArray,
@@ -27,6 +28,8 @@ const numbersEqual = (left: PyNumber, right: PyNumber): boolean => {
 
 const sameKind = (left: Value[], right: Value[]): boolean => typeName(left) === typeName(right);
 
+export const isSetLike = (value: Value): boolean => value instanceof RangeOrView && /^(?:set|dict_keys|dict_items)$/.test(value.typeName);
+
 const dictsEqual = (left: Dict, right: Dict): boolean => {
   if (left.size !== right.size) return false;
   for (const [key, value] of left) {
@@ -44,12 +47,11 @@ export const equals = (left: Value, right: Value): boolean => {
   if (right instanceof Undefined && right.lenient) return false;
   const [a, b] = [requireDefined(left), requireDefined(right)];
   if (isNumber(a)) return isNumber(b) && numbersEqual(a, b);
-  if (isText(a)) return isText(b) && textOf(a) === textOf(b);
+  if (isText(a)) return isText(b) && a instanceof Bytes === b instanceof Bytes && textOf(a) === textOf(b);
+  if (isArray(a) && isArray(b) && isSetLike(a)) return isSetLike(b) && a.length === b.length && a.every(item => contains(b, item));
   if (isArray(a)) return isArray(b) && sameKind(a, b) && a.length === b.length && a.every((item, at) => equals(item, b[at] ?? null));
   if (a instanceof Map) return b instanceof Map && dictsEqual(a, b);
-  if (a instanceof DateTime) return b instanceof DateTime && a.secondsSince(b) === 0;
-  if (a instanceof TimeDelta) return b instanceof TimeDelta && a.seconds === b.seconds;
-  return false;
+  return a instanceof TimeValue && a.isComparableTo(b) && a.position === b.position;
 };
 
 /** Orders UTF-16 units as the code points that they encode: surrogates come last. */
@@ -99,12 +101,14 @@ export const inOrder = (order: Order, left: Value, right: Value): boolean => {
       ? ordered(order, a.length, b.length, (x, y) => x < y)
       : inOrder(order, first, second);
   }
-  if (a instanceof DateTime && b instanceof DateTime) {
-    const seconds = a.secondsSince(b);
-    if (seconds === undefined) throw evaluationError("can't compare offset-naive and offset-aware datetimes");
-    return ordered(order, seconds, 0, (x, y) => x < y);
-  }
-  if (a instanceof TimeDelta && b instanceof TimeDelta) return ordered(order, a.seconds, b.seconds, (x, y) => x < y);
+  return objectsInOrder(order, a, b);
+};
+const objectsInOrder = (order: Order, a: Value, b: Value): boolean => {
+  if (a instanceof Bytes && b instanceof Bytes) return inOrder(order, a.bytes.compare(b.bytes), 0);
+  if (a instanceof TimeValue && a.isComparableTo(b)) return ordered(order, a.position, b.position, (x, y) => x < y);
+  if (a instanceof Moment && typeName(a) === typeName(b)) throw evaluationError("can't compare offset-naive and offset-aware datetimes");
+  if ((a instanceof Moment && typeof b === 'string') || (b instanceof Moment && typeof a === 'string'))
+    return inOrder(order, dateAsText(a), dateAsText(b));
   throw evaluationError(`'${order}' not supported between instances of '${typeName(a)}' and '${typeName(b)}'`);
 };
 
@@ -113,11 +117,12 @@ export const compare = (left: Value, right: Value): number => (inOrder('<', left
 
 /** Python's `needle in haystack`. */
 export const contains = (haystack: Value, needle: Value): boolean => {
-  const where = unwrapText(requireDefined(haystack));
-  if (typeof where === 'string') {
-    const what = unwrapText(requireDefined(needle));
-    if (typeof what !== 'string') throw evaluationError(`'in <string>' requires string as left operand, not ${typeName(what)}`);
-    return where.includes(what);
+  const where = dateAsText(requireDefined(haystack));
+  if (where instanceof Bytes && typeof needle === 'number') return where.bytes.includes(needle);
+  if (isText(where)) {
+    const what = dateAsText(requireDefined(needle));
+    if (!isText(what)) throw evaluationError(`'in <string>' requires string as left operand, not ${typeName(what)}`);
+    return textOf(where).includes(textOf(what));
   }
   if (isArray(where)) return where.some(item => item === needle || equals(item, needle));
   if (where instanceof Map) return hasKey(where, needle);

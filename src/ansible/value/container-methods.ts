@@ -1,8 +1,8 @@
 import { checkLimit } from '../../model/limits/limits.ts';
-import { integerArgument, type Method, method, type NamedArguments } from './call.ts';
+import { integerArgument, type BoundArguments as Bound, type Method, namedMethod as of, type NamedArguments } from './call.ts';
 import { compare, contains, equals } from './compare.ts';
-import { deleteKey, getValue, hasKey, setValue } from './dict.ts';
-import { requireDefined, evaluationError } from './errors.ts';
+import { deleteKey, dictOf, getValue, hasKey, setValue } from './dict.ts';
+import { requireDefined, evaluationError, unsupportedError } from './errors.ts';
 import { iterate } from './iterate.ts';
 import { RangeOrView, isMapping, pairsOf, isTruthy } from './kinds.ts';
 import { repr } from './repr.ts';
@@ -15,14 +15,6 @@ const extend = (list: Value[], items: readonly Value[]): null => {
   return null;
 };
 
-type Bound = readonly (Value | undefined)[];
-const of = <Self>(
-  name: string,
-  parameters: readonly string[],
-  run: (self: Self, bound: Bound) => Value,
-  required = 0,
-): [string, Method<Self>] => [name, method(name, parameters, run, required)];
-
 const itemsIn = (source: Value): (readonly [Value, Value])[] => {
   if (isMapping(source)) return pairsOf(source);
   return iterate(source).map((pair, at) => {
@@ -33,7 +25,8 @@ const itemsIn = (source: Value): (readonly [Value, Value])[] => {
   });
 };
 /** dict.update and dict(): a mapping or pairs, then names. */
-export const update = (dict: Dict, [source]: readonly Value[], named: NamedArguments): null => {
+export const update = (dict: Dict, [source, extra]: readonly Value[], named: NamedArguments): null => {
+  if (extra !== undefined) throw evaluationError('update expected at most 1 argument');
   if (source !== undefined) for (const [key, value] of itemsIn(source)) setValue(dict, key, value);
   for (const [key, value] of named) setValue(dict, key, value);
   return null;
@@ -77,7 +70,7 @@ export const dictMethods: ReadonlyMap<string, Method<Dict>> = new Map([
   of<Dict>('popitem', [], popItem),
   of<Dict>('setdefault', ['key', 'default'], setDefault, 1),
   of<Dict>('copy', [], dict => new Map(dict)),
-  of<Dict>('fromkeys', ['keys', 'value'], (_, [keys = null, value = null]) => new Map(iterate(keys).map(key => [key, value])), 1),
+  of<Dict>('fromkeys', ['keys', 'value'], (_, [keys = null, value = null]) => dictOf(iterate(keys).map(key => [key, value])), 1),
   of<Dict>('clear', [], dict => (dict.clear(), null)),
   of<Dict>('__len__', [], dict => dict.size),
   of<Dict>('__contains__', ['key'], (dict, [key = null]) => hasKey(dict, key), 1),
@@ -94,14 +87,16 @@ export const dictMethods: ReadonlyMap<string, Method<Dict>> = new Map([
   of<Dict>('__setitem__', ['key', 'value'], (dict, [key = null, value = null]) => (setValue(dict, key, value), null), 2),
 ]);
 
-const place = (list: readonly Value[], wanted: Value): number => {
-  const at = list.findIndex(item => item === wanted || equals(item, wanted));
-  if (at < 0) throw evaluationError(`${repr(wanted)} is not in list`);
-  return at;
+const place = (list: readonly Value[], [wanted = null, start, stop]: Bound): number => {
+  const [from = 0, to = 0] = [integerArgument(start, 0), integerArgument(stop, list.length)].map(at => (at < 0 ? at + list.length : at));
+  const found = list.findIndex((item, at) => at >= from && at < to && (item === wanted || equals(item, wanted)));
+  if (found < 0) throw evaluationError(`${repr(wanted)} is not in list`);
+  return found;
 };
 const popAt = (list: Value[], [index]: Bound): Value => {
   if (list.length === 0) throw evaluationError('pop from empty list');
-  const [removed] = list.splice(integerArgument(index, -1), 1);
+  const at = integerArgument(index, -1);
+  const [removed] = at < -list.length ? [] : list.splice(at, 1);
   if (removed === undefined) throw evaluationError('pop index out of range');
   return removed;
 };
@@ -112,8 +107,9 @@ const insert = (list: Value[], [index, item = null]: Bound): null => {
 
 /** What list and tuple both have. */
 export const tupleMethods: ReadonlyMap<string, Method<Value[]>> = new Map([
-  of<Value[]>('index', ['value'], (list, [item = null]) => place(list, item), 1),
+  of<Value[]>('index', ['value', 'start', 'stop'], place, 1),
   of<Value[]>('count', ['value'], (list, [item = null]) => list.filter(other => equals(other, item)).length, 1),
+  of<Value[]>('__getitem__', ['index'], (list, [index]) => popAt([...list], [index]), 1),
   of<Value[]>('__len__', [], list => list.length),
   of<Value[]>('__contains__', ['value'], (list, [item = null]) => contains(list, item), 1),
 ]);
@@ -125,9 +121,10 @@ export const listMethods: ReadonlyMap<string, Method<Value[]>> = new Map([
   of<Value[]>('extend', ['iterable'], (list, [items = null]) => extend(list, iterate(items)), 1),
   of<Value[]>('insert', ['index', 'object'], insert, 2),
   of<Value[]>('pop', ['index'], popAt),
-  of<Value[]>('remove', ['value'], (list, [item = null]) => (list.splice(place(list, item), 1), null), 1),
+  of<Value[]>('remove', ['value'], (list, [item = null]) => (list.splice(place(list, [item]), 1), null), 1),
   of<Value[]>('reverse', [], list => (list.reverse(), null)),
-  of<Value[]>('sort', ['key', 'reverse'], (list, [, reverse = false]) => {
+  of<Value[]>('sort', ['key', 'reverse'], (list, [key = null, reverse = false]) => {
+    if (key !== null) throw unsupportedError('the key of list.sort()');
     const backwards = isTruthy(reverse);
     list.sort((left, right) => (backwards ? compare(right, left) : compare(left, right)));
     return null;

@@ -1,21 +1,25 @@
-/** A finite double as `mantissa * 2^exponent`, exactly. */
-const exact = (value: number): { mantissa: bigint; exponent: number } => {
-  const view = new DataView(new ArrayBuffer(8));
-  view.setFloat64(0, value);
-  const bits = view.getBigUint64(0);
-  const raised = Number((bits >> 52n) & 0x7ffn);
-  const fraction = bits & 0xfffffffffffffn;
-  const mantissa = raised === 0 ? fraction : fraction | 0x10000000000000n;
-  return { mantissa: value < 0 ? -mantissa : mantissa, exponent: Math.max(raised, 1) - 1075 };
+import { evaluationError } from './errors.ts';
+
+/** Python's float.as_integer_ratio. */
+export const exactRatio = (value: number): readonly [numerator: bigint, denominator: bigint] => {
+  if (!Number.isFinite(value)) throw evaluationError(`cannot convert ${value} to integer ratio`);
+  let [whole, denominator] = [value, 1n];
+  while (!Number.isInteger(whole)) [whole, denominator] = [whole * 2, denominator * 2n];
+  return [BigInt(whole), denominator];
+};
+
+/** The nearest integer, ties to even. */
+export const roundedQuotient = (up: bigint, down: bigint): bigint => {
+  if (down < 0n) return roundedQuotient(-up, -down);
+  if (up < 0n) return -roundedQuotient(-up, down);
+  const [whole, twice] = [up / down, (up % down) * 2n];
+  return twice > down || (twice === down && whole % 2n === 1n) ? whole + 1n : whole;
 };
 
 /** value * 10^digits as a whole number, rounded as Python rounds: exactly, ties to even. `value` is finite and not negative. */
 export const scaled = (value: number, digits: number): bigint => {
-  const { mantissa, exponent } = exact(value);
-  const up = mantissa * 10n ** BigInt(Math.max(digits, 0)) * 2n ** BigInt(Math.max(exponent, 0));
-  const down = 10n ** BigInt(Math.max(-digits, 0)) * 2n ** BigInt(Math.max(-exponent, 0));
-  const [whole, twice] = [up / down, (up % down) * 2n];
-  return twice > down || (twice === down && whole % 2n === 1n) ? whole + 1n : whole;
+  const [up, down] = exactRatio(value);
+  return roundedQuotient(up * 10n ** BigInt(Math.max(digits, 0)), down * 10n ** BigInt(Math.max(-digits, 0)));
 };
 
 /** `digits` places after the point. */

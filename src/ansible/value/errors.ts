@@ -7,7 +7,10 @@ export const messageOf = (error: unknown): string => (error instanceof Error ? e
 /** What Python would have raised while a template was evaluated; the message is Python's. */
 export const evaluationError = (message: string): KplayError => new KplayError('E_TEMPLATE', message);
 
-/** The same for what Ansible does not catch: it shows the exception, and goes on with a loop's next item. */
+/** For input that Python accepts and kplay does not implement. */
+export const unsupportedError = (what: string): KplayError => evaluationError(`kplay does not support ${what}`);
+
+/** For an exception that Ansible does not catch: it shows the exception, and goes on with a loop's next item. */
 export const uncaughtError = (name: string, message: string): KplayError =>
   new KplayError('E_TEMPLATE', message, { fields: { exception: `Traceback (most recent call last):\n${name}: ${message}` } });
 

@@ -1,5 +1,5 @@
 import { evaluationError, undefinedError } from './errors.ts';
-import { isMapping, VerbatimText, typeName } from './kinds.ts';
+import { Bytes, isMapping, VerbatimText, typeName } from './kinds.ts';
 import { Undefined, type Value } from './value.ts';
 
 /** list(value) without a copy where it is one already: treat the answer as read-only. */
@@ -7,6 +7,7 @@ export const iterate = (value: Value): readonly Value[] => {
   if (Array.isArray(value)) return value;
   if (typeof value === 'string') return [...value];
   if (value instanceof Map) return [...value.keys()];
+  if (value instanceof Bytes) return [...value.bytes];
   if (value instanceof VerbatimText) return [...value.text];
   if (value instanceof Undefined) {
     if (value.lenient) return [];
@@ -21,6 +22,7 @@ export const length = (value: Value): number => {
   if (typeof value === 'string') return codePoints(value);
   if (Array.isArray(value)) return value.length;
   if (value instanceof Map) return value.size;
+  if (value instanceof Bytes) return value.bytes.length;
   if (value instanceof VerbatimText) return codePoints(value.text);
   if (value instanceof Undefined) {
     if (value.lenient) return 0;

@@ -1,7 +1,7 @@
 import { checkLimit } from '../../model/limits/limits.ts';
 import { integer } from './arithmetic.ts';
 import { compare } from './compare.ts';
-import { DateTime } from './datetime.ts';
+import { CalendarDate, DateTime } from './datetime.ts';
 import { dictOf } from './dict.ts';
 import { requireDefined, evaluationError } from './errors.ts';
 import { isMapping, pairsOf, isNumber, isText, textOf, typeName } from './kinds.ts';
@@ -14,6 +14,8 @@ export interface JsonLayout {
   readonly indent?: number | string | undefined;
   readonly sortKeys?: boolean;
   readonly ascii?: boolean;
+  /** Whether NaN and infinities are written; by default they are. */
+  readonly allowNan?: boolean;
   readonly separators?: readonly [item: string, key: string];
 }
 
@@ -25,9 +27,15 @@ const text = (value: string, ascii: boolean): string => {
     : quoted.replaceAll('\\u007f', '\x7f');
 };
 
+const number = (value: Value, allowNan: boolean): string => {
+  const special = SPECIALS[repr(value)];
+  if (special !== undefined && !allowNan) throw evaluationError('Out of range float values are not JSON compliant');
+  return special ?? repr(value);
+};
+
 /** Python's json.dumps(value). An undefined raises E_UNDEFINED; what JSON cannot say is E_TEMPLATE. */
-export const toJson = (value: Value, { indent, sortKeys = false, ascii = true, separators }: JsonLayout = {}): string => {
-  const unit = typeof indent === 'number' ? ' '.repeat(indent) : indent;
+export const toJson = (value: Value, { indent, sortKeys = false, ascii = true, allowNan = true, separators }: JsonLayout = {}): string => {
+  const unit = typeof indent === 'number' ? ' '.repeat(Math.max(indent, 0)) : indent;
   const [item, key] = separators ?? [unit === undefined ? ', ' : ',', ': '];
   const block = (open: string, parts: readonly string[], close: string, level: number): string => {
     if (parts.length === 0) return open + close;
@@ -42,7 +50,7 @@ export const toJson = (value: Value, { indent, sortKeys = false, ascii = true, s
     if (given === null) return 'null';
     if (typeof given === 'boolean') return String(given);
     if (isText(given)) return text(textOf(given), ascii);
-    if (isNumber(given)) return SPECIALS[repr(given)] ?? repr(given);
+    if (isNumber(given)) return number(given, allowNan);
     if (Array.isArray(given))
       return block(
         '[',
@@ -54,7 +62,7 @@ export const toJson = (value: Value, { indent, sortKeys = false, ascii = true, s
       const parts = ordered(pairsOf(given)).map(([name, part]) => text(jsonKey(name), ascii) + key + write(part, level + 1));
       return block('{', parts, '}', level);
     }
-    if (given instanceof DateTime) return text(given.toString('T'), ascii);
+    if (given instanceof DateTime || given instanceof CalendarDate) return text(given.isoformat(), ascii);
     throw evaluationError(`Object of type ${typeName(given)} is not JSON serializable`);
   };
   return write(value, 0);

@@ -1,4 +1,5 @@
-import { DateTime, TimeDelta } from './datetime.ts';
+import { textFromBytes } from '../../model/text/bytes-as-text.ts';
+import { TimeDelta } from './datetime.ts';
 import { undefinedError } from './errors.ts';
 import { type Dict, Float, PyObject, Tuple, Undefined, type Value } from './value.ts';
 
@@ -28,7 +29,7 @@ export class Bytes extends VerbatimText {
   override readonly typeName = 'bytes';
   readonly bytes: Buffer;
   constructor(bytes: Buffer) {
-    super(() => bytes.toString());
+    super(() => textFromBytes(bytes));
     this.bytes = bytes;
   }
 }
@@ -54,8 +55,11 @@ export class RangeOrView extends Array<Value> {
 /** A namedtuple: its items have names too. */
 export class NamedTuple extends Tuple {
   names: readonly string[] = [];
-  static fromRecord(items: Readonly<Record<string, Value>>): NamedTuple {
+  /** The class that repr prints; without one it prints a plain tuple. */
+  label = '';
+  static fromRecord(items: Readonly<Record<string, Value>>, label = ''): NamedTuple {
     const tuple = new NamedTuple();
+    tuple.label = label;
     tuple.push(...Object.values(items));
     tuple.names = Object.keys(items);
     return tuple;
@@ -95,8 +99,10 @@ export type PyNumber = boolean | number | bigint | Float;
 export const isText = (value: Value | undefined): value is string | VerbatimText =>
   typeof value === 'string' || value instanceof VerbatimText;
 export const textOf = (value: string | VerbatimText): string => (typeof value === 'string' ? value : value.text);
-/** The string in a VerbatimText; any other value as it is. */
-export const unwrapText = (value: Value): Value => (value instanceof VerbatimText ? value.text : value);
+/** Python's isinstance(value, str), which bytes are not. */
+export const isString = (value: Value | undefined): value is string | VerbatimText => isText(value) && !(value instanceof Bytes);
+/** The string in a VerbatimText; bytes and any other value as they are. */
+export const unwrapText = (value: Value): Value => (isString(value) ? textOf(value) : value);
 
 /** Python's numbers.Number: bool counts. */
 export const isNumber = (value: Value | undefined): value is PyNumber =>
@@ -171,6 +177,6 @@ export const isTruthy = (value: Value): boolean => {
     if (!value.lenient) throw undefinedError(value);
     return false;
   }
-  if (value instanceof TimeDelta) return value.seconds !== 0;
-  return !value.keys || value instanceof DateTime || value.keys().length > 0;
+  if (value instanceof TimeDelta) return value.position !== 0n;
+  return !value.keys || value.keys().length > 0;
 };

@@ -1,6 +1,7 @@
-import { DateTime, TimeDelta } from './datetime.ts';
+import { TimeValue } from './datetime.ts';
 import { undefinedError } from './errors.ts';
-import { Builtin, Bytes, isMapping, pairsOf, RangeOrView, VerbatimText, PyType } from './kinds.ts';
+import { Builtin, Bytes, isMapping, NamedTuple, pairsOf, RangeOrView, VerbatimText, PyType } from './kinds.ts';
+import { backslashEscape } from './text/codecs.ts';
 import { Float, Tuple, Undefined, type Value } from './value.ts';
 
 /** Python's float.__repr__: the shortest text that reads back the same. */
@@ -15,18 +16,12 @@ export const floatRepr = (value: number): string => {
 };
 
 const named: Readonly<Record<string, string>> = { '\\': '\\\\', '\n': '\\n', '\r': '\\r', '\t': '\\t' };
-const escaped = (char: string): string => {
-  const code = char.codePointAt(0) ?? 0;
-  const hex = code.toString(16);
-  if (code < 0x100) return `\\x${hex.padStart(2, '0')}`;
-  return code < 0x10000 ? `\\u${hex.padStart(4, '0')}` : `\\U${hex.padStart(8, '0')}`;
-};
 const UNPRINTABLE = /[\\\n\r\t]|(?! )[\p{C}\p{Z}]/gu;
 
 /** Python's str.__repr__. */
 export const textRepr = (text: string): string => {
   const quote = text.includes("'") && !text.includes('"') ? '"' : "'";
-  const body = text.replace(UNPRINTABLE, char => named[char] ?? escaped(char));
+  const body = text.replace(UNPRINTABLE, char => named[char] ?? backslashEscape(char));
   return quote + (quote === "'" ? body.replaceAll("'", "\\'") : body) + quote;
 };
 
@@ -53,17 +48,18 @@ export const repr = (value: Value): string => {
       return String(value);
   }
   if (value instanceof Float) return floatRepr(value.value);
+  if (value instanceof NamedTuple && value.label !== '')
+    return `${value.label}(${value.map((item, at) => `${value.names[at]}=${repr(item)}`).join(', ')})`;
   if (value instanceof Tuple) return value.length === 1 ? `(${items(value)},)` : `(${items(value)})`;
   if (value instanceof RangeOrView && value.typeName === 'set') return value.length === 0 ? 'set()' : `{${items(value)}}`;
   if (value instanceof RangeOrView) return value.label || `${value.typeName}([${items(value)}])`;
   if (Array.isArray(value)) return `[${items(value)}]`;
-  if (value instanceof Bytes) return `b${textRepr(value.bytes.toString('latin1')).replace(/[\x80-\xff]/g, escaped)}`;
+  if (value instanceof Bytes) return `b${textRepr(value.bytes.toString('latin1')).replace(/[\x80-\xff]/g, backslashEscape)}`;
   if (value instanceof VerbatimText) return textRepr(value.text);
   if (value instanceof Undefined) return undefinedRepr(value);
   if (value instanceof Builtin) return `<${value.label}>`;
   if (value instanceof PyType) return `<class '${value.name}'>`;
-  if (value instanceof DateTime) return `datetime.datetime(${value.toString()})`;
-  if (value instanceof TimeDelta) return `datetime.timedelta(seconds=${value.seconds})`;
+  if (value instanceof TimeValue) return value.repr();
   if (isMapping(value))
     return `{${pairsOf(value)
       .map(([key, item]) => `${repr(key)}: ${repr(item)}`)
@@ -74,11 +70,16 @@ export const repr = (value: Value): string => {
 /** Python's str(value). */
 export const str = (value: Value): string => {
   if (typeof value === 'string') return value;
-  if (value instanceof VerbatimText) return value.text;
+  if (value instanceof VerbatimText && !(value instanceof Bytes)) return value.text;
   if (value instanceof Undefined) {
     if (value.lenient) return '';
     throw undefinedError(value);
   }
-  if (value instanceof DateTime || value instanceof TimeDelta) return value.toString();
-  return repr(value);
+  return value instanceof TimeValue ? value.toString() : repr(value);
 };
+
+/** Ansible's to_text(value), which differs from str() in that it decodes bytes. */
+export const toText = (value: Value): string => (value instanceof Bytes ? value.text : str(value));
+
+/** Python's ascii(value). */
+export const ascii = (value: Value): string => repr(value).replace(/[\x80-\u{10ffff}]/gu, backslashEscape);

@@ -1,5 +1,6 @@
+import { dateAsText } from './datetime.ts';
 import { requireDefined, evaluationError } from './errors.ts';
-import { RangeOrView, isInteger, typeName, unwrapText } from './kinds.ts';
+import { Bytes, RangeOrView, isInteger, typeName, unwrapText } from './kinds.ts';
 import { Tuple, type Value } from './value.ts';
 
 const index = (value: Value | undefined): number | undefined => {
@@ -26,11 +27,12 @@ const picked = <T>(items: readonly T[], start: number | undefined, stop: number 
 
 /** Python's value[start:stop:step]; undefined or None leaves an end open. */
 export const slice = (value: Value, start?: Value, stop?: Value, step?: Value): Value => {
-  const from = unwrapText(requireDefined(value));
+  const from = dateAsText(unwrapText(requireDefined(value)));
   const stride = index(step) ?? 1;
   if (stride === 0) throw evaluationError('slice step cannot be zero');
   const [first, last] = [index(start), index(stop)];
   if (typeof from === 'string') return picked([...from], first, last, stride).join('');
+  if (from instanceof Bytes) return new Bytes(Buffer.from(picked([...from.bytes], first, last, stride)));
   if (from instanceof Tuple) return Tuple.fromItems(picked(from, first, last, stride));
   if (Array.isArray(from) && !(from instanceof RangeOrView && from.typeName !== 'range')) return picked([...from], first, last, stride);
   throw evaluationError(`'${typeName(from)}' object is not subscriptable`);

@@ -47,6 +47,9 @@ export type Dict = Map<Value, Value>;
 /** Python values as templates see them. int = number, or bigint beyond 2^53. */
 export type Value = null | boolean | number | bigint | string | Float | Tuple | Value[] | Dict | PyObject | Undefined;
 
+/** A hidden property of JSON objects that were dicts: the keys that were not strings, by their text. Results such as a loop's `item` get them back. */
+export const TYPED_KEYS = Symbol('typed keys');
+
 const wholeNumber = (value: number): Value => (Number.isSafeInteger(value) ? value : BigInt(value));
 /** JSON as Python values; a number with a fraction becomes a Float. */
 export const fromPlain = (plain: Plain | undefined): Value => {
@@ -54,7 +57,12 @@ export const fromPlain = (plain: Plain | undefined): Value => {
   if (typeof plain === 'number') return Number.isInteger(plain) ? wholeNumber(plain) : new Float(plain);
   if (plain instanceof ExactNumber) return /^-?\d+$/.test(plain.text) ? BigInt(plain.text) : new Float(Number(plain));
   if (Array.isArray(plain)) return plain.map(fromPlain);
-  if (plain !== null && typeof plain === 'object')
-    return new Map(Object.entries(plain as Record<string, Plain>).map(([key, item]) => [key, fromPlain(item)]));
-  return plain as Value;
+  if (plain === null || typeof plain !== 'object') return plain;
+  const typed = (plain as { readonly [TYPED_KEYS]?: ReadonlyMap<string, Value> })[TYPED_KEYS];
+  return new Map(
+    Object.entries(plain as Record<string, Plain>).map(([key, item]) => [
+      typed?.has(key) ? (typed.get(key) ?? null) : key,
+      fromPlain(item),
+    ]),
+  );
 };

@@ -4,6 +4,7 @@ import { type LimitName, LIMITS, limitError } from '../../model/limits/limits.ts
 import { KplayError } from '../../model/errors.ts';
 import type { Diagnostic } from '../../model/errors.ts';
 import type { Value } from '../value/value.ts';
+import { Moment } from '../value/datetime.ts';
 import { Bytes } from '../value/kinds.ts';
 import { markUnsafe } from '../value/unsafe.ts';
 import { VaultedText } from '../value/vaulted.ts';
@@ -161,7 +162,9 @@ export class NodeBuilder {
   #key(source: unknown, offset: number): YamlNode {
     if (isPlain(source, '=')) return new ScalarNode(this.#file.locate, (source as Scalar.Parsed).range[0], '=');
     const key = this.node(source, offset);
-    if (key.kind === 'scalar') return key;
+    // Dates stay strings as keys, which name hosts, groups and variables too.
+    if (key.kind === 'scalar')
+      return key.value instanceof Moment ? new ScalarNode(this.#file.locate, startOf(source) ?? offset, key.value.toString()) : key;
     const { at } = key;
     const what = `a ${key.kind} cannot be a key`;
     throw key.kind === 'mapping' ? new KplayError('E_YAML', what, { at, hint: UNQUOTED_TEMPLATE }) : new KplayError('E_YAML', what, { at });
@@ -201,4 +204,5 @@ export class NodeBuilder {
 
 const isPlain = (node: unknown, text: string): boolean =>
   isScalar(node) && node.type === 'PLAIN' && node.tag === undefined && node.value === text;
+const startOf = (node: unknown): number | undefined => (isScalar(node) ? node.range?.[0] : undefined);
 const endOf = (node: unknown): number | undefined => (isScalar(node) ? node.range?.[1] : undefined);

@@ -1,3 +1,6 @@
+import { KplayError } from '../../model/errors.ts';
+import { CalendarDate } from '../value/datetime.ts';
+import { parseIsoTime } from '../value/time/strptime.ts';
 import { Float } from '../value/value.ts';
 import type { Value } from '../value/value.ts';
 import { YAML_BOOL, YAML_FLOAT, YAML_INT, YAML_NULL, YAML_TIMESTAMP } from '../value/text/yaml-types.ts';
@@ -55,29 +58,15 @@ export const toBool = (text: string): boolean => {
   throw new InvalidScalar(`"${text}" is not a valid boolean`);
 };
 
-const STAMP = /^(\d{4})-(\d\d?)-(\d\d?)(?:(?:[Tt]|[ \t]+)(\d\d?):(\d\d):(\d\d)(?:\.(\d*))?(?:[ \t]*(?:(Z)|([-+])(\d\d?)(?::(\d\d))?))?)?$/;
-const two = (text = '0'): string => text.padStart(2, '0');
-
-/** A date or time as Python's `str()` prints the object that PyYAML makes of it; kplay has no dates, so this text is the value. */
-export const toTimestamp = (text: string): string => {
-  const match = STAMP.exec(text);
-  if (!match) throw new InvalidScalar(`"${text}" is not a valid timestamp`);
-  const [, year = '', month = '', day = '', hour, minute = '0', second = '0', fraction = '', zulu, sign, zoneHour, zoneMinute] = match;
-  const date = new Date(Date.UTC(2000, Number(month) - 1, Number(day)));
-  date.setUTCFullYear(Number(year), Number(month) - 1, Number(day));
-  const exists = date.getUTCMonth() === Number(month) - 1 && date.getUTCDate() === Number(day) && Number(year) > 0;
-  if (!exists || Number(hour ?? 0) > 23 || Number(minute) > 59 || Number(second) > 59)
-    throw new InvalidScalar(`"${text}" is not a valid date or time`);
-  const ymd = `${year}-${two(month)}-${two(day)}`;
-  if (hour === undefined) return ymd;
-  const micros = fraction.slice(0, 6).padEnd(6, '0');
-  const zone = zulu ? '+00:00' : sign ? offset(sign, Number(zoneHour), Number(zoneMinute ?? 0)) : '';
-  return `${ymd} ${two(hour)}:${minute}:${second}${micros === '000000' ? '' : `.${micros}`}${zone}`;
-};
-const offset = (sign: string, hours: number, minutes: number): string => {
-  const total = hours * 60 + minutes;
-  if (total >= 24 * 60) throw new InvalidScalar('a time zone offset must be less than 24 hours');
-  return `${total === 0 ? '+' : sign}${two(String(Math.floor(total / 60)))}:${two(String(total % 60))}`;
+export const toTimestamp = (text: string): Value => {
+  try {
+    const time = parseIsoTime(text);
+    if (time) return text.includes(':') ? time : new CalendarDate(time.fields);
+  } catch (error) {
+    if (error instanceof KplayError) throw new InvalidScalar(`"${text}" is not a valid date or time: ${error.message}`);
+    throw error;
+  }
+  throw new InvalidScalar(`"${text}" is not a valid timestamp`);
 };
 
 /**

@@ -1,4 +1,4 @@
-import { isFields } from '../../model/json.ts';
+import { isFields, orderedFields } from '../../model/json.ts';
 import type { Fields, Plain } from '../../model/module.ts';
 
 /** JSON with the spaces and sorted keys of Python's json.dumps(sort_keys=True), as scripts grep the `=> {…}` in Ansible's lines. */
@@ -15,7 +15,7 @@ const inline = (value: Plain): string => {
 
 const sorted = (value: Plain): Plain => {
   if (isList(value)) return value.map(sorted);
-  return isFields(value) ? Object.fromEntries(entries(value).map(([key, item]) => [key, sorted(item)])) : value;
+  return isFields(value) ? orderedFields(entries(value).map(([key, item]) => [key, sorted(item)])) : value;
 };
 
 const isList = (value: Plain): value is readonly Plain[] => Array.isArray(value);

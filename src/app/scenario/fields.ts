@@ -3,6 +3,7 @@ import { dirname, join, resolve } from 'node:path';
 import { MAX_HOSTS } from '../../lab/test-labs.ts';
 import { KplayError } from '../../model/errors.ts';
 import { fileAt } from '../../model/files/file-at.ts';
+import { Moment } from '../../ansible/value/datetime.ts';
 import { decodeText } from '../../model/text/decode-text.ts';
 import { didYouMean } from '../../model/text/nearest.ts';
 import { str } from '../../ansible/value/repr.ts';
@@ -53,6 +54,7 @@ export const itemsOf = (node: Field, what: string): readonly YamlNode[] => {
 };
 
 export const textOf = (node: YamlNode, what: string): string => {
+  if (node.value instanceof Moment) return node.value.toString();
   if (typeof node.value !== 'string' || node.value === '') throw syntaxError(node, `${what} must be a string`);
   return node.value;
 };

@@ -1,7 +1,7 @@
 import { withRuntimeLimits } from '../../model/limits/limits.ts';
 import { type ErrorCode, KplayError } from '../../model/errors.ts';
 import type { Outcome, Status, TaskInfo } from '../../model/event.ts';
-import { isFields } from '../../model/json.ts';
+import { isFields, orderedFields } from '../../model/json.ts';
 import type { Changes, Fields, Plain } from '../../model/module.ts';
 import { toPlain } from '../../ansible/value/plain.ts';
 import type { WithTaint } from '../../ansible/value/scope.ts';
@@ -15,6 +15,8 @@ export interface Result {
   readonly diff?: Plain;
   /** The module's arguments. `register` keeps them for the items of a loop. */
   readonly invocation?: Plain;
+  /** The variables of include_vars, with their types. */
+  readonly included?: ReadonlyMap<Value, Value>;
   readonly hint?: string;
   /** Set if the failure was a thrown KplayError. */
   readonly code?: ErrorCode;
@@ -101,12 +103,16 @@ export const returned = ({ fields, diff, invocation, items }: Result): Fields =>
   ...(invocation !== undefined && { invocation }),
   ...(items && { results: items.map(returned) }),
 });
-/** Ansible's strip_internal_keys. */
+const isInternal = (key: string): boolean => key.startsWith('_ansible_');
+const hasInternal = (value: Plain): boolean =>
+  Array.isArray(value)
+    ? value.some(hasInternal)
+    : isFields(value) && Object.entries(value).some(([key, item]) => isInternal(key) || hasInternal(item));
+/** Ansible's strip_internal_keys. What has none is not copied, and so keeps the types of its keys. */
 const withoutInternal = (value: Plain): Plain => {
-  if (Array.isArray(value)) return value.map(withoutInternal);
-  if (!isFields(value)) return value;
-  const kept = Object.entries(value).filter(([key]) => !key.startsWith('_ansible_'));
-  return Object.fromEntries(kept.map(([key, item]) => [key, withoutInternal(item)]));
+  if (!hasInternal(value)) return value;
+  if (!isFields(value)) return Array.isArray(value) ? value.map(withoutInternal) : value;
+  return orderedFields(Object.entries(value).flatMap(([key, item]) => (isInternal(key) ? [] : [[key, withoutInternal(item)]])));
 };
 
 /** `when` was false. */

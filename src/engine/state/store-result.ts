@@ -24,13 +24,13 @@ export const storeResult = ({ context }: Pick<TaskOnHost, 'context'>, host: Host
   const store = level === 'set_fact' ? 'known' : level === 'include_vars' ? 'included' : 'facts';
   // A task that failed sets no facts, not even those of the items that succeeded.
   const succeeded = isFailed(result) || isUnreachable(result) ? [] : [result, ...(result.items ?? [])];
-  for (const { fields, facts, keywordValues } of succeeded) {
+  for (const { fields, facts, included, keywordValues } of succeeded) {
     const owner = keywordValues?.delegateFacts && keywordValues.delegate !== undefined ? context.hosts(keywordValues.delegate) : host;
     const named = level === 'none' ? [] : Object.entries(factsIn(fields) ?? {});
     const isCached = fields['_ansible_facts_cacheable'] === true;
     for (const [name, value] of named) {
       const made = facts?.get(name);
-      const read = store === 'included' ? includedValue(context, value, fields) : factValue(made?.value, value);
+      const read = store === 'included' ? (included?.get(name) ?? includedValue(context, value, fields)) : factValue(made?.value, value);
       const fact = store === 'included' && context.config.hashBehaviour === 'merge' ? merged(owner.included.get(name), read) : read;
       owner.set(store, name, fact, made?.tainted);
       if (isCached) owner.set('facts', name, fact);

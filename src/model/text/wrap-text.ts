@@ -3,16 +3,22 @@ interface WrapOptions {
   readonly breaksLong?: boolean;
   /** Lines may end behind a hyphen between letters. */
   readonly atHyphens?: boolean;
+  /** Tabs are not replaced by spaces. */
+  readonly keepsTabs?: boolean;
 }
 
 /** How long Ansible's lines are, on a terminal of that many columns or on none. */
 export const lineWidth = (columns = 80): number => Math.max(79, columns - 1);
 
 /** The lines that Python's textwrap makes of one paragraph. */
-export const wrapText = (text: string, width: number, { breaksLong = true, atHyphens = true }: WrapOptions = {}): string[] => {
+export const wrapText = (
+  text: string,
+  width: number,
+  { breaksLong = true, atHyphens = true, keepsTabs = false }: WrapOptions = {},
+): string[] => {
   const chunks = text
-    .replaceAll(/[\t\n\v\f\r]/g, ' ')
-    .split(atHyphens ? WORDS : /( +)/)
+    .replaceAll(keepsTabs ? /[\n\v\f\r]/g : /[\t\n\v\f\r]/g, ' ')
+    .split(atHyphens ? WORDS : /([ \t]+)/)
     .filter(chunk => chunk !== undefined && chunk !== '');
   const lines: string[] = [];
   while (chunks.length > 0) {
@@ -35,7 +41,7 @@ export const wrapText = (text: string, width: number, { breaksLong = true, atHyp
   return lines;
 };
 
-const isBlank = (chunk: string): boolean => chunk.trim() === '';
+const isBlank = (chunk: string): boolean => !/[\S\ufeff]/.test(chunk);
 const endAtHyphen = (word: string, room: number): number => {
   const hyphen = word.slice(0, room).lastIndexOf('-');
   return hyphen > 0 && /[^-]/.test(word.slice(0, hyphen)) ? hyphen + 1 : room;
@@ -43,9 +49,11 @@ const endAtHyphen = (word: string, room: number): number => {
 
 /** Blanks, dashes between words, and words, which end behind a hyphen too (textwrap's wordsep_re). */
 const WORDS = new RegExp(
-  String.raw`( +|(?<=[W!"'&.,?])-{2,}(?=[W])|[^ ]+?(?:-(?:(?<=[\p{L}_]{2}-)|(?<=[\p{L}_]-[\p{L}_]-))(?=[\p{L}_]-?[\p{L}_])|(?= |$)|(?<=[W!"'&.,?])(?=-{2,}[W])))`.replaceAll(
-    'W',
-    String.raw`\p{L}\p{N}_`,
-  ),
+  [
+    String.raw`([ \t]+|(?<=[W!"'&.,?])-{2,}(?=[W])|[^ \t]+?`,
+    String.raw`(?:-(?:(?<=[\p{L}_]{2}-)|(?<=[\p{L}_]-[\p{L}_]-))(?=[\p{L}_]-?[\p{L}_])|(?=[ \t]|$)|(?<=[W!"'&.,?])(?=-{2,}[W])))`,
+  ]
+    .join('')
+    .replaceAll('W', String.raw`\p{L}\p{N}_`),
   'u',
 );

@@ -1,6 +1,6 @@
 import * as z from 'zod';
 import { ExactNumber } from '../../model/exact-number.ts';
-import { isFields } from '../../model/json.ts';
+import { type Fields, isFields, orderedFields, parsePlain } from '../../model/json.ts';
 import type { Plain } from '../../model/module.ts';
 import { nearest } from '../../model/text/nearest.ts';
 import { octal, SYMBOLIC_MODE } from './mode.ts';
@@ -18,7 +18,9 @@ const unable = (type: string, why: string): string => `unable to convert to ${ty
 
 const exact = z.instanceof(ExactNumber);
 const plain: z.ZodType<Plain, Plain> = z.lazy(() => z.union([z.string(), z.number(), z.boolean(), z.null(), exact, container]));
-const container = z.union([z.array(plain), z.record(z.string(), plain)]);
+/** Not z.record, whose copy would reorder keys such as "8080". */
+const mapping = z.custom<Fields>(value => isFields(value as Plain)).meta({ type: 'object' });
+const container = z.union([z.array(plain), mapping]);
 
 /** Python's repr() of JSON values. */
 const repr = (value: Plain): string => {
@@ -119,7 +121,7 @@ export const list = listOf(str);
 
 /** A mapping; also as JSON text or `k=v, k=v`. */
 export const dict = z
-  .union([z.record(z.string(), plain), z.string()], { error: unable('dict', 'cannot be converted to a dict') })
+  .union([mapping, z.string()], { error: unable('dict', 'cannot be converted to a dict') })
   .transform((value, context): Readonly<Record<string, Plain>> => {
     const read = typeof value === 'string' ? readDict(value) : value;
     if (typeof read !== 'string') return read;
@@ -130,7 +132,7 @@ export const dict = z
 const readDict = (value: string): Record<string, Plain> | string => {
   if (value.startsWith('{')) {
     try {
-      return JSON.parse(value) as Record<string, Plain>;
+      return parsePlain(value) as Record<string, Plain>;
     } catch {
       return 'unable to evaluate string as dictionary';
     }
@@ -138,7 +140,7 @@ const readDict = (value: string): Record<string, Plain> | string => {
   if (!value.includes('=')) return 'dictionary requested, could not parse JSON or key=value';
   const pairs = fields(value.trim()).map(field => /^([^=]*)=([^]*)$/.exec(field));
   return pairs.every(pair => pair !== null)
-    ? Object.fromEntries(pairs.map(([, key = '', item = '']) => [key, item]))
+    ? orderedFields(pairs.map(([, key = '', item = '']) => [key, item]))
     : 'unable to evaluate string in the "key=value" format as dictionary';
 };
 /** Split at commas and spaces outside quotes; a backslash takes the next character as it is. */

@@ -60,7 +60,7 @@ const insertionIndex = ({ insertafter, insertbefore }: Args, lines: readonly str
   if (/^\(\?[aiLsux]*m/.test(anchor)) {
     const text = lines.join('');
     const match = pattern.exec(text);
-    if (match === null) return lines.length;
+    if (match === undefined) return lines.length;
     const before = text.slice(0, after ? match.index + match[0].length : match.index);
     return before.split('\n').length - 1 + (insertafter === undefined ? 0 : 1);
   }

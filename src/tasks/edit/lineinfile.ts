@@ -1,7 +1,7 @@
 import type * as z from 'zod';
 import { KplayError } from '../../model/errors.ts';
 import { linesWithEnds } from '../../ansible/value/text/lines.ts';
-import { expandReplacement, pythonRegex } from '../../ansible/value/text/python-regex.ts';
+import { expandReplacement, type PythonRegex, pythonRegex } from '../../ansible/value/text/python-regex.ts';
 import { argsOf, bool, choice, optional, str } from '../arguments/args.ts';
 import { defineModule } from '../arguments/define.ts';
 import { writesPathIn } from '../arguments/writes.ts';
@@ -67,7 +67,7 @@ const warningsOf = ({ regexp, search_string }: Args): readonly string[] => {
 /** Lines with their ends, which are newlines only. */
 const linesOf = (bytes: Buffer | undefined): string[] => (bytes ? linesWithEnds(latin1Text(bytes)) : []);
 const bare = (line: string): string => line.replace(/[\r\n]+$/, '');
-const regex = (pattern: string): RegExp => pythonRegex(latin1Text(pattern), { ascii: true });
+const regex = (pattern: string): PythonRegex => pythonRegex(latin1Text(pattern), { ascii: true });
 
 /** Index of the last element, or with `first` of the first, that passes. */
 const find = (lines: readonly string[], first: boolean, test: (line: string) => boolean): number =>
@@ -132,7 +132,7 @@ const present = (params: Args, before: Buffer | undefined): Edited => {
 };
 const backrefs = (regexp: string, old: string, line: string): string => {
   const match = regex(regexp).exec(old);
-  return match ? expandReplacement(line, match, match.groups ?? {}) : line;
+  return match ? expandReplacement(line, match) : line;
 };
 
 const absent = (params: Args, before: Buffer): Edited => {

@@ -2,7 +2,7 @@ import type * as z from 'zod';
 import { decodeText, encodeText, isKnownEncoding } from '../arguments/encoding.ts';
 import { textFromBytes } from '../../model/text/bytes-as-text.ts';
 import { extendError, KplayError } from '../../model/errors.ts';
-import { expandReplacement, pythonRegex } from '../../ansible/value/text/python-regex.ts';
+import { pythonRegex } from '../../ansible/value/text/python-regex.ts';
 import { argsOf, optional, str } from '../arguments/args.ts';
 import { definePrepared } from '../arguments/define.ts';
 import { writesPathIn } from '../arguments/writes.ts';
@@ -55,34 +55,19 @@ const isUtf8Subset = (encoding: string): boolean => /^(?:utf[-_]?8|(?:us[-_])?as
 const sectionOf = ({ after = '', before = '' }: Args, text: string): Section | undefined => {
   if (after === '' && before === '') return { start: 0, end: text.length };
   const found = pythonRegex(sectionPattern(after, before), { dotAll: true });
-  const span = new RegExp(found.source, `${found.flags}d`).exec(text)?.indices?.groups?.['subsection'];
-  return span && { start: span[0], end: span[1] };
+  const [match, group] = [found.exec(text), found.groupIndex('subsection') ?? 0];
+  const [start = 0, section] = [match?.starts[group], match?.[group]];
+  return section === undefined ? undefined : { start, end: start + section.length };
 };
 const sectionPattern = (after: string, before: string): string => `${after}(?P<subsection>.*${after && before ? '?' : ''})${before}`;
 
-const replaced = (params: Args, text: string): Replaced => {
-  const pattern = pythonRegex(params.regexp, { multiline: true }, { global: true });
-  const replacement = params.replace;
-  let count = 0;
-  const result = text.replace(pattern, (...match: unknown[]) => {
-    count++;
-    const named = match.at(-1);
-    const groups = typeof named === 'object' ? (named as Record<string, string>) : {};
-    const captures = match.slice(
-      0,
-      match.findIndex(part => typeof part === 'number'),
-    ) as (string | undefined)[];
-    return expandReplacement(replacement, captures, groups);
-  });
-  return { text: result, count };
-};
+const replaced = (params: Args, text: string): Replaced => pythonRegex(params.regexp, { multiline: true }).replace(text, params.replace);
 
 /** Python reads a replacement before it looks for anything to replace. */
 const checkReplacement = ({ regexp, replace: replacement }: Args): void => {
-  const { source, flags } = pythonRegex(regexp, { multiline: true });
-  const unmatched = new RegExp(`${source}|`, flags).exec('') ?? [];
+  const pattern = pythonRegex(regexp, { multiline: true });
   try {
-    expandReplacement(replacement, [...unmatched], ('groups' in unmatched && unmatched.groups) || {});
+    pattern.checkReplacement(replacement);
   } catch (error) {
     if (!(error instanceof KplayError)) throw error;
     throw extendError(error, { code: 'E_ARGS', message: `Unable to process replace due to error: ${error.message}` });

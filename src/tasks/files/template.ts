@@ -39,7 +39,7 @@ const args = argsOf(() => ({
   output_encoding: str
     .default('utf-8')
     .describe(
-      'Output encoding: utf-8, utf-8-sig and utf-16 (both with a BOM), utf-16-le, ascii, latin-1, or another single-byte encoding such as windows-1252.',
+      'Output encoding: a UTF, ISO 8859, Windows-125x or KOI8 encoding, by its name in Python. utf-8-sig, utf-16 and utf-32 write a BOM.',
     ),
   ...attributeArgs,
 }));

@@ -5,7 +5,7 @@ import { KplayError } from '../../model/errors.ts';
 import { fileAt, isFolder } from '../../model/files/file-at.ts';
 import { isFields, mergedFields } from '../../model/json.ts';
 import type { ActionContext, Fields } from '../../model/module.ts';
-import { pythonRegex } from '../../ansible/value/text/python-regex.ts';
+import { type PythonRegex, pythonRegex } from '../../ansible/value/text/python-regex.ts';
 import { argsOf, bool, int, list, optional, str } from '../arguments/args.ts';
 import { defineAction } from '../arguments/define.ts';
 import { isVaultedFile } from '../files/content-source.ts';
@@ -121,7 +121,7 @@ const filesIn = (dir: string, params: Args): readonly string[] => {
         .filter(path => !isFolder(path) && isVarsFile(path, params)),
     );
 };
-const pattern = (source: string): RegExp => {
+const pattern = (source: string): PythonRegex => {
   try {
     return pythonRegex(source);
   } catch (cause) {

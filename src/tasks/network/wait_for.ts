@@ -5,7 +5,7 @@ import type { Fields, Plain } from '../../model/module.ts';
 import { shellPath } from '../../hosts/shell/path.ts';
 import { NODE_FORMAT, parseNode } from '../../hosts/probes/stat.ts';
 import { raw, sh } from '../../hosts/shell/sh.ts';
-import { pythonRegex } from '../../ansible/value/text/python-regex.ts';
+import { type PythonRegex, pythonRegex } from '../../ansible/value/text/python-regex.ts';
 import { argsOf, choice, int, list, nonEmpty, optional, path, str } from '../arguments/args.ts';
 import { defineModule } from '../arguments/define.ts';
 import { writesNothing } from '../arguments/writes.ts';
@@ -157,13 +157,13 @@ const matchFields = (
   const none = { match_groups: [], match_groupdict: {} };
   if (regex === undefined || text === '') return none;
   const found = compileRegex(regex).exec(text.replace(/\0.*/s, ''));
-  if (found === null) return none;
+  if (found === undefined) return none;
   return {
     match_groups: found.slice(1).map(group => group ?? null),
-    match_groupdict: Object.fromEntries(Object.entries(found.groups ?? {})),
+    match_groupdict: Object.fromEntries(Object.entries(found.groups).map(([name, group]) => [name, group ?? null])),
   };
 };
-const compileRegex = (regex: string): RegExp => {
+const compileRegex = (regex: string): PythonRegex => {
   try {
     return pythonRegex(regex, { multiline: true });
   } catch (cause) {

@@ -505,6 +505,7 @@ x⏎{%+ if yes %}⏎y⏎{%+ endif +%}⏎z
 #jinja2: line_statement_prefix:":"⏎: if yes⏎foo : bar⏎  : for i in [1,⏎ 2]⏎{{ i }}⏎: endfor⏎⏎⏎:endif⏎end
 #jinja2: line_statement_prefix: '%%', lstrip_blocks: True⏎a⏎  %% set x = {'a': 1}⏎ {% if x %} {{ x.a }}⏎%% endif
 #jinja2: nonsense
+#jinja2: keep_trailing_newline: True⏎{{ s ~ '\\n' }}⏎
 #jinja2: lstrip_blocks: "True", trim_blocks: "false"⏎  {% if yes %}⏎a⏎  {% endif %}⏎b⏎
 #jinja2: lstrip_blocks: 1, trim_blocks: ''⏎  {% if yes %}⏎a⏎  {% endif %}⏎b⏎
 #jinja2: trim_blocks: true⏎a⏎

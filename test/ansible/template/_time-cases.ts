@@ -13,7 +13,7 @@ const CODES = [
 const aware = (offset: string): string => `('2024-03-01T10:00:00${offset}' | to_datetime('%Y-%m-%dT%H:%M:%S%z'))`;
 const TIMES = [...['Z', '+0200', '-05:30'].map(aware), "('2024-03-01 10:00:00' | to_datetime)"];
 
-/** Every strftime code with every flag that kplay implements, and every pair of times with and without a UTC offset. */
+/** Every strftime code with the common flags, and every pair of times with and without a UTC offset. */
 export const TIME_CASES: readonly Case[] = [
   ...EPOCHS.flatMap(epoch => CODES.map(code => `'<${code}>' | strftime(${epoch}, utc=true)`)),
   ...TIMES.flatMap(time => [`'at ' ~ ${time}`, `${time}.isoformat()`, `${time}.strftime('<%H %z>')`, `'at ' ~ ${time}.time()`]),

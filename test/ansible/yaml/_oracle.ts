@@ -1,6 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import type { Plain } from '../../../src/model/module.ts';
+import { Moment } from '../../../src/ansible/value/datetime.ts';
 import { UnsafeText } from '../../../src/ansible/value/unsafe.ts';
 import { Float, Tuple } from '../../../src/ansible/value/value.ts';
 import type { Value } from '../../../src/ansible/value/value.ts';
@@ -36,6 +37,7 @@ export const typed = (value: Value): Plain => {
   if (typeof value === 'number' || typeof value === 'bigint') return { int: String(value) };
   if (value instanceof Float) return { float: Number.isFinite(value.value) ? hex(value.value) : String(value.value) };
   if (value instanceof UnsafeText) return { unsafe: value.text };
+  if (value instanceof Moment) return { time: value.repr() };
   if (value instanceof Tuple) return { tuple: value.map(typed) };
   if (Array.isArray(value)) return value.map(typed);
   if (value instanceof Map) return { dict: [...value].map(([key, item]) => [typed(key), typed(item)]) };
@@ -55,7 +57,7 @@ def typed(v):
     if isinstance(v, float): return {'float': number(v)}
     if isinstance(v, str):
         return {'unsafe': str(v)} if getattr(v, '__UNSAFE__', False) and ('{{' in v or '{%' in v or '{#' in v) else str(v)
-    if isinstance(v, (datetime.date, datetime.datetime)): return str(v)
+    if isinstance(v, (datetime.date, datetime.datetime)): return {'time': repr(v)}
     if isinstance(v, list): return [typed(i) for i in v]
     if isinstance(v, tuple): return {'tuple': [typed(i) for i in v]}
     if isinstance(v, dict): return {'dict': [[typed(k), typed(i)] for k, i in v.items()]}

@@ -15,7 +15,7 @@ test.each([
 });
 
 test('what an encoding cannot say, and an encoding that nobody knows, are errors', () => {
-  expect(() => encodeText('€', 'latin-1')).toThrow("'latin-1' codec can't encode character '€'");
+  expect(() => encodeText('€', 'latin-1')).toThrow("'latin-1' codec can't encode character '\\u20ac'");
   expect(() => encodeText('é', 'ascii')).toThrow("'ascii' codec can't encode");
   expect(() => encodeText('x', 'klingon')).toThrow('unknown encoding: klingon');
 });

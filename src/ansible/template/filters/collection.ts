@@ -4,7 +4,7 @@ import { integerArgument } from '../../value/call.ts';
 import { compare, equals, inOrder } from '../../value/compare.ts';
 import { evaluationError, requireDefined, uncaughtError } from '../../value/errors.ts';
 import { iterate, length } from '../../value/iterate.ts';
-import { isList, isNumber, isText, NamedTuple, textOf, isTruthy } from '../../value/kinds.ts';
+import { isList, isNumber, isString, isText, NamedTuple, textOf, isTruthy } from '../../value/kinds.ts';
 import { str } from '../../value/repr.ts';
 import { Float, Undefined, type Value } from '../../value/value.ts';
 import { type RandomBelow, randomBelow } from '../random.ts';
@@ -110,7 +110,7 @@ const shuffled = (input: Value, below: RandomBelow): Value => {
 
 const reversed = (input: Value): Value => {
   const value = requireDefined(input);
-  return isText(value) ? [...textOf(value)].reverse().join('') : [...iterate(value)].reverse();
+  return isString(value) ? [...textOf(value)].reverse().join('') : [...iterate(value)].reverse();
 };
 const firstOf = (input: Value, which: 'first' | 'last'): Value => {
   const items = iterate(input);
@@ -164,5 +164,7 @@ export const collectionFilters: Filters = {
   random: defineFilter(['start', 'step', 'seed'], (input, [start = null, step = null, seed = null], context) =>
     randomItem(input, start, step, randomBelow(seed, 'random', context)),
   ),
-  shuffle: defineFilter(['seed'], (input, [seed = null], context) => shuffled(input, randomBelow(seed, 'shuffle', context))),
+  shuffle: defineFilter(['seed'], (input, [seed = null], context) =>
+    shuffled(input, randomBelow(isTruthy(seed) ? seed : null, 'shuffle', context)),
+  ),
 };

@@ -1,13 +1,17 @@
 import { createHash } from 'node:crypto';
-import { bytesFromText, textFromBytes } from '../../../model/text/bytes-as-text.ts';
-import { integerArgument } from '../../value/call.ts';
-import { requireDefined, evaluationError } from '../../value/errors.ts';
+import { bytesFromText } from '../../../model/text/bytes-as-text.ts';
+import { integerArgument, numberArgument } from '../../value/call.ts';
+import { requireDefined, evaluationError, unsupportedError } from '../../value/errors.ts';
+import { iterate } from '../../value/iterate.ts';
 import { fromJson, type JsonLayout, toJson } from '../../value/json.ts';
-import { isSequence, isText, VerbatimText, textOf, isTruthy } from '../../value/kinds.ts';
-import { repr, str } from '../../value/repr.ts';
+import { Bytes, isText, VerbatimText, textOf, isTruthy } from '../../value/kinds.ts';
+import { decode, encode } from '../../value/text/codecs.ts';
+import { repr, str, toText } from '../../value/repr.ts';
 import type { Value } from '../../value/value.ts';
+import { withCiphertext } from '../../value/vaulted.ts';
 import { prettyPrint } from '../pretty-print.ts';
 import { toYaml, type YamlLayout } from '../yaml/emitter.ts';
+import type { ScalarStyle } from '../yaml/scalar.ts';
 import type { Filter } from '../evaluation.ts';
 import { type Filters, defineFilter } from './define.ts';
 
@@ -17,28 +21,25 @@ const indentOf = (value: Value | undefined): number | string | undefined => {
   return isText(value) ? textOf(value) : integerArgument(value, 0);
 };
 const separatorsOf = (value: Value | undefined): Pick<JsonLayout, 'separators'> => {
-  if (!isSequence(value)) return {};
-  const [item = ', ', key = ': '] = value.map(str);
+  if (value === undefined || value === null) return {};
+  const [item, key, extra] = iterate(value).map(str);
+  if (item === undefined || key === undefined || extra !== undefined) throw evaluationError('separators must be a pair');
   return { separators: [item, key] };
 };
 const jsonLayout = (named: Given): JsonLayout => ({
   indent: indentOf(named.get('indent')),
   sortKeys: isTruthy(named.get('sort_keys') ?? false),
   ascii: isTruthy(named.get('ensure_ascii') ?? true),
+  allowNan: isTruthy(named.get('allow_nan') ?? true),
   ...separatorsOf(named.get('separators')),
 });
-
-const toNiceJson: Filter = (input, [indent, sort], named) => {
-  const layout = jsonLayout(named);
-  return new VerbatimText(
-    toJson(input, {
-      ...layout,
-      indent: indentOf(indent ?? named.get('indent') ?? 4),
-      sortKeys: isTruthy(sort ?? named.get('sort_keys') ?? true),
-      separators: [',', ': '],
-    }),
-  );
+const jsonText = (input: Value, named: Given, layout: JsonLayout): Value => {
+  if (isTruthy(named.get('preprocess_unsafe') ?? false)) throw unsupportedError('preprocess_unsafe in to_json');
+  return new VerbatimText(toJson(isTruthy(named.get('vault_to_text') ?? true) ? input : withCiphertext(input), layout));
 };
+
+const toNiceJson: Filter = (input, [indent = 4, sort = true], named) =>
+  jsonText(input, named, { ...jsonLayout(new Map([['indent', indent], ['sort_keys', sort], ...named])), separators: [',', ': '] });
 /** Jinja's own: safe inside HTML. */
 const toHtmlJson: Filter = (input, [indent], named) =>
   toJson(input, { indent: indentOf(indent ?? named.get('indent')), sortKeys: true }).replace(
@@ -46,12 +47,22 @@ const toHtmlJson: Filter = (input, [indent], named) =>
     char => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`,
   );
 
-const yamlLayout = (named: Given): Omit<YamlLayout, 'indent' | 'flow'> => ({
-  width: integerArgument(named.get('width'), 80),
-  sortKeys: isTruthy(named.get('sort_keys') ?? true),
-  explicitStart: isTruthy(named.get('explicit_start') ?? false),
-  explicitEnd: isTruthy(named.get('explicit_end') ?? false),
-});
+const STYLES: Readonly<Record<string, ScalarStyle>> = { '"': 'double', "'": 'single', '|': 'literal' };
+const yamlLayout = (named: Given): Omit<YamlLayout, 'indent' | 'flow'> => {
+  const given = (name: string): string => (isTruthy(named.get(name) ?? null) ? str(named.get(name) ?? null) : '');
+  const unsupported = ['canonical', 'version', 'tags', 'stream'].find(name => given(name) !== '');
+  if (unsupported !== undefined) throw unsupportedError(`${unsupported} in to_yaml`);
+  if (given('default_style') === '>' || given('encoding').startsWith('utf-16'))
+    throw unsupportedError('folded style and UTF-16 in to_yaml');
+  return {
+    style: STYLES[given('default_style')],
+    lineBreak: /^\r\n?$/.test(given('line_break')) ? given('line_break') : '\n',
+    width: Math.trunc(numberArgument(named.get('width'), 80)),
+    sortKeys: named.get('sort_keys') !== null && isTruthy(named.get('sort_keys') ?? true),
+    explicitStart: isTruthy(named.get('explicit_start') ?? false),
+    explicitEnd: isTruthy(named.get('explicit_end') ?? false),
+  };
+};
 const flowStyle = (value: Value | undefined, otherwise: YamlLayout['flow']): YamlLayout['flow'] => {
   if (value === undefined) return otherwise;
   if (value === null) return 'leaves';
@@ -64,29 +75,19 @@ const textual = (input: Value): string => {
   return textOf(value);
 };
 
-const ENCODINGS: Readonly<Record<string, BufferEncoding>> = {
-  'utf-8': 'utf8',
-  utf8: 'utf8',
-  ascii: 'latin1',
-  'latin-1': 'latin1',
-  'utf-16-le': 'utf16le',
-  'utf-16le': 'utf16le',
+const bytesOf = (value: Value, encoding = 'utf-8'): Buffer => {
+  if (value instanceof Bytes) return value.bytes;
+  return encoding === 'utf-8' ? bytesFromText(str(value)) : encode(str(value), encoding, 'surrogateescape');
 };
-const encoding = (name: Value | undefined): BufferEncoding => {
-  const wanted = name === undefined ? 'utf-8' : str(name).toLowerCase();
-  const known = ENCODINGS[wanted];
-  if (known === undefined) throw evaluationError(`unknown encoding: ${wanted}`);
-  return known;
-};
-
-const encoded = (text: string, name: BufferEncoding): Buffer => (name === 'utf8' ? bytesFromText(text) : Buffer.from(text, name));
-const decoded = (bytes: Buffer, name: BufferEncoding): string => (name === 'utf8' ? textFromBytes(bytes) : bytes.toString(name));
 
 /** Python skips what is no digit, but wants the digits to be whole bytes. */
 const padded = (text: string): string => {
-  const [, digits = '', padding = ''] = /^([A-Za-z\d+/]*)(=*)/.exec(text.replace(/[^A-Za-z\d+/=]/g, '')) ?? [];
-  const missing = (4 - (digits.length % 4)) % 4;
-  if (missing === 3 || padding.length < missing) throw evaluationError('Incorrect padding');
+  let digits = '';
+  for (const [, run = '', padding = ''] of text.replace(/[^A-Za-z\d+/=]/g, '').matchAll(/([^=]*)(=*)/g)) {
+    digits += run;
+    if (digits.length % 4 >= 2 && (digits.length % 4) + padding.length >= 4) return digits;
+  }
+  if (digits.length % 4 !== 0) throw evaluationError('Incorrect padding');
   return digits;
 };
 
@@ -103,21 +104,25 @@ const HASHES = [
   'sha3-512',
   'blake2b512',
   'blake2s256',
+  'sha512-224',
+  'sha512-256',
+  'ripemd160',
+  'sm3',
 ];
-const hash = (text: string, kind: string): string => {
+const hash = (input: Value, kind: string): string => {
   const name = kind
     .toLowerCase()
     .replaceAll('_', '-')
     .replace(/^blake2b$/, 'blake2b512')
     .replace(/^blake2s$/, 'blake2s256');
   if (!HASHES.includes(name)) throw evaluationError(`unsupported hash type ${kind}`);
-  return createHash(name).update(bytesFromText(text)).digest('hex');
+  return createHash(name).update(bytesOf(input)).digest('hex');
 };
 
 const UUID_NAMESPACE = '361E6D51-FAEC-444A-9079-341386DA8E2E';
 /** RFC 9562 version 5. */
 const uuid5 = (text: string, namespace: string): string => {
-  const space = namespace.replaceAll('-', '');
+  const space = namespace.replace(/urn:|uuid:|[-{}]/g, '');
   if (!/^[\da-fA-F]{32}$/.test(space))
     throw evaluationError(`Invalid value '${namespace}' for 'namespace': badly formed hexadecimal UUID string`);
   const bytes = createHash('sha1').update(Buffer.from(space, 'hex')).update(text).digest().subarray(0, 16);
@@ -129,7 +134,7 @@ const uuid5 = (text: string, namespace: string): string => {
 export const dataFilters: Filters = {
   to_json: (input, args, named) => {
     if (args.length > 0) throw evaluationError(`dumps() takes 1 positional argument but ${args.length + 1} were given`);
-    return new VerbatimText(toJson(input, jsonLayout(named)));
+    return jsonText(input, named, jsonLayout(named));
   },
   to_nice_json: toNiceJson,
   tojson: toHtmlJson,
@@ -154,11 +159,13 @@ export const dataFilters: Filters = {
     const value = requireDefined(input);
     return isText(value) ? [...context.io.parseYamlAll(textOf(value))] : value;
   }),
-  b64encode: defineFilter(['encoding'], (input, [name]) => encoded(str(input), encoding(name)).toString('base64')),
-  b64decode: defineFilter(['encoding'], (input, [name]) => decoded(Buffer.from(padded(str(input)), 'base64'), encoding(name))),
-  hash: defineFilter(['hashtype'], (input, [kind = 'sha1']) => hash(str(input), str(kind))),
-  md5: defineFilter([], input => hash(str(input), 'md5')),
-  sha1: defineFilter([], input => hash(str(input), 'sha1')),
-  checksum: defineFilter([], input => hash(str(input), 'sha1')),
-  to_uuid: defineFilter(['namespace'], (input, [namespace = UUID_NAMESPACE]) => uuid5(str(input), str(namespace))),
+  b64encode: defineFilter(['encoding'], (input, [name = 'utf-8']) => bytesOf(input, str(name)).toString('base64')),
+  b64decode: defineFilter(['encoding'], (input, [name = 'utf-8']) =>
+    decode(Buffer.from(padded(toText(input)), 'base64'), str(name), 'surrogateescape'),
+  ),
+  hash: defineFilter(['hashtype'], (input, [kind = 'sha1']) => hash(input, str(kind))),
+  md5: defineFilter([], input => hash(input, 'md5')),
+  sha1: defineFilter([], input => hash(input, 'sha1')),
+  checksum: defineFilter([], input => hash(input, 'sha1')),
+  to_uuid: defineFilter(['namespace'], (input, [namespace = UUID_NAMESPACE]) => uuid5(toText(input), str(namespace))),
 };

@@ -1,7 +1,7 @@
 import { getItem } from '../../value/access.ts';
 import { bindArguments } from '../../value/call.ts';
 import { evaluationError } from '../../value/errors.ts';
-import { isText, textOf } from '../../value/kinds.ts';
+import { isString, isText, textOf } from '../../value/kinds.ts';
 import { Undefined, type Value } from '../../value/value.ts';
 import type { Filter, EvaluationContext, Test } from '../evaluation.ts';
 
@@ -53,7 +53,7 @@ export const attributeGetter = (attribute: Value, otherwise?: Value): ((item: Va
 };
 
 /** Jinja's ignore_case. */
-export const foldCase = (value: Value): Value => (isText(value) ? textOf(value).toLowerCase() : value);
+export const foldCase = (value: Value): Value => (isString(value) ? textOf(value).toLowerCase() : value);
 
 /** What items are compared by: themselves, or an attribute. */
 export const comparisonKey = (attribute: Value, caseSensitive: boolean): ((item: Value) => Value) => {

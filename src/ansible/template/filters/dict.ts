@@ -57,7 +57,7 @@ const combine = (terms: readonly Value[], recursive: boolean, listMerge: string)
       if (!pairs) throw evaluationError(`failed to combine variables, expected dicts but got a '${typeName(dict)}'`);
       return dict instanceof Map ? dict : new Map(pairs);
     })
-    .reduce((low, high) => merge(low, high, recursive, how));
+    .reduceRight((high, low) => merge(low, high, recursive, how));
 };
 
 const dictToItems = (input: Value, keyName: Value, valueName: Value): Value => {

@@ -17,8 +17,8 @@ const matcher = (how: string, target: string): Match => {
     case 'ends_with':
       return key => key.endsWith(target);
     case 'regex': {
-      const { source, flags } = pythonRegex(target);
-      return key => new RegExp(source, `${flags}y`).test(key);
+      const pattern = pythonRegex(target);
+      return key => pattern.matchesStart(key);
     }
     default:
       throw evaluationError(`The matching_parameter must be one of equal, starts_with, ends_with, regex. matching_parameter=${how}`);

@@ -1,8 +1,9 @@
 import { getAttribute } from '../../value/access.ts';
 import { evaluationError } from '../../value/errors.ts';
-import { isMapping, isTruthy, typeName, unwrapText } from '../../value/kinds.ts';
-import { numberArgument } from '../../value/call.ts';
-import { DateTime, strftime, strptime } from '../../value/datetime.ts';
+import { isMapping, isNumber, isTruthy, toNumber, typeName, unwrapText } from '../../value/kinds.ts';
+import { parseFloatText } from '../../value/text/parse-float.ts';
+import { strftimeAt } from '../../value/time/strftime.ts';
+import { strptime } from '../../value/time/strptime.ts';
 import { str } from '../../value/repr.ts';
 import { type Dict, Undefined, type Value } from '../../value/value.ts';
 import type { Filter } from '../evaluation.ts';
@@ -14,22 +15,21 @@ const defaultFilter: Filter = defineFilter(['default_value', 'boolean'], (input,
   return isTruthy(falsy) && !isTruthy(input) ? otherwise : input;
 });
 
-const SPLIT = /^(?:([A-Za-z][\w+.-]*):)?(?:\/\/([^/?#]*))?([^?#]*)(?:\?([^#]*))?(?:#(.*))?$/s;
-/** Python's urllib.parse.urlsplit. */
+const SPLIT = /^(?:([A-Za-z][A-Za-z\d+.-]*):)?(?:\/\/([^/?#]*))?([^?#]*)(?:\?([^#]*))?(?:#(.*))?$/s;
+/** Python's urllib.parse.urlsplit. The port is its text, which only urlsplit converts. */
 export const splitUrl = (text: string): Dict => {
-  const [, scheme = '', netloc = '', path = '', query = '', fragment = ''] = SPLIT.exec(text.trim()) ?? [];
+  const [, scheme = '', netloc = '', path = '', query = '', fragment = ''] = SPLIT.exec(text.replace(/^[\s\p{Cc}]+|[\t\r\n]/gu, '')) ?? [];
   const at = netloc.lastIndexOf('@');
   const [user, password] = at < 0 ? [null, null] : netloc.slice(0, at).split(/:(.*)/s);
-  const host = netloc.slice(at + 1);
-  const [, six, four = '', port] = /^(?:\[([^\]]*)\]|([^:]*))(?::(\d*))?$/.exec(host) ?? [];
-  const name = (six ?? four).toLowerCase();
+  const [, six, four = '', port] = /^(?:\[([^\]]*)\]|([^:]*))(?::(.*))?$/.exec(netloc.slice(at + 1)) ?? [];
+  const name = (six ?? four).replace(/^[^%]*/, host => host.toLowerCase());
   return new Map<Value, Value>([
     ['fragment', fragment],
     ['hostname', name === '' ? null : name],
     ['netloc', netloc],
     ['password', password ?? null],
     ['path', path],
-    ['port', port ? Number(port) : null],
+    ['port', port || null],
     ['query', query],
     ['scheme', scheme.toLowerCase()],
     ['username', user ?? null],
@@ -65,30 +65,21 @@ export const logicFilters: Filters = {
   ),
   urlsplit: defineFilter(['query', 'alias'], (input, [query = '']) => {
     const parts = splitUrl(str(input));
-    if (query === '') return parts;
+    const port = str(parts.get('port') ?? '');
+    if (!/^\d*$/.test(port)) throw evaluationError(`Port could not be cast to integer value as '${port}'`);
+    if (Number(port) > 65_535) throw evaluationError('Port out of range 0-65535');
+    if (port !== '') parts.set('port', Number(port));
+    if (!isTruthy(query)) return parts;
     const part = parts.get(str(query));
     if (part === undefined) throw evaluationError(`urlsplit: unknown URL component: ${str(query)}`);
     return part;
   }),
   strftime: defineFilter(['second', 'utc'], (input, [second = null, utc = false], context) => {
     if (second === null) context.rejectIfSpeculative('strftime of the current time');
-    const seconds =
-      second === null ? context.io.now().getTime() / 1000 : typeof second === 'string' ? Number(second) : numberArgument(second, 0);
-    if (Number.isNaN(seconds)) throw evaluationError(`Invalid value for epoch value (${str(second)})`);
-    const instant = new Date(seconds * 1000);
-    return strftime(str(input), isTruthy(utc) ? new DateTime(instant) : DateTime.local(instant), isTruthy(utc) ? '+0000' : zoneOf(instant));
+    const seconds = second === null ? context.io.now().getTime() / 1000 : isNumber(second) ? toNumber(second) : parseFloatText(str(second));
+    const instant = new Date(Math.floor(seconds ?? Number.NaN) * 1000);
+    if (Number.isNaN(instant.getTime())) throw evaluationError(`Invalid value for epoch value (${str(second)})`);
+    return strftimeAt(str(input), instant, isTruthy(utc));
   }),
-  to_datetime: defineFilter(['format'], (input, [format = '%Y-%m-%d %H:%M:%S']) => {
-    const time = strptime(str(input), str(format));
-    if (!time) throw evaluationError(`time data '${str(input)}' does not match format '${str(format)}'`);
-    return time;
-  }),
-};
-
-/** The controller's offset as %z prints it. */
-const zoneOf = (instant: Date): string => {
-  const minutes = -instant.getTimezoneOffset();
-  const size = Math.abs(minutes);
-  const pad = (value: number): string => String(Math.floor(value)).padStart(2, '0');
-  return `${minutes < 0 ? '-' : '+'}${pad(size / 60)}${pad(size % 60)}`;
+  to_datetime: defineFilter(['format'], (input, [format = '%Y-%m-%d %H:%M:%S']) => strptime(str(input), str(format))),
 };

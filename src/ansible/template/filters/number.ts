@@ -1,20 +1,23 @@
-import { integer, applyOperator } from '../../value/arithmetic.ts';
+import { integer, applyOperator, negate } from '../../value/arithmetic.ts';
 import { integerArgument } from '../../value/call.ts';
 import { equals } from '../../value/compare.ts';
-import { scaled } from '../../value/decimal.ts';
+import { TimeDelta } from '../../value/datetime.ts';
+import { roundedQuotient, scaled } from '../../value/decimal.ts';
 import { requireDefined, evaluationError } from '../../value/errors.ts';
-import { isInteger, isNumber, isText, textOf, toNumber, isTruthy, typeName } from '../../value/kinds.ts';
+import { isInteger, isNumber, isString, isText, textOf, toNumber, isTruthy, typeName } from '../../value/kinds.ts';
 import { repr, str } from '../../value/repr.ts';
 import { Float, type Value } from '../../value/value.ts';
 import { type Filters, defineFilter } from './define.ts';
-import { parseFloatText } from '../../value/text/parse-float.ts';
+import { format } from '../../value/text/format.ts';
+import { asciiDigits, parseFloatText } from '../../value/text/parse-float.ts';
 
 const DIGITS: Readonly<Record<number, string>> = { 2: '0b', 8: '0o', 16: '0x' };
 /** Python's int(text, base); undefined where it raises. */
 const parseInteger = (text: string, base: number): number | bigint | undefined => {
-  const [, sign = '', rest = ''] = /^([+-]?)(.*)$/s.exec(text.trim().toLowerCase()) ?? [];
-  const prefix = DIGITS[base === 0 ? ({ b: 2, o: 8, x: 16 }[rest[1] ?? ''] ?? 10) : base];
-  const radix = base === 0 ? ({ '0b': 2, '0o': 8, '0x': 16 }[prefix ?? ''] ?? 10) : base;
+  const [, sign = '', rest = ''] = /^([+-]?)(.*)$/s.exec(asciiDigits(text).trim().toLowerCase()) ?? [];
+  const radix = base === 0 ? ({ '0b': 2, '0o': 8, '0x': 16 }[rest.slice(0, 2)] ?? 10) : base;
+  const prefix = DIGITS[radix];
+  if (radix < 2 || radix > 36) return undefined;
   const body = prefix !== undefined && rest.startsWith(prefix) ? rest.slice(2).replace(/^_/, '') : rest;
   if (!/^[\da-z]+(?:_[\da-z]+)*$/.test(body)) return undefined;
   let value = 0n;
@@ -50,32 +53,43 @@ const toFloat = (input: Value, otherwise: Value): Value => {
 export const roundHalfEven = (value: number, digits: number): number => {
   if (!Number.isFinite(value)) return value;
   const size = Number(`${scaled(Math.abs(value), digits)}e${-digits}`);
-  return value < 0 ? -size : size;
+  return value < 0 || Object.is(value, -0) ? -size : size;
 };
 const round = (input: Value, precision: number, method: string): Value => {
   const value = requireDefined(input);
   if (!isNumber(value)) throw evaluationError(`type ${typeName(value)} doesn't define __round__ method`);
   const amount = toNumber(value);
-  const scale = 10 ** precision;
+  const scale = Number(`1e${precision}`);
   switch (method) {
     case 'common':
       return isInteger(value) ? roundInteger(value, precision) : new Float(roundHalfEven(amount, precision));
     case 'ceil':
-      return new Float(Math.ceil(amount * scale) / scale);
+      return new Float((Math.ceil(amount * scale) + 0) / scale);
     case 'floor':
-      return new Float(Math.floor(amount * scale) / scale);
+      return new Float((Math.floor(amount * scale) + 0) / scale);
     default:
       throw evaluationError('method must be common, ceil or floor');
   }
 };
 const roundInteger = (value: boolean | number | bigint, precision: number): Value =>
-  precision >= 0 ? (typeof value === 'boolean' ? Number(value) : value) : roundHalfEven(Number(value), precision);
+  precision >= 0
+    ? typeof value === 'boolean'
+      ? Number(value)
+      : value
+    : integer(roundedQuotient(BigInt(value), 10n ** BigInt(Math.min(-precision, 4300))) * 10n ** BigInt(Math.min(-precision, 4300)));
 
 /** What a function of numbers is given, None included, must be one. */
 const numberOf = (value: Value, what: string): number => {
   const given = requireDefined(value);
   if (!isNumber(given)) throw evaluationError(`${what}() can only be used on numbers: must be real number, not ${typeName(given)}`);
   return toNumber(given);
+};
+
+/** Python's math.pow, which raises where JavaScript returns NaN or Infinity. */
+const power = (base: number, exponent: number): Float => {
+  const result = base ** exponent;
+  if (Number.isFinite(result) || !Number.isFinite(base) || !Number.isFinite(exponent)) return new Float(result);
+  throw evaluationError(Number.isNaN(result) || base === 0 ? 'math domain error' : 'math range error');
 };
 
 const readableSize = (input: Value): number => {
@@ -89,7 +103,7 @@ const toBool = (input: Value, native: boolean): Value => {
   const value = requireDefined(input);
   if (value === null) return native ? false : null;
   if (typeof value === 'boolean') return value;
-  const wanted = isText(value) ? textOf(value).toLowerCase() : value;
+  const wanted = isString(value) ? textOf(value).toLowerCase() : value;
   return TRUE.some(item => equals(item, wanted));
 };
 
@@ -104,12 +118,12 @@ const humanReadable = (size: number, bits: boolean, unit: string | undefined): s
     limit: 1,
   };
   const label = chosen.limit === 1 ? base : chosen.name + suffix;
-  return `${(size / chosen.limit).toFixed(2)} ${label}`;
+  return `${format(new Float(size / chosen.limit), '.2f')} ${label}`;
 };
 /** Ansible's human_to_bytes: `10M`, `1.5 GB`, `2Kb` with isbits. */
 const humanToBytes = (input: Value, defaultUnit: Value | undefined, bits: boolean): Value => {
   const text = str(input);
-  const [, amount, given] = /^\s*(\d*\.?\d*)(?:\s*([A-Za-z]+))?/.exec(text) ?? [];
+  const [, amount, given] = /^\s*(\d*\.?\d*)(?:\s*([A-Za-z]+))?\s*$/.exec(text) ?? [];
   if (amount === undefined || amount === '' || amount === '.')
     throw evaluationError(`human_to_bytes() can't interpret following string: ${text}`);
   const unit = given ?? (defaultUnit === undefined || defaultUnit === null ? undefined : str(defaultUnit));
@@ -121,7 +135,10 @@ const humanToBytes = (input: Value, defaultUnit: Value | undefined, bits: boolea
   const single =
     (unit[0] ?? '').toUpperCase() === 'B'
       ? unit === short || long.includes(unit.toLowerCase()) || unit.length === 1
-      : rest === '' || rest === short || rest === `i${short}` || long.includes(rest.toLowerCase());
+      : rest === '' ||
+        rest === short ||
+        rest === `i${short}` ||
+        long.includes(unit.toLowerCase().replace(/^(?:kilo|mega|giga|tera|peta|exa|zeta|yotta|.)/, ''));
   if (power < 0 || !single) throw evaluationError(`human_to_bytes() can't interpret following string: ${text}`);
   return integer(BigInt(roundHalfEven(Number(amount) * 2 ** (10 * power), 0)));
 };
@@ -132,8 +149,8 @@ const fileSize = (bytes: number, binary: boolean): string => {
   const prefixes = binary ? ['KiB', 'MiB', 'GiB', 'TiB', 'PiB', 'EiB', 'ZiB', 'YiB'] : ['kB', 'MB', 'GB', 'TB', 'PB', 'EB', 'ZB', 'YB'];
   if (bytes === 1) return '1 Byte';
   if (bytes < base) return `${Math.trunc(bytes)} Bytes`;
-  const power = Math.min(prefixes.length, Math.floor(Math.log(bytes) / Math.log(base) + 1e-12));
-  return `${(bytes / base ** power).toFixed(1)} ${prefixes[power - 1]}`;
+  const power = prefixes.findIndex((_, at) => bytes < base ** (at + 2)) + 1 || prefixes.length;
+  return `${format(new Float(bytes / base ** power), '.1f')} ${prefixes[power - 1]}`;
 };
 
 export const numberFilters: Filters = {
@@ -141,6 +158,7 @@ export const numberFilters: Filters = {
   float: defineFilter(['default'], (input, [otherwise = new Float(0)]) => toFloat(input, otherwise)),
   abs: defineFilter([], input => {
     const value = requireDefined(input);
+    if (value instanceof TimeDelta) return value.position < 0n ? negate(value) : value;
     if (!isNumber(value)) throw evaluationError(`bad operand type for abs(): '${typeName(value)}'`);
     if (value instanceof Float) return new Float(Math.abs(value.value));
     return toNumber(value) < 0 ? applyOperator('*', value, -1) : applyOperator('+', value, 0);
@@ -149,16 +167,18 @@ export const numberFilters: Filters = {
     round(input, integerArgument(precision, 0), str(method)),
   ),
   bool: defineFilter([], (input, _, { native }) => toBool(input, native)),
-  pow: defineFilter(['y'], (input, [exponent]) => new Float(numberOf(input, 'pow') ** numberOf(exponent ?? null, 'pow')), 1),
+  pow: defineFilter(['y'], (input, [exponent]) => power(numberOf(input, 'pow'), numberOf(exponent ?? null, 'pow')), 1),
   root: defineFilter(['base'], (input, [base]) => {
     const [value, degree] = [numberOf(input, 'root'), base === undefined ? 2 : numberOf(base, 'root')];
-    if (value < 0) throw evaluationError('root() can only be used on numbers: math domain error');
-    return new Float(degree === 2 ? Math.sqrt(value) : value ** (1 / degree));
+    if (degree === 0) throw evaluationError('float division by zero');
+    if (value < 0 && degree !== 1) throw evaluationError('root() can only be used on numbers: math domain error');
+    return degree === 2 ? new Float(Math.sqrt(value)) : power(value, 1 / degree);
   }),
   log: defineFilter(['base'], (input, [base]) => {
     const value = numberOf(input, 'log');
-    if (value <= 0) throw evaluationError('math domain error');
     const of = base === undefined ? Math.E : numberOf(base, 'log');
+    if (value <= 0 || of <= 0) throw evaluationError('math domain error');
+    if (of === 1) throw evaluationError('float division by zero');
     return new Float(of === 10 ? Math.log10(value) : of === Math.E ? Math.log(value) : Math.log(value) / Math.log(of));
   }),
   human_readable: defineFilter(['isbits', 'unit'], (input, [bits = false, unit]) =>

@@ -1,4 +1,6 @@
-import { posix, win32 } from 'node:path';
+import { posix } from 'node:path';
+import { Moment } from '../../value/datetime.ts';
+import { toText } from '../../value/repr.ts';
 import { requireDefined, evaluationError } from '../../value/errors.ts';
 import { isSequence, isText, textOf, typeName } from '../../value/kinds.ts';
 import { Tuple, type Value } from '../../value/value.ts';
@@ -7,7 +9,7 @@ import { type Filters, defineFilter } from './define.ts';
 
 const pathOf = (input: Value): string => {
   const value = requireDefined(input);
-  if (isText(value)) return textOf(value);
+  if (isText(value) || value instanceof Moment) return toText(value);
   throw evaluationError(`expected str, bytes or os.PathLike object, not ${typeName(value)}`);
 };
 
@@ -16,11 +18,16 @@ const dirname = (path: string): string => {
   const head = path.slice(0, path.lastIndexOf('/') + 1);
   return /^\/*$/.test(head) ? head : head.replace(/\/+$/, '');
 };
+/** The dots that a name starts with begin no extension. */
 const splitExtension = (path: string): Tuple => {
-  const [, root = path, extension = ''] = /^(.*\/)?$/s.test(path)
-    ? []
-    : (/^((?:.*\/)?\.*[^/]*?[^/.][^/]*?|(?:.*\/)?[^/]*?)(\.[^./]*)?$/s.exec(path) ?? []);
-  return Tuple.fromItems([root, extension]);
+  const dot = /[^.].*\./s.test(path.slice(path.lastIndexOf('/') + 1)) ? path.lastIndexOf('.') : path.length;
+  return Tuple.fromItems([path.slice(0, dot), path.slice(dot)]);
+};
+/** Python's ntpath.split, with the drive or UNC share apart. */
+const splitWindows = (path: string): { readonly drive: string; readonly directory: string; readonly name: string } => {
+  const [, drive = '', directory = '', name = ''] =
+    /^([\\/]{2}(?:\?[\\/]UNC[\\/])?[^\\/]*(?:[\\/][^\\/]*)?|.:)?(.*[\\/])?(.*)$/is.exec(path) ?? [];
+  return { drive, directory, name };
 };
 /** Python's os.path.join: an absolute part starts anew. */
 const join = (parts: readonly string[]): string => {
@@ -43,9 +50,20 @@ const commonPath = (paths: readonly string[]): string => {
   return (first.startsWith('/') ? '/' : '') + shortest.slice(0, same < 0 ? shortest.length : same).join('/');
 };
 
+const homeOf = (user: string, { io }: EvaluationContext): string | undefined =>
+  io
+    .readFile('/etc/passwd')
+    .toString()
+    .split('\n')
+    .map(line => line.split(':'))
+    .find(([name]) => name === user)?.[5];
 export const expandUser = (path: string, context: EvaluationContext): string => {
-  const home = context.io.env('HOME');
-  return home === undefined ? path : path.replace(/^~(?=\/|$)/, home);
+  return (
+    path.replace(/^~([^/]*)/, (whole, user: string) => {
+      const home = user === '' ? context.io.env('HOME') : homeOf(user, context);
+      return home === undefined ? whole : home.replace(/\/+$/, '');
+    }) || (path === '' ? '' : '/')
+  );
 };
 const expandVars = (path: string, context: EvaluationContext): string =>
   path.replace(/\$(?:(\w+)|\{([^}]*)\})/g, (whole, bare?: string, braced?: string) => context.io.env(bare ?? braced ?? '') ?? whole);
@@ -77,10 +95,13 @@ export const pathFilters: Filters = {
     return commonPath(value.map(pathOf));
   }),
   fileglob: of((pattern, context) => context.io.glob(pattern).filter(path => context.io.kind(path, true) === 'file')),
-  win_basename: of(path => win32.basename(path)),
-  win_dirname: of(path => path.replace(/[\\/]+[^\\/]*$/, '')),
+  win_basename: of(path => splitWindows(path).name),
+  win_dirname: of(path => {
+    const { drive, directory } = splitWindows(path);
+    return drive + (directory.replace(/[\\/]+$/, '') || directory);
+  }),
   win_splitdrive: of(path => {
-    const [, drive = '', rest = ''] = /^([A-Za-z]:)?(.*)$/s.exec(path) ?? [];
-    return Tuple.fromItems([drive, rest]);
+    const { drive, directory, name } = splitWindows(path);
+    return Tuple.fromItems([drive, directory + name]);
   }),
 };

@@ -1,9 +1,9 @@
 import { integerArgument, textArgument } from '../../value/call.ts';
 import { evaluationError } from '../../value/errors.ts';
 import { isTruthy } from '../../value/kinds.ts';
-import { str } from '../../value/repr.ts';
+import { str, toText } from '../../value/repr.ts';
 import { Tuple, type Value } from '../../value/value.ts';
-import { expandReplacement, pythonRegex } from '../../value/text/python-regex.ts';
+import { type Match, type PythonRegex, pythonRegex } from '../../value/text/python-regex.ts';
 import { type Filters, defineFilter } from './define.ts';
 
 const flags = (ignoreCase: Value, multiline: Value): { ignoreCase: boolean; multiline: boolean } => ({
@@ -11,27 +11,7 @@ const flags = (ignoreCase: Value, multiline: Value): { ignoreCase: boolean; mult
   multiline: isTruthy(multiline),
 });
 
-/** A match as String.replace passes it: groups, offset, whole text, names. */
-const groupsOf = (whole: string, rest: readonly unknown[]): { groups: (string | undefined)[]; names: Record<string, string> } => {
-  const last = rest.at(-1);
-  const named = typeof last === 'object' && last !== null;
-  // String.replace's own contract: groups come first, then offset and text, and names only when the pattern has some.
-  const groups = rest.slice(0, named ? -3 : -2) as (string | undefined)[];
-  return { groups: [whole, ...groups], names: named ? (last as Record<string, string>) : {} };
-};
-
-const regexReplace = (text: string, pattern: RegExp, replacement: string, most: number): { text: string; count: number } => {
-  let count = 0;
-  const result = text.replace(pattern, (whole: string, ...rest: unknown[]) => {
-    if (most > 0 && count >= most) return whole;
-    count++;
-    const { groups, names } = groupsOf(whole, rest);
-    return expandReplacement(replacement, groups, names);
-  });
-  return { text: result, count };
-};
-
-const regexSearch = (text: string, pattern: RegExp, references: readonly Value[]): Value => {
+const regexSearch = (text: string, pattern: PythonRegex, references: readonly Value[]): Value => {
   const names = references.map(reference => {
     const [, name, digits] = /^\\g<(\S+)>|^\\(\d+)/.exec(str(reference)) ?? [];
     const wanted = name ?? digits;
@@ -42,16 +22,16 @@ const regexSearch = (text: string, pattern: RegExp, references: readonly Value[]
   if (!match) return null;
   if (names.length === 0) return match[0];
   return names.map(name => {
-    const known = /^\d+$/.test(name) ? Number(name) < match.length : match.groups !== undefined && name in match.groups;
-    if (!known) throw evaluationError('no such group');
-    return (/^\d+$/.test(name) ? match[Number(name)] : match.groups?.[name]) ?? null;
+    const index = /^\d+$/.test(name) ? Number(name) : pattern.groupIndex(name);
+    if (index === undefined || index >= match.length) throw evaluationError('no such group');
+    return match[index] ?? null;
   });
 };
 
-const found = (match: RegExpExecArray): Value => {
-  const [whole, ...groups] = match;
+const found = (match: Match): Value => {
+  const groups = match.slice(1);
   const [only = ''] = groups;
-  if (groups.length === 0) return whole;
+  if (groups.length === 0) return match[0];
   return groups.length === 1 ? only : Tuple.fromItems(groups.map(group => group ?? ''));
 };
 
@@ -75,8 +55,8 @@ export const regexFilters: Filters = {
   regex_replace: defineFilter(
     ['pattern', 'replacement', 'ignorecase', 'multiline', 'count', 'mandatory_count'],
     (input, [pattern = '', replacement = '', ignoreCase = false, multiline = false, count, mandatory]) => {
-      const regex = pythonRegex(textArgument(pattern, 'the pattern'), flags(ignoreCase, multiline), { global: true });
-      const result = regexReplace(str(input), regex, str(replacement), integerArgument(count, 0));
+      const regex = pythonRegex(textArgument(pattern, 'the pattern'), flags(ignoreCase, multiline));
+      const result = regex.replace(toText(input), str(replacement), integerArgument(count, 0));
       const wanted = integerArgument(mandatory, 0);
       if (wanted !== 0 && wanted !== result.count)
         throw evaluationError(
@@ -88,7 +68,7 @@ export const regexFilters: Filters = {
   regex_search: (input, [pattern, ...references], named) => {
     const { ignoreCase, multiline } = flags(named.get('ignorecase') ?? false, named.get('multiline') ?? false);
     return regexSearch(
-      str(input),
+      toText(input),
       pythonRegex(textArgument(named.get('regex') ?? pattern, 'the pattern'), { ignoreCase, multiline }),
       references,
     );
@@ -96,8 +76,8 @@ export const regexFilters: Filters = {
   regex_findall: defineFilter(
     ['regex', 'multiline', 'ignorecase'],
     (input, [regex = '', multiline = false, ignoreCase = false]) =>
-      [...str(input).matchAll(pythonRegex(textArgument(regex, 'the pattern'), flags(ignoreCase, multiline), { global: true }))].map(found),
+      [...pythonRegex(textArgument(regex, 'the pattern'), flags(ignoreCase, multiline)).matchAll(toText(input))].map(found),
     1,
   ),
-  regex_escape: defineFilter(['re_type'], (input, [kind = 'python']) => regexEscape(str(input), str(kind))),
+  regex_escape: defineFilter(['re_type'], (input, [kind = 'python']) => regexEscape(toText(input), str(kind))),
 };

@@ -69,7 +69,7 @@ const columns = (items: readonly Value[], count: number, fill: Value): Value[] =
   return Array.from({ length: count }, (_, at) => {
     const start = at * size + Math.min(at, longer);
     const part = items.slice(start, start + size + (at < longer ? 1 : 0));
-    if (fill !== null && longer > 0 && at >= longer) part.push(fill);
+    if (fill !== null && at >= longer) part.push(fill);
     return part;
   });
 };

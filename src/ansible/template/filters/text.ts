@@ -1,27 +1,40 @@
+import { bytesFromText } from '../../../model/text/bytes-as-text.ts';
 import { wrapText } from '../../../model/text/wrap-text.ts';
 import { integerArgument, textArgument } from '../../value/call.ts';
-import { requireDefined, evaluationError } from '../../value/errors.ts';
+import { requireDefined, evaluationError, unsupportedError } from '../../value/errors.ts';
 import { percentFormat } from '../../value/text/percent.ts';
 import { iterate } from '../../value/iterate.ts';
 import { isMapping, isText, pairsOf, VerbatimText, textOf, isTruthy } from '../../value/kinds.ts';
-import { repr, str } from '../../value/repr.ts';
-import { capitalize, center, replace, split, splitLines, textMethods } from '../../value/text/methods.ts';
+import { repr, str, toText } from '../../value/repr.ts';
+import { capitalize } from '../../value/text/letter-case.ts';
+import { center, replace, SPACES, split, splitLines, textMethods } from '../../value/text/methods.ts';
 import { Tuple, type Value } from '../../value/value.ts';
 import { type Filters, defineFilter } from './define.ts';
 
 const HTML: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', '>': '&gt;', "'": '&#39;', '"': '&#34;' };
 export const escapeHtml = (text: string): string => text.replace(/[&<>'"]/g, char => HTML[char] ?? char);
 
+const ENTITIES: ReadonlyMap<string, string> = new Map(
+  Object.entries({ amp: '&', lt: '<', gt: '>', quot: '"', apos: "'", nbsp: '\xa0', copy: '©' }),
+);
+const unescapeHtml = (text: string): string =>
+  text.replace(/&(#\d+|#x[\da-f]+|[a-z][a-z\d]+);/gi, (whole, name: string) => {
+    const code = Number(name.replace('#', '0'));
+    const char = (code >= 32 && code < 127) || (code >= 160 && code < 0xd800) ? String.fromCodePoint(code) : ENTITIES.get(name);
+    if (char === undefined) throw unsupportedError(`the HTML entity ${whole} in striptags`);
+    return char;
+  });
+
 /** Jinja's title: words begin after white space, hyphens and brackets. */
 const title = (text: string): string =>
   text
-    .split(/([-\s({[<]+)/)
+    .split(new RegExp(`([-${SPACES}({[<]+)`))
     .filter(part => part !== '')
-    .map(capitalize)
+    .map(([first = '', ...rest]) => first.toUpperCase() + rest.join('').toLowerCase())
     .join('');
 
 const indent = (text: string, width: Value, first: boolean, blank: boolean): string => {
-  const margin = isText(width) ? textOf(width) : ' '.repeat(integerArgument(width, 4));
+  const margin = isText(width) ? textOf(width) : ' '.repeat(Math.max(0, integerArgument(width, 4)));
   const lines = splitLines(`${text}\n`);
   const body = lines.map((line, at) => (at > 0 && (blank || line !== '') ? margin + line : line)).join('\n');
   return first ? margin + body : body;
@@ -57,7 +70,7 @@ const comment = (text: string, style: string, given: ReadonlyMap<string, Value>)
   const newline = option('newline', '\n');
   const [beginning, decoration, end] = [option('beginning', ''), option('decoration', ''), option('end', '')];
   const [prefix, postfix] = [option('prefix', edge), option('postfix', edge)];
-  const count = (name: string): number => integerArgument(given.get(name), 1);
+  const count = (name: string): number => Math.max(0, integerArgument(given.get(name), 1));
   const before = prefix === '' ? '' : (prefix === newline ? newline : prefix + newline).repeat(count('prefix_count'));
   const body = (decoration + text.replaceAll(newline, newline + decoration)).replaceAll(
     decoration + newline,
@@ -74,7 +87,9 @@ const shellQuote = (text: string): string => {
 };
 
 const percentEncode = (text: string): string =>
-  encodeURIComponent(text).replace(/[!'()*]/g, char => `%${char.charCodeAt(0).toString(16).toUpperCase()}`);
+  bytesFromText(text)
+    .toString('latin1')
+    .replace(/[^\w.~-]/g, byte => `%${byte.charCodeAt(0).toString(16).toUpperCase().padStart(2, '0')}`);
 const urlencode = (value: Value): string => {
   const given = requireDefined(value);
   const pairs = isMapping(given)
@@ -86,8 +101,8 @@ const urlencode = (value: Value): string => {
           return [key, item];
         })
       : undefined;
-  if (!pairs) return percentEncode(str(given)).replaceAll('%2F', '/');
-  const query = (part: Value): string => percentEncode(str(part)).replaceAll('%20', '+');
+  if (!pairs) return percentEncode(toText(given)).replaceAll('%2F', '/');
+  const query = (part: Value): string => percentEncode(toText(part)).replaceAll('%20', '+');
   return pairs.map(([key, item]) => `${query(key)}=${query(item)}`).join('&');
 };
 
@@ -96,6 +111,12 @@ const urlDecode = (text: string): string => {
     .replaceAll('+', ' ')
     .replace(/(?:%[\da-fA-F]{2})+/g, run => Buffer.from(run.replaceAll('%', ''), 'hex').toString('utf8'));
   return bytes;
+};
+
+const wrapWidth = (given: Value | undefined): number => {
+  const width = integerArgument(given, 79);
+  if (width <= 0) throw evaluationError(`invalid width ${width} (must be > 0)`);
+  return width;
 };
 
 const textOrEmpty = (value: Value | undefined): string => (value === undefined ? '' : str(value));
@@ -121,25 +142,21 @@ export const textFilters: Filters = {
   ),
   wordwrap: defineFilter(
     ['width', 'break_long_words', 'wrapstring', 'break_on_hyphens'],
-    (input, [width, breakLong = true, wrap = '\n', hyphens = true]) =>
+    (input, [width, breakLong = true, wrap = null, hyphens = true]) =>
       splitLines(textArgument(input, 'the text to wrap'))
         .map(line =>
-          wrapText(line, integerArgument(width, 79), { breaksLong: isTruthy(breakLong), atHyphens: isTruthy(hyphens) }).join(str(wrap)),
+          wrapText(line, wrapWidth(width), { keepsTabs: true, breaksLong: isTruthy(breakLong), atHyphens: isTruthy(hyphens) }).join(
+            str(wrap ?? '\n'),
+          ),
         )
-        .join(str(wrap)),
+        .join(str(wrap ?? '\n')),
   ),
   wordcount: defineFilter([], input => str(input).match(/[\p{L}\p{N}_]+/gu)?.length ?? 0),
   escape: defineFilter([], input => escapeHtml(str(input))),
   e: defineFilter([], input => escapeHtml(str(input))),
   forceescape: defineFilter([], input => escapeHtml(str(input))),
   safe: defineFilter([], input => str(input)),
-  striptags: defineFilter([], input =>
-    str(input)
-      .replace(/<!--.*?-->|<[^>]*>/gs, '')
-      .split(/\s+/)
-      .filter(Boolean)
-      .join(' '),
-  ),
+  striptags: defineFilter([], input => unescapeHtml(split(str(input).replace(/<!--.*?-->|<[^>]*>/gs, ''), null, -1).join(' '))),
   format: (input, args, named) => {
     if (args.length > 0 && named.size > 0) throw evaluationError("can't handle positional and keyword arguments at the same time");
     return percentFormat(str(input), named.size > 0 ? new Map(named) : Tuple.fromItems(args));
@@ -150,7 +167,7 @@ export const textFilters: Filters = {
     const [style = named.get('style') ?? 'plain'] = args;
     return comment(textArgument(input, 'the text of a comment'), str(style), named);
   },
-  quote: defineFilter([], input => shellQuote(input === null ? '' : str(input))),
+  quote: defineFilter([], input => shellQuote(input === null ? '' : toText(input))),
   split: defineFilter(['sep', 'maxsplit'], (input, [by, most]) => {
     const text = requireDefined(input);
     if (!isText(text)) throw evaluationError(`descriptor 'split' for 'str' objects doesn't apply to a ${repr(text)} object`);

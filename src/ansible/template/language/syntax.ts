@@ -82,7 +82,12 @@ const isOn = (value: string, native: boolean): boolean => {
     throw new KplayError('E_SYNTAX', `failed to parse jinja2 override: ${value} is not a boolean`, { hint: 'write True or False' });
   return isTruthy(literal);
 };
-const unquoted = (value: string): string => /^(['"])(.*)\1$/s.exec(value)?.[2]?.replaceAll('\\n', '\n').replaceAll('\\r', '\r') ?? value;
+const unquoted = (value: string): string => {
+  const literal = parseLiteral(value);
+  return typeof literal === 'string' ? literal : value;
+};
+/** Jinja's settings that would change the result, and that kplay lacks. */
+const UNSUPPORTED: readonly string[] = ['autoescape', 'line_comment_prefix'];
 
 /** Takes a `#jinja2: name: value, …` line off the top of a text; settings it names override. Unknown names are ignored, as Ansible does. */
 export const readHeader = (text: string, syntax: Syntax, native: boolean): { body: string; syntax: Syntax } => {
@@ -90,11 +95,16 @@ export const readHeader = (text: string, syntax: Syntax, native: boolean): { bod
   const end = text.indexOf('\n');
   const line = text.slice(HEADER.length, end < 0 ? text.length : end);
   let options: Overrides = {};
+  let body = end < 0 ? '' : text.slice(end + 1);
   for (const pair of line.split(',')) {
     const colon = pair.indexOf(':');
     if (colon < 0) throw new KplayError('E_SYNTAX', `failed to parse jinja2 override '${pair.trim()}'`);
-    const setting = settings[pair.slice(0, colon).trim()];
-    if (setting) options = { ...options, ...setting(pair.slice(colon + 1).trim(), native) };
+    const [name, value] = [pair.slice(0, colon).trim(), pair.slice(colon + 1).trim()];
+    if (UNSUPPORTED.includes(name) && isTruthy(parseLiteral(value) ?? false))
+      throw new KplayError('E_SYNTAX', `kplay does not support the jinja2 override ${name}`, { hint: 'remove it from the #jinja2: line' });
+    // The lexer removes one final newline.
+    if (name === 'keep_trailing_newline' && isOn(value, native) && body.endsWith('\n')) body += '\n';
+    options = { ...options, ...settings[name]?.(value, native) };
   }
-  return { body: end < 0 ? '' : text.slice(end + 1), syntax: withOptions(syntax, options) };
+  return { body, syntax: withOptions(syntax, options) };
 };

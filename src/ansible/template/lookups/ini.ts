@@ -117,8 +117,7 @@ const one = (key: string, options: ReadonlyMap<string, Value>, context: Evaluati
   const shown = (value: string | null): Value => (value === null || !flag(option('interpolation')) ? value : interpolated(value, values));
   if (flag(option('re'))) {
     const pattern = pythonRegex(key);
-    const anchored = new RegExp(pattern.source, `${pattern.flags}y`);
-    return [...values].filter(([name]) => new RegExp(anchored).test(name)).map(([, value]) => shown(value));
+    return [...values].filter(([name]) => pattern.matchesStart(name)).map(([, value]) => shown(value));
   }
   const value = values.get(reading.caseSensitive ? key : key.toLowerCase());
   const found = value === undefined ? option('default') : shown(value);

@@ -4,7 +4,7 @@ import { percentFormat } from '../../value/text/percent.ts';
 import { isMapping, pairsOf, isSequence, isText, typeName } from '../../value/kinds.ts';
 import { str } from '../../value/repr.ts';
 import { Tuple, type Value } from '../../value/value.ts';
-import { pythonRegex } from '../../value/text/python-regex.ts';
+import { type PythonRegex, pythonRegex } from '../../value/text/python-regex.ts';
 import type { EvaluationContext } from '../evaluation.ts';
 import type { Lookups } from './define.ts';
 import type { Lookup } from '../evaluation.ts';
@@ -87,7 +87,7 @@ const sequence: Lookup = (terms, named, { native }) =>
 
 const notText = (term: Value, its: string): Error =>
   evaluationError(`Invalid setting identifier, "${str(term)}" is not a string, ${its} a <class '${typeName(term)}'>`);
-const searchPattern = (text: string): RegExp => {
+const searchPattern = (text: string): PythonRegex => {
   try {
     return pythonRegex(text);
   } catch (error) {

@@ -1,9 +1,9 @@
 import { requireDefined, evaluationError } from '../../value/errors.ts';
-import { isMapping, typeName } from '../../value/kinds.ts';
+import { Bytes, isMapping, typeName } from '../../value/kinds.ts';
 import type { Value } from '../../value/value.ts';
 import { VaultedText } from '../../value/vaulted.ts';
 import { type Anchors, anchorsIn, orderedPairs, type Scalar, scalarOf } from './represent.ts';
-import { analyze, blockStyle, chooseStyle, doubleQuotedChar, isBreak, readableBlock, type ScalarStyle } from './scalar.ts';
+import { analyze, chooseStyle, doubleQuotedChar, isBreak, readableBlock, type ScalarStyle } from './scalar.ts';
 
 export interface YamlLayout {
   readonly indent: number;
@@ -16,6 +16,9 @@ export interface YamlLayout {
   readonly explicitEnd: boolean;
   /** Texts of several lines are literal blocks; `readable` ones lose what would keep them from it. */
   readonly blocks?: 'exact' | 'readable';
+  /** The style of every scalar, where YAML allows it. */
+  readonly style?: ScalarStyle | undefined;
+  readonly lineBreak?: string;
   /** What is held in several places is written once and referred to there. */
   readonly references?: boolean;
 }
@@ -57,10 +60,7 @@ class Emitter {
   }
 
   document(value: Value): string {
-    if (this.#layout.explicitStart) {
-      this.#indicator('---', { space: true });
-      if (scalarOf(value) === undefined) this.#newLine();
-    }
+    if (this.#layout.explicitStart) this.#indicator('---', { space: true });
     this.#node(value, { inMapping: false, simpleKey: false });
     this.#newLine();
     if (this.#layout.explicitEnd) {
@@ -75,7 +75,7 @@ class Emitter {
     this.#column += [...text].length;
   }
   #break(): void {
-    this.#out += '\n';
+    this.#out += this.#layout.lineBreak ?? '\n';
     this.#column = 0;
   }
   #newLine(): void {
@@ -107,7 +107,8 @@ class Emitter {
       if (anchor.written) return;
       anchor.written = true;
     }
-    if (value instanceof VaultedText) return this.#encrypted(value.ciphertext);
+    if (value instanceof VaultedText) return this.#tagged('!vault', value.ciphertext);
+    if (value instanceof Bytes) return this.#tagged('!!binary', value.bytes.toString('base64').replace(/.{1,76}/g, '$&\n'));
     const scalar = scalarOf(value);
     if (scalar) return this.#scalar(scalar, place);
     if (Array.isArray(value)) return this.#sequence(value, place);
@@ -116,7 +117,8 @@ class Emitter {
   }
   #inFlow(children: readonly Value[]): boolean {
     if (this.#flowLevel > 0 || children.length === 0 || this.#layout.flow === 'all') return true;
-    return this.#layout.flow === 'leaves' && children.every(child => !(child instanceof VaultedText) && scalarOf(child) !== undefined);
+    if (this.#layout.flow === 'none' || this.#layout.style !== undefined) return false;
+    return children.every(child => !(child instanceof VaultedText || child instanceof Bytes) && scalarOf(child) !== undefined);
   }
 
   #sequence(items: readonly Value[], { inMapping }: Place): void {
@@ -172,11 +174,11 @@ class Emitter {
     const { blocks } = this.#layout;
     const isBlock = blocks !== undefined && isString && /[\n\x85\u2028\u2029]/.test(whole) && this.#flowLevel === 0 && !simpleKey;
     const text = isBlock && blocks === 'readable' ? readableBlock(whole) : whole;
-    const style: ScalarStyle = !isString
-      ? 'plain'
-      : isBlock
-        ? blockStyle(text)
-        : chooseStyle(text, { flow: this.#flowLevel > 0, simpleKey });
+    const wanted = this.#layout.style ?? (isBlock ? 'literal' : 'plain');
+    // Of the other types, only a time has a character that is not plain everywhere.
+    const isPlain = !isString && wanted === 'plain' && !(this.#flowLevel > 0 && text.includes(':'));
+    const style = isPlain ? wanted : chooseStyle(text, wanted, { flow: this.#flowLevel > 0, simpleKey });
+    if (!isString && style !== 'plain') this.#indicator('!', { space: true });
     this.#indented(true, false, () => {
       if (style === 'plain') this.#plain(text, !simpleKey);
       else if (style === 'single') this.#single(text, !simpleKey);
@@ -223,10 +225,10 @@ class Emitter {
     }
     if (breaks) this.#newLine();
   }
-  /** As it was written: a literal block, where one may stand. */
-  #encrypted(ciphertext: string): void {
-    this.#indicator('!vault', { space: true });
-    this.#indented(true, false, () => (this.#flowLevel > 0 ? this.#double(ciphertext, true) : this.#literal(ciphertext)));
+  /** A literal block, where one may stand. */
+  #tagged(tag: string, text: string): void {
+    this.#indicator(tag, { space: true });
+    this.#indented(true, false, () => (this.#flowLevel > 0 || text === '' ? this.#double(text, true) : this.#literal(text)));
   }
   /** Its head says how deep it stands, where it begins with white space, and which of its last line breaks count. */
   #literal(text: string): void {

@@ -1,5 +1,5 @@
 import { compare } from '../../value/compare.ts';
-import { DateTime } from '../../value/datetime.ts';
+import { CalendarDate, DateTime } from '../../value/datetime.ts';
 import { isMapping, isText, type Mapping, pairsOf, textOf } from '../../value/kinds.ts';
 import { floatRepr, str } from '../../value/repr.ts';
 import { Float, type Value } from '../../value/value.ts';
@@ -16,7 +16,7 @@ export const scalarOf = (value: Value): Scalar | undefined => {
   if (value === null) return { text: 'null', isString: false };
   if (typeof value === 'boolean' || typeof value === 'number' || typeof value === 'bigint') return { text: String(value), isString: false };
   if (value instanceof Float) return { text: floatText(value.value), isString: false };
-  return value instanceof DateTime ? { text: str(value), isString: false } : undefined;
+  return value instanceof DateTime || value instanceof CalendarDate ? { text: str(value), isString: false } : undefined;
 };
 const floatText = (value: number): string => {
   if (Number.isNaN(value)) return '.nan';

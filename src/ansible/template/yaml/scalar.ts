@@ -53,9 +53,6 @@ export const analyze = (text: string): Analysis => {
 /** Texts that YAML reads as something other than a string. */
 const OTHER_TYPES = [YAML_BOOL, YAML_FLOAT, YAML_INT, YAML_NULL, YAML_TIMESTAMP, /^(?:<<|=)$/];
 
-/** As a block, where YAML lets it be one. */
-export const blockStyle = (text: string): ScalarStyle => (analyze(text).literal ? 'literal' : 'double');
-
 /** What can be written as a block: without blanks before a line's end, tabs and characters that cannot be printed (ansible.plugins.callback). */
 export const readableBlock = (text: string): string =>
   [...expandTabs(text.trimEnd())]
@@ -69,12 +66,17 @@ const expandTabs = (text: string): string =>
     return parts.reduce((before, part) => before.padEnd((Math.floor(before.length / 8) + 1) * 8) + part, first);
   });
 
-/** The lightest style that reads back as this str. */
-export const chooseStyle = (text: string, { flow, simpleKey }: { readonly flow: boolean; readonly simpleKey: boolean }): ScalarStyle => {
-  const { multiline, plainInFlow, plainInBlock, singleQuoted } = analyze(text);
-  if (simpleKey && multiline) return 'double';
+/** The wanted style, or the next one that reads back as this str. */
+export const chooseStyle = (
+  text: string,
+  wanted: ScalarStyle,
+  { flow, simpleKey }: { readonly flow: boolean; readonly simpleKey: boolean },
+): ScalarStyle => {
+  const { multiline, plainInFlow, plainInBlock, singleQuoted, literal } = analyze(text);
+  if (wanted === 'double' || (simpleKey && multiline)) return 'double';
+  if (wanted === 'literal') return literal && !flow && !simpleKey ? wanted : 'double';
   const plain = (flow ? plainInFlow : plainInBlock) && !(text === '' && (flow || simpleKey)) && !OTHER_TYPES.some(type => type.test(text));
-  if (plain) return 'plain';
+  if (plain && wanted === 'plain') return 'plain';
   return singleQuoted ? 'single' : 'double';
 };
 

@@ -1,3 +1,5 @@
+import { Moment } from '../datetime.ts';
+import { strftime } from '../time/strftime.ts';
 import { requireDefined, evaluationError } from '../errors.ts';
 import { exponential, fixed } from '../decimal.ts';
 import { isInteger, isNumber, type PyNumber, toNumber, typeName, unwrapText } from '../kinds.ts';
@@ -11,23 +13,25 @@ interface Spec {
   readonly sign: string;
   /** A sign was asked for. */
   readonly signed: boolean;
+  readonly positiveZero: boolean;
   readonly alternate: boolean;
   readonly width: number;
   readonly grouping: string;
   readonly precision: number | undefined;
   readonly type: string;
 }
-const SPEC = /^(?:(.)?([<>=^]))?([+\- ])?(#)?(0)?(\d+)?([,_])?(?:\.(\d+))?([a-zA-Z%])?$/su;
+const SPEC = /^(?:(.)?([<>=^]))?([+\- ])?(z)?(#)?(0)?(\d+)?([,_])?(?:\.(\d+))?([a-zA-Z%])?$/su;
 
 const parseSpec = (text: string, value: Value): Spec => {
   const found = SPEC.exec(text);
   if (!found) throw evaluationError(`Invalid format specifier '${text}' for object of type '${typeName(value)}'`);
-  const [, fill, align, sign, alternate, zero, width, grouping = '', precision, type = ''] = found;
+  const [, fill, align, sign, z, alternate, zero, width, grouping = '', precision, type = ''] = found;
   return {
     fill: fill ?? (zero ? '0' : ' '),
     align: align ?? (zero && isNumber(value) ? '=' : undefined),
     sign: sign ?? '-',
     signed: sign !== undefined,
+    positiveZero: z !== undefined,
     alternate: alternate !== undefined,
     width: Number(width ?? 0),
     grouping,
@@ -50,7 +54,8 @@ const general = (size: number, precision: number, alternate: boolean, pointed = 
 };
 
 const floatBody = (size: number, { type, precision, alternate }: Spec, value: PyNumber): string => {
-  if (!Number.isFinite(size)) return Number.isNaN(size) ? 'nan' : 'inf';
+  if (!/^[eEfFgGn%]?$/.test(type)) throw evaluationError(`Unknown format code '${type}' for object of type '${typeName(value)}'`);
+  if (!Number.isFinite(size)) return (Number.isNaN(size) ? 'nan' : 'inf') + (type === '%' ? type : '');
   switch (type.toLowerCase()) {
     case 'f':
       return fixed(size, precision ?? 6);
@@ -60,12 +65,11 @@ const floatBody = (size: number, { type, precision, alternate }: Spec, value: Py
       return general(size, precision ?? 6, alternate);
     case '%':
       return `${fixed(size * 100, precision ?? 6)}%`;
-    case '':
     case 'n':
+      return general(size, precision ?? 6, alternate);
+    default:
       if (precision === undefined) return repr(value instanceof Float ? new Float(size) : size);
       return general(size, precision, alternate, value instanceof Float);
-    default:
-      throw evaluationError(`Unknown format code '${type}' for object of type '${typeName(value)}'`);
   }
 };
 
@@ -76,10 +80,17 @@ interface Parts {
   readonly rest: string;
 }
 const BASES: Readonly<Record<string, number>> = { d: 10, n: 10, '': 10, x: 16, X: 16, o: 8, b: 2 };
+const character = (value: boolean | number | bigint, { signed, alternate, grouping, precision }: Spec): string => {
+  if (signed || alternate || grouping !== '' || precision !== undefined)
+    throw evaluationError("only a width is allowed with integer format specifier 'c'");
+  if (Number(value) < 0 || Number(value) > 0x10ffff) throw evaluationError('%c arg not in range(0x110000)');
+  return String.fromCodePoint(Number(value));
+};
 const integerParts = (value: boolean | number | bigint, sign: string, spec: Spec, digits: number): Parts => {
   const { type, grouping } = spec;
   const size = BigInt(value) < 0n ? -BigInt(value) : BigInt(value);
-  if (type === 'c') return { sign, whole: String.fromCodePoint(Number(size)), rest: '' };
+  if (spec.positiveZero) throw evaluationError('Negative zero coercion (z) not allowed in integer format specifier');
+  if (type === 'c') return { sign: '', whole: '', rest: character(value, spec) };
   const base = BASES[type];
   if (base === undefined) throw evaluationError(`Unknown format code '${type}' for object of type '${typeName(value)}'`);
   if (spec.precision !== undefined) throw evaluationError('Precision not allowed in integer format specifier');
@@ -90,8 +101,10 @@ const integerParts = (value: boolean | number | bigint, sign: string, spec: Spec
 const floatParts = (value: PyNumber, sign: string, spec: Spec): Parts => {
   const body = floatBody(Math.abs(toNumber(value)), spec, value);
   const text = /^[EFG]$/.test(spec.type) ? body.toUpperCase() : body;
+  if (!Number.isFinite(toNumber(value))) return { sign, whole: '', rest: text };
   const [, whole = '', point = '', rest = ''] = /^([^.eE%]*)(\.\d*)?(.*)$/s.exec(text) ?? [];
-  return { sign, whole, rest: (point || (spec.alternate ? '.' : '')) + rest };
+  const isZero = spec.positiveZero && Number(whole + point) === 0;
+  return { sign: isZero ? spec.sign.replace('-', '') : sign, whole, rest: (point || (spec.alternate ? '.' : '')) + rest };
 };
 const partsOf = (value: PyNumber, spec: Spec, digits: number): Parts => {
   const amount = toNumber(value);
@@ -100,6 +113,8 @@ const partsOf = (value: PyNumber, spec: Spec, digits: number): Parts => {
 };
 /** Zeros that fill a width take separators as well. */
 const grouped = ({ sign, whole, rest }: Parts, spec: Spec, align: string): string => {
+  if (whole === '') return whole;
+  if (spec.type === 'n' && spec.grouping) throw evaluationError(`Cannot specify '${spec.grouping}' with 'n'.`);
   const size = /^[xXob]$/.test(spec.type) ? 4 : 3;
   const wanted = spec.fill === '0' && align === '=' ? spec.width - sign.length - rest.length : 0;
   let digits = whole;
@@ -114,6 +129,7 @@ const formatNumber = (value: PyNumber, spec: Spec, digits: number): string => {
 const formatText = (value: string, spec: Spec): string => {
   if (spec.type !== '' && spec.type !== 's') throw evaluationError(`Unknown format code '${spec.type}' for object of type 'str'`);
   if (spec.signed) throw evaluationError(`${spec.sign === ' ' ? 'Space' : 'Sign'} not allowed in string format specifier`);
+  if (spec.positiveZero) throw evaluationError('Negative zero coercion (z) not allowed in string format specifier');
   if (spec.alternate) throw evaluationError('Alternate form (#) not allowed in string format specifier');
   if (spec.align === '=') throw evaluationError("'=' alignment not allowed in string format specifier");
   if (spec.grouping) throw evaluationError(`Cannot specify '${spec.grouping}' with 's'.`);
@@ -138,8 +154,8 @@ const padded = (sign: string, body: string, { width, fill }: Spec, align: string
 export const format = (input: Value, text: string, digits = 0): string => {
   const value = unwrapText(requireDefined(input));
   if (text === '') return str(value);
+  if (value instanceof Moment) return strftime(text, value);
   const spec = parseSpec(text, value);
-  if (typeof value === 'boolean' && spec.type === '') return formatText(str(value), spec);
   if (isNumber(value)) return formatNumber(value, spec, digits);
   if (typeof value === 'string') return formatText(value, spec);
   throw evaluationError(`unsupported format string passed to ${typeName(value)}.__format__`);

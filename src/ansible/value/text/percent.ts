@@ -1,8 +1,9 @@
+import { exactRatio } from '../decimal.ts';
 import { getValue } from '../dict.ts';
 import { requireDefined, evaluationError } from '../errors.ts';
 import { format } from './format.ts';
-import { isDict, isNumber, type PyNumber, toNumber, typeName } from '../kinds.ts';
-import { repr, str } from '../repr.ts';
+import { isDict, isMapping, isNumber, isText, textOf, type PyNumber, toNumber, typeName } from '../kinds.ts';
+import { ascii, repr, str } from '../repr.ts';
 import { Float, Tuple, Undefined, type Value } from '../value.ts';
 
 const CONVERSION = /%(?:\(([^)]*)\))?([-+ #0]*)(\*|\d+)?(?:\.(\*|\d+))?[hlL]?(.|$)/gsu;
@@ -22,12 +23,14 @@ export const percentFormat = (text: string, values: Value): string => {
   const result = text.replace(CONVERSION, (_, key: string | undefined, flags: string, min?: string, exact?: string, type = '') => {
     if (type === '%') return '%';
     const [least, precision] = [width(min), width(exact)];
-    if (key === undefined) return converted(take(), flags, least, precision, type);
+    const convert = (value: Value): string =>
+      converted(value, (least ?? 0) < 0 ? `-${flags}` : flags, Math.abs(least ?? 0), precision && Math.max(precision, 0), type);
+    if (key === undefined) return convert(take());
     keyed = true;
-    if (!isDict(values)) throw evaluationError('format requires a mapping');
-    const found = getValue(values, key);
+    if (!isMapping(values)) throw evaluationError('format requires a mapping');
+    const found = isDict(values) ? getValue(values, key) : values.item(key);
     if (found === undefined) throw evaluationError(repr(key));
-    return converted(found, flags, least, precision, type);
+    return convert(found);
   });
   // Python looks for leftovers only where it knows the count: lists and dicts pass as mappings.
   if (
@@ -47,14 +50,19 @@ const numeric = (value: Value, type: string): PyNumber => {
   throw evaluationError(`%${type} format: ${wanted} is required, not ${typeName(given)}`);
 };
 
-const converted = (value: Value, flags: string, width = 0, precision: number | undefined, type: string): string => {
+const character = (value: Value): string => {
+  if (isText(value) && [...textOf(value)].length === 1) return textOf(value);
+  if (!isNumber(value) || value instanceof Float) throw evaluationError('%c requires int or char');
+  return format(value, 'c');
+};
+
+const converted = (value: Value, flags: string, width: number, precision: number | undefined, type: string): string => {
   const left = flags.includes('-') ? '<' : '>';
   if (type === 's' || type === 'r' || type === 'a') {
-    const shown = type === 's' ? str(value) : repr(value);
+    const shown = type === 's' ? str(value) : type === 'r' ? repr(value) : ascii(value);
     return format(shown, `${left}${width}${precision === undefined ? '' : `.${precision}`}`);
   }
-  if (type === 'c')
-    return format(typeof value === 'string' ? value : String.fromCodePoint(toNumber(numeric(value, type))), `${left}${width}`);
+  if (type === 'c') return format(character(value), `${left}${width}`);
   if (!'diuoxXeEfFgG'.includes(type) || type === '') throw evaluationError(`unsupported format character '${type}'`);
   const amount = numeric(value, type);
   const sign = flags.includes('+') ? '+' : flags.includes(' ') ? ' ' : '';
@@ -64,4 +72,4 @@ const converted = (value: Value, flags: string, width = 0, precision: number | u
   if (amount instanceof Float && 'oxX'.includes(type)) throw evaluationError(`%${type} format: an integer is required, not float`);
   return format(whole(amount), `${shape}${'diu'.includes(type) ? 'd' : type}`, precision);
 };
-const whole = (amount: PyNumber): Value => (amount instanceof Float ? Math.trunc(amount.value) + 0 : amount);
+const whole = (amount: PyNumber): Value => (amount instanceof Float ? exactRatio(Math.trunc(amount.value))[0] : amount);

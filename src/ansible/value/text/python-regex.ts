@@ -1,222 +1,166 @@
 import { evaluationError } from '../errors.ts';
+import { atLineStart, atStart, type CharacterTest, sizeOf } from '../regex/characters.ts';
+import { compilePattern, type Program } from '../regex/compile.ts';
+import { Machine, MATCHED } from '../regex/machine.ts';
+import { type Node, type ParsedPattern, parsePattern } from '../regex/parse.ts';
 
 interface RegexFlags {
   readonly ignoreCase?: boolean;
   readonly multiline?: boolean;
   readonly dotAll?: boolean;
-  /** Sets hold ASCII only, as in patterns for bytes (given as latin-1 text). */
+  /** Classes and case cover ASCII only, as in patterns for bytes (given as latin-1 text). */
   readonly ascii?: boolean;
 }
 
-/** Sets that Python's re knows, as members of a JavaScript class with the v flag. */
-const SETS: Readonly<Record<string, string>> = {
-  d: '\\p{Nd}',
-  w: '\\p{L}\\p{N}_',
-  s: '\\s\\x1c-\\x1f\\x85',
+type NamedGroups = Readonly<Record<string, string | undefined>>;
+/** The whole match, then its groups. Positions count UTF-16 units. */
+export interface Match extends ReadonlyArray<string | undefined> {
+  readonly 0: string;
+  readonly index: number;
+  readonly groups: NamedGroups;
+  /** Where each group starts; -1 if it took no part. */
+  readonly starts: readonly number[];
+}
+
+/** Tests of which the first character of a match passes one; undefined if that is not certain. */
+const firstCharacters = (node: Node | undefined): readonly CharacterTest[] | undefined => {
+  if (node?.kind === 'character') return [node.test];
+  if (node?.kind === 'sequence') return firstCharacters(node.items.find(item => item.kind !== 'position'));
+  if (node?.kind === 'group' || node?.kind === 'atomic' || (node?.kind === 'repeat' && node.min > 0)) return firstCharacters(node.body);
+  const options = node?.kind === 'choice' ? node.items.map(firstCharacters) : [undefined];
+  return options.every(tests => tests !== undefined) ? options.flat() : undefined;
 };
-const ASCII_SETS: Readonly<Record<string, string>> = { d: '0-9', w: 'A-Za-z0-9_', s: ' \\t\\n\\r\\f\\v' };
-const CONTROLS: Readonly<Record<string, string>> = { n: '\\n', t: '\\t', r: '\\r', f: '\\f', v: '\\v', a: '\\x07' };
 
-const setOf = (letter: string, ascii: boolean): string => {
-  const members = (ascii ? ASCII_SETS : SETS)[letter.toLowerCase()] ?? '';
-  return letter === letter.toLowerCase() ? `[${members}]` : `[^${members}]`;
+/** Returns the first position from `at` on at which a match could start, or -1. */
+type Skip = (text: string, at: number) => number;
+const skipFor = (root: Node): Skip => {
+  const items = root.kind === 'sequence' ? root.items : [];
+  const anchor = items[0]?.kind === 'position' ? items[0].test : undefined;
+  if (anchor === atStart) return (_, at) => (at === 0 ? 0 : -1);
+  if (anchor === atLineStart) return (text, at) => (at === 0 ? 0 : text.indexOf('\n', at - 1) + 1 || -1);
+  let prefix = '';
+  for (const item of items) {
+    if (item.kind !== 'character' || !item.literal?.isWellFormed()) break;
+    prefix += item.literal;
+  }
+  if (prefix !== '') return (text, at) => text.indexOf(prefix, at);
+  const tests = firstCharacters(root);
+  if (!tests) return (_, at) => at;
+  // Only ASCII is skipped. Its table is filled as the characters occur.
+  const canStart: (boolean | undefined)[] = Array.from({ length: 128 });
+  return (text, from) => {
+    let at = from;
+    for (let code; (code = text.charCodeAt(at)) < 128 && !(canStart[code] ??= tests.some(test => test(text.charCodeAt(at))));) at++;
+    return at;
+  };
 };
-/** A character that means itself, inside a class or outside. */
-const itself = (char: string): string => {
-  if (char === '\n') return '\\n';
-  return /[A-Za-z0-9_\s]/.test(char) || (char.codePointAt(0) ?? 0) > 0x7f ? char : `\\x${char.charCodeAt(0).toString(16).padStart(2, '0')}`;
-};
 
-/** Rewrites one of Python's patterns for JavaScript, token by token. */
-class Translation {
-  readonly #source: string;
-  #at = 0;
-  #ignoreCase: boolean;
-  #multiline: boolean;
-  #dotAll: boolean;
-  #ascii: boolean;
-  #verbose = false;
-  #groups = 0;
-  constructor(source: string, { ignoreCase = false, multiline = false, dotAll = false, ascii = false }: RegexFlags) {
-    this.#source = source;
-    this.#ignoreCase = ignoreCase;
-    this.#multiline = multiline;
-    this.#dotAll = dotAll;
-    this.#ascii = ascii;
+/**
+ * A compiled pattern of Python's `re`. It is not translated to a RegExp, which lacks conditionals and atomic groups, and gives other results
+ * for groups in repeats, references to unmatched groups and empty matches.
+ */
+export class PythonRegex {
+  readonly #pattern: ParsedPattern;
+  readonly #program: Program;
+  readonly #skip: Skip;
+  constructor(pattern: ParsedPattern) {
+    this.#pattern = pattern;
+    this.#program = compilePattern(pattern, ({ at, minEnd }) => (at >= minEnd ? MATCHED : undefined));
+    this.#skip = skipFor(pattern.root);
   }
 
-  run(global: boolean): RegExp {
-    this.#inlineFlags();
-    let pattern = '';
-    while (this.#at < this.#source.length) pattern += this.#token();
-    return new RegExp(pattern, `v${global ? 'g' : ''}${this.#ignoreCase ? 'i' : ''}`);
+  /** re.search */
+  exec(text: string): Match | undefined {
+    const machine = this.#machine(text);
+    return this.#search(machine, 0) ? this.#matchOf(machine) : undefined;
   }
-
-  #fail(message: string): never {
-    throw evaluationError(`${message} at position ${this.#at} in the pattern ${JSON.stringify(this.#source)}`);
+  test(text: string): boolean {
+    return this.#search(this.#machine(text), 0);
   }
-  #match(pattern: RegExp): RegExpExecArray | null {
-    pattern.lastIndex = this.#at;
-    const found = pattern.exec(this.#source);
-    if (found) this.#at += found[0].length;
-    return found;
+  /** re.match */
+  matchesStart(text: string): boolean {
+    return this.#machine(text).run(this.#program.first, 0);
   }
-  #inlineFlags(): void {
-    const flags = this.#match(/\(\?([aiLmsux]+)\)/y)?.[1] ?? '';
-    this.#ignoreCase ||= flags.includes('i');
-    this.#multiline ||= flags.includes('m');
-    this.#dotAll ||= flags.includes('s');
-    this.#ascii ||= flags.includes('a');
-    this.#verbose ||= flags.includes('x');
+  /** re.fullmatch */
+  matchesWhole(text: string): boolean {
+    const machine = this.#machine(text);
+    machine.minEnd = text.length;
+    return machine.run(this.#program.first, 0);
   }
-
-  #token(): string {
-    if (this.#verbose && this.#match(/\s+|#[^\n]*/y)) return '';
-    if (this.#match(/\(\?#[^)]*\)/y)) return '';
-    const char = String.fromCodePoint(this.#source.codePointAt(this.#at) ?? 0);
-    if (char === '(') return this.#group();
-    if (char === '[') return this.#class();
-    if (char === '\\') return this.#escape();
-    const repeat = this.#repeat();
-    if (repeat !== undefined) return repeat;
-    this.#at += char.length;
-    switch (char) {
-      case '.':
-        return this.#dotAll ? '[^]' : '[^\\n]';
-      case '^':
-        return this.#multiline ? '(?<![^\\n])' : '(?<![^])';
-      case '$':
-        return this.#multiline ? '(?=\\n|(?![^]))' : '(?=\\n?(?![^]))';
-      case '|':
-      case ')':
-        return char;
-      default:
-        return itself(char);
+  /** re.finditer: an empty match may be followed by a longer one at the same position. */
+  *matchAll(text: string): Generator<Match> {
+    const machine = this.#machine(text);
+    while (this.#search(machine, machine.at)) {
+      const match = this.#matchOf(machine);
+      yield match;
+      machine.restore();
+      machine.minEnd = machine.at + (match[0] === '' ? 1 : 0);
     }
   }
-  #repeat(): string | undefined {
-    const found = this.#match(/(?:[*+?]|\{(\d*)(,?)(\d*)\})(\??)/y);
-    if (!found) return undefined;
-    const [whole, least, comma, most, lazy = ''] = found;
-    if (this.#source[this.#at] === '+') this.#fail('possessive quantifiers are not supported');
-    if (least === undefined) return whole;
-    // Python reads `{}` and `{,}` without numbers as the characters they are.
-    if (least === '' && most === '') return [...whole].map(itself).join('');
-    return `{${least || '0'}${comma}${most}}${lazy}`;
+  /** re.subn: replaces the first `most` matches, or all if it is 0. */
+  replace(text: string, replacement: string, most = 0): { readonly text: string; readonly count: number } {
+    this.checkReplacement(replacement);
+    let [done, end, count] = ['', 0, 0];
+    for (const match of most < 0 ? [] : this.matchAll(text)) {
+      done += text.slice(end, match.index) + expandReplacement(replacement, match);
+      end = match.index + match[0].length;
+      if (++count === most) break;
+    }
+    return { text: done + text.slice(end), count };
+  }
+  /** Python rejects a bad replacement even if nothing matches. */
+  checkReplacement(replacement: string): void {
+    expandReplacement(replacement, this.#matchOf(this.#machine('')));
+  }
+  groupIndex(name: string): number | undefined {
+    return this.#pattern.names.get(name);
   }
 
-  #group(): string {
-    const named = this.#match(/\(\?P<(\w+)>/y);
-    if (named) {
-      this.#groups++;
-      return `(?<${named[1]}>`;
-    }
-    const back = this.#match(/\(\?P=(\w+)\)/y);
-    if (back) return `\\k<${back[1]}>`;
-    const plain = this.#match(/\(\?(?::|=|!|<=|<!)/y);
-    if (plain) return plain[0];
-    const scoped = this.#match(/\(\?([ims]*)(-[ims]+)?:/y);
-    if (scoped) return scoped[0];
-    if (this.#match(/\(\?[aiLmsux]+\)/y)) this.#fail('global flags not at the start of the expression');
-    if (this.#match(/\(\?/y)) this.#fail('unknown extension');
-    this.#at++;
-    this.#groups++;
-    return '(';
+  #machine(text: string): Machine {
+    return new Machine(text, this.#program.registerCount);
   }
-
-  #escape(): string {
-    const anchor = this.#match(/\\([AZbB])/y)?.[1];
-    if (anchor === 'A') return '(?<![^])';
-    if (anchor === 'Z') return '(?![^])';
-    if (anchor !== undefined) return wordBoundary(anchor === 'B', this.#ascii);
-    const reference = this.#match(/\\([1-9]\d?)/y)?.[1];
-    if (reference !== undefined) {
-      if (Number(reference) > this.#groups) this.#fail(`invalid group reference ${reference}`);
-      return `(?:\\${reference})`;
-    }
-    return this.#character();
+  #search(machine: Machine, from: number): boolean {
+    const { text } = machine;
+    for (let at = from; at <= text.length && (at = this.#skip(text, at)) >= 0; at += sizeOf(text.codePointAt(at) ?? 0))
+      if (machine.run(this.#program.first, at)) return true;
+    return false;
   }
-  /** `\x`, inside a class or outside. */
-  #character(): string {
-    const set = this.#match(/\\([dDwWsS])/y)?.[1];
-    if (set !== undefined) return setOf(set, this.#ascii);
-    const code = this.#match(/\\(?:x([\da-fA-F]{2})|u([\da-fA-F]{4})|U([\da-fA-F]{8})|(0[0-7]{0,2}|[0-3][0-7]{2}))/y);
-    if (code) {
-      const [, two, four, eight, octal] = code;
-      return itself(String.fromCodePoint(Number.parseInt(two ?? four ?? eight ?? octal ?? '0', octal === undefined ? 16 : 8)));
-    }
-    const [, char] = this.#match(/\\([^])/uy) ?? this.#fail('bad escape (end of pattern)');
-    const control = CONTROLS[char ?? ''];
-    if (control !== undefined) return control;
-    if (/[A-Za-z0-9]/.test(char ?? '')) this.#fail(`bad escape \\${char}`);
-    return itself(char ?? '');
-  }
-
-  #class(): string {
-    const negated = this.#match(/\[\^?/y)?.[0] === '[^';
-    const members: string[] = [];
-    // A bracket that comes first means itself, as does a hyphen that comes last.
-    while (members.length === 0 || this.#source[this.#at] !== ']') {
-      const low = this.#member();
-      if (!this.#match(/-(?!\])/y)) members.push(low);
-      else members.push(this.#range(low, this.#member()));
-    }
-    this.#at++;
-    return `[${negated ? '^' : ''}${members.join('')}]`;
-  }
-  #member(): string {
-    if (this.#at >= this.#source.length) this.#fail('unterminated character set');
-    const char = String.fromCodePoint(this.#source.codePointAt(this.#at) ?? 0);
-    if (char === '\\') return this.#match(/\\b/y) ? '\\x08' : this.#character();
-    this.#at += char.length;
-    return itself(char);
-  }
-  #range(low: string, high: string): string {
-    const isSet = (member: string): boolean => member.endsWith(']');
-    return isSet(low) || isSet(high) ? this.#fail('bad character range') : `${low}-${high}`;
+  #matchOf(machine: Machine): Match {
+    const captures = Array.from({ length: this.#pattern.groupCount + 1 }, (_, index) => machine.group(index));
+    return Object.assign(captures, {
+      0: captures[0] ?? '',
+      index: machine.get(0),
+      groups: Object.fromEntries([...this.#pattern.names].map(([name, index]) => [name, captures[index]])),
+      starts: captures.map((_, index) => machine.get(2 * index)),
+    });
   }
 }
 
-/** JavaScript's own \b knows ASCII letters only. */
-const wordBoundary = (not: boolean, ascii: boolean): string => {
-  const word = `[${(ascii ? ASCII_SETS : SETS)['w']}]`;
-  return not ? `(?:(?<=${word})(?=${word})|(?<!${word})(?!${word}))` : `(?:(?<=${word})(?!${word})|(?<!${word})(?=${word}))`;
-};
+/** Throws E_TEMPLATE for a pattern that does not compile. */
+export const pythonRegex = (pattern: string, { ignoreCase, multiline, dotAll, ascii }: RegexFlags = {}): PythonRegex =>
+  new PythonRegex(parsePattern(pattern, `${ignoreCase ? 'i' : ''}${multiline ? 'm' : ''}${dotAll ? 's' : ''}${ascii ? 'a' : ''}`));
 
-/** A Python `re` pattern as a RegExp. E_TEMPLATE for what does not compile there or cannot be said in JavaScript. */
-export const pythonRegex = (pattern: string, flags: RegexFlags = {}, { global = false } = {}): RegExp => {
-  try {
-    return new Translation(pattern, flags).run(global);
-  } catch (error) {
-    if (error instanceof SyntaxError)
-      throw evaluationError(
-        `${error.message.replace(/^Invalid regular expression: /, 'invalid regular expression ').replace('Nothing', 'nothing')}`,
-      );
-    throw error;
-  }
-};
-
-const REPLACEMENT = /\\(?:g<(\w+)>|([1-9]\d?)|(0[0-7]{0,2})|([^]))|\\$/g;
+const REPLACEMENT = /\\(?:g<([^>]+)>|(0[0-7]{0,2}|[0-7]{3})|([1-9]\d?)|([^]))|\\$/g;
 const SIMPLE: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r', f: '\f', v: '\v', a: '\x07', b: '\b', '\\': '\\' };
 
 /** Python's replacement text (`\1`, `\g<name>`, `\n`) for one match. */
-export const expandReplacement = (
-  replacement: string,
-  match: readonly (string | undefined)[],
-  names: Readonly<Record<string, string>>,
-): string => {
+export const expandReplacement = (replacement: string, match: Match): string => {
   const group = (name: string): string => {
     if (/^\d+$/.test(name)) {
       if (Number(name) >= match.length) throw evaluationError(`invalid group reference ${name}`);
       return match[Number(name)] ?? '';
     }
-    if (!(name in names)) throw evaluationError(`unknown group name '${name}'`);
-    return names[name] ?? '';
+    if (!Object.hasOwn(match.groups, name)) throw evaluationError(`unknown group name '${name}'`);
+    return match.groups[name] ?? '';
   };
-  return replacement.replace(REPLACEMENT, (whole, name?: string, digits?: string, octal?: string, char?: string) => {
-    if (name !== undefined) return group(name);
-    if (digits !== undefined) return group(digits);
-    if (octal !== undefined) return String.fromCharCode(Number.parseInt(octal, 8));
+  return replacement.replace(REPLACEMENT, (whole, name?: string, octal?: string, digits?: string, char?: string) => {
+    const reference = name ?? digits;
+    if (reference !== undefined) return group(reference);
+    if (octal !== undefined) {
+      const code = Number.parseInt(octal, 8);
+      if (code > 0xff) throw evaluationError(`octal escape value ${whole} outside of range 0-0o377`);
+      return String.fromCharCode(code);
+    }
     const simple = SIMPLE[char ?? ''];
     if (simple !== undefined) return simple;
     if (char === undefined || /[A-Za-z]/.test(char)) throw evaluationError(`bad escape ${whole}`);

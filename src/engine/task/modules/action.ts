@@ -1,8 +1,9 @@
 import { requireDefined } from '../../../ansible/value/errors.ts';
+import { merged } from '../../../ansible/value/merge.ts';
 import { toPlain } from '../../../ansible/value/plain.ts';
 import { withTaint } from '../../../ansible/value/scope.ts';
 import { markAllUnsafe } from '../../../ansible/value/unsafe.ts';
-import { fromPlain, Undefined } from '../../../ansible/value/value.ts';
+import { type Dict, fromPlain, Undefined } from '../../../ansible/value/value.ts';
 import { withCiphertext } from '../../../ansible/value/vaulted.ts';
 import { readVarsFile } from '../../../ansible/vars/files.ts';
 import { addHost, groupBy } from '../../../inventory/dynamic-hosts.ts';
@@ -21,9 +22,17 @@ import { timeoutSecondsOf } from './host-call.ts';
 /** Runs a module that works on the controller: debug, set_fact, assert, fetch and their like. */
 export const runAction = async (execution: ModuleExecution, action: Action): Promise<Result> => {
   const { context, task, scope, args } = execution;
-  const fields = await withTimeout(execution, signal => action.run(args, actionContext(execution, signal)));
+  const read: Dict = new Map();
+  const fields = await withTimeout(execution, signal => action.run(args, actionContext(execution, signal, read)));
+  const included = action.facts === 'include_vars' ? includedValues(execution, read) : undefined;
   const facts = action.facts === 'set_fact' ? factsOf(task, context.templating, scope) : undefined;
-  return { fields: { changed: false, ...fields }, changes: [], ...(facts && { facts }), ...failureText(fields) };
+  return {
+    fields: { changed: false, ...fields },
+    changes: [],
+    ...(facts && { facts }),
+    ...(included && { included }),
+    ...failureText(fields),
+  };
 };
 
 /** Applies the `timeout` keyword. */
@@ -44,7 +53,16 @@ const withTimeout = async (execution: TaskExecution, run: (signal: AbortSignal) 
   }
 };
 
-const actionContext = (execution: TaskExecution, signal: AbortSignal): ActionContext => {
+/** The variables of include_vars with the types that JSON lacks, such as dates. */
+const includedValues = ({ args, scope }: ModuleExecution, read: Dict): Dict => {
+  const values: Dict = typeof args['name'] === 'string' ? new Map([[args['name'], read]]) : read;
+  return args['hash_behaviour'] === 'merge'
+    ? new Map([...values].map(([name, value]) => [name, merged(scope.lookup(String(name)), value)]))
+    : values;
+};
+
+/** `read` collects the variables of the files that the action reads. */
+const actionContext = (execution: TaskExecution, signal: AbortSignal, read: Dict): ActionContext => {
   const { context, host, task, info, scope } = execution;
   const { project, io, observer, vault, templating: templar, jobs, observations, targets } = context;
   const { clock } = io;
@@ -72,7 +90,11 @@ const actionContext = (execution: TaskExecution, signal: AbortSignal): ActionCon
       return value === undefined ? undefined : requireDefined(value);
     },
     template: (value: unknown): Plain => toPlain(templar.resolve(fromPlain(value as Plain), scope, task.at)),
-    readVars: (path): Fields => toPlain(withCiphertext(new Map(readVarsFile(path, { vault })))) as Fields,
+    readVars(path): Fields {
+      const vars: Dict = new Map(readVarsFile(path, { vault }));
+      for (const [name, value] of vars) read.set(name, value);
+      return toPlain(withCiphertext(vars)) as Fields;
+    },
     async job(jid, mode): Promise<JobState> {
       const where = await connect(execution);
       const runtime = { observations, signal, now: () => clock.now() };
