@@ -1,11 +1,16 @@
 import { diffArrays } from 'diff';
+import { isFields } from '../../src/model/json.ts';
 import type { Fields, Plain } from '../../src/model/module.ts';
 import type { Returned, Told } from './_told.ts';
 
-/** Fields of no interest: they vary from run to run, or tell how Ansible went about it. */
+/** Fields that are not compared: they describe how Ansible ran the module, or only `register` has them in kplay. */
+const IGNORED: ReadonlySet<string> = new Set([
+  'invocation', 'warnings', 'deprecations', 'diff', 'exception', 'message', 'module_stdout', 'module_stderr', 'failed', 'stopped_by',
+]); // prettier-ignore
+/** Fields whose values vary from run to run. kplay must return them wherever Ansible does. */
 const VARYING: ReadonlySet<string> = new Set([
-  'invocation', 'delta', 'start', 'end', 'elapsed', 'atime', 'mtime', 'ctime', 'inode', 'dev', 'warnings', 'deprecations', 'diff', 'src',
-  'exception', 'timedout', 'ansible_job_id', 'results_file', 'erased', 'message', 'module_stdout', 'module_stderr', 'failed', 'stopped_by', 'blocks', 'version', 'attributes', 'attr_flags',
+  'delta', 'start', 'end', 'elapsed', 'atime', 'mtime', 'ctime', 'inode', 'dev', 'src', 'timedout', 'ansible_job_id', 'results_file', 'erased',
+  'blocks', 'version', 'attributes', 'attr_flags', 'extract_results',
 ]); // prettier-ignore
 /** A failure's words are each tool's own, except where the playbook's author wrote them. */
 const OWN_WORDS: ReadonlySet<string> = new Set(['fail', 'assert', 'debug', 'command', 'shell', 'raw', 'script', 'validate_argument_spec']);
@@ -51,7 +56,11 @@ const essence = ({ action, status, fields }: Returned): Fields => {
     ];
     const kept = Object.entries(failed ? { changed: false, ...value } : value).filter(
       ([key, item]) =>
-        !VARYING.has(key) && !key.startsWith('_ansible_') && !hidden.includes(key) && !(failed && key === 'msg' && !isOwn(item)),
+        !IGNORED.has(key) &&
+        !VARYING.has(key) &&
+        !key.startsWith('_ansible_') &&
+        !hidden.includes(key) &&
+        !(failed && key === 'msg' && !isOwn(item)),
     );
     return Object.fromEntries(
       kept.map(([key, item]) => [key, key.endsWith('_when_result') && !isOwn(item) ? '{error}' : clean(item, bad)]),
@@ -75,6 +84,17 @@ const comparable = (us: Returned, them: Returned): Fields => {
   const more = BAD.includes(us.status) ? ['stderr', 'msg'] : (MORE[us.action] ?? []);
   const known = essence(them);
   return Object.fromEntries(Object.entries(fields).filter(([key]) => !more.includes(key) || key in known));
+};
+
+/** Fields that the list of differences names: the path of a temporary copy of `content`, and Docker requests. */
+const OMITTED: Readonly<Record<string, string>> = { copy: 'src', docker_container: 'actions' };
+
+/** The fields that `essence` drops for their values, and that kplay does not return at all. */
+const missing = (action: string, ours: Plain | undefined, theirs: Plain | undefined): readonly string[] => {
+  if (!isFields(ours) || !isFields(theirs)) return [];
+  const dropped = Object.keys(theirs).filter(key => VARYING.has(key) || HIDDEN[action]?.includes(key));
+  const isListed = (key: string): boolean => OMITTED[action] === key;
+  return [...dropped.filter(key => !(key in ours) && !isListed(key)), ...missing(action, ours['stat'], theirs['stat'])];
 };
 
 const text = (value: unknown): string => JSON.stringify(value, sorted) ?? 'nothing';
@@ -106,7 +126,9 @@ export const disagreements = (ours: Told, theirs: Told): readonly string[] => {
   const key = ({ task, host, status }: Returned): string => `${task} on ${host} (${status})`;
   const fields = theirs.results.flatMap((them, i) => {
     const us = ours.results[i];
-    return us && key(us) === key(them) ? unlike(key(us), comparable(us, them), essence(them)) : [];
+    if (us === undefined || key(us) !== key(them)) return [];
+    const absent = missing(them.action, us.fields, them.fields).map(field => `${key(us)}: ${field}: only ansible returns it`);
+    return [...unlike(key(us), comparable(us, them), essence(them)), ...absent];
   });
   const exit = ours.exitCode === theirs.exitCode ? [] : [`exit code: ansible ${theirs.exitCode}, kplay ${ours.exitCode}`];
   return [...statuses, ...exit, ...unlike('recap', ours.recap, theirs.recap), ...fields];

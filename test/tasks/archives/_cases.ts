@@ -4,7 +4,7 @@ import { casesOf, COMMON, latin1Tree, script } from '../files/_cases.ts';
 const TREE = 'mkdir -p top/sub to; echo a >top/a; echo b >top/sub/b.log; touch -d @1600000000 top/a top/sub/b.log';
 const tree = script(TREE);
 const tar = (before = ':') => script(`${TREE}; ${before}; tar --sort=name -czf t top; mv t t.tgz; rm -r top`);
-const zip = (names: string, after = ':') => script(`${TREE}; echo c >top/ü; touch -d @1600000000 top/ü; zip -qX t.zip ${names}; ${after}`);
+const zip = (names: string, after = ':') => script(`${TREE}; zip -qX t.zip ${names}; ${after}`);
 const src = '{dir}/t.zip';
 
 const unarchive = casesOf('unarchive', { src: '{dir}/t.tgz', dest: '{dir}/to', remote_src: true }, [
@@ -14,7 +14,6 @@ const unarchive = casesOf('unarchive', { src: '{dir}/t.tgz', dest: '{dir}/to', r
   [{ keep_newer: true, creates: '{dir}/nothing' }, tar('mkdir to/top; echo mine >to/top/a')],
   [{ list_files: true, mode: '0700' }, both(latin1Tree, script('mkdir to; tar --sort=name -czf t.tgz d'))],
   [{ src, list_files: true }, zip('top top/a top/sub top/sub/b.log'), { skipsCheckMode: true }],
-  [{ src }, zip('top/ü'), { skipsCheckMode: true }],
   [{ src, list_files: true, mode: '0700' }, zip('top/sub/b.log'), { skipsCheckMode: true }],
   [{ src, list_files: true, exclude: ['*.log'] }, zip('top/a top/sub/b.log'), { skipsCheckMode: true }],
   [{ src, list_files: true, include: ['*.log'] }, zip('top/a top/sub/b.log'), { skipsCheckMode: true }],

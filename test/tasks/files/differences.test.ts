@@ -8,6 +8,7 @@ import { lineinfile } from '../../../src/tasks/edit/lineinfile.ts';
 import { copy } from '../../../src/tasks/files/copy.ts';
 import { fetch } from '../../../src/tasks/files/fetch.ts';
 import { find } from '../../../src/tasks/files/find.ts';
+import { parseTimestamp } from '../../../src/tasks/files/timestamps.ts';
 import { runAction, runOnce, shells } from '../_converge.ts';
 import { LATIN1, latin1Tree, script } from './_cases.ts';
 
@@ -62,6 +63,10 @@ test('copy returns no source for content', async () => {
   const { result } = await runOnce(copy, { dest: join(fresh(), 'f'), content: 'x' });
   expect(Object.keys(result)).toEqual(expect.arrayContaining(['dest', 'checksum']));
   expect(result).not.toHaveProperty('src');
+});
+
+test('a time format with month names is refused', () => {
+  expect(() => parseTimestamp('3 Feb', '%d %b')).toThrow("'b' is a bad directive");
 });
 
 test('fetch refuses an argument that it does not have', () => {
