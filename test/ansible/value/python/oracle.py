@@ -12,9 +12,10 @@ from collections.abc import Iterator
 
 from ansible.parsing.dataloader import DataLoader
 from ansible.plugins.loader import init_plugin_loader
-from ansible.template import Templar
 from ansible.utils.display import Display
 from jinja2 import Undefined
+
+from ansible.template import Templar
 
 Display.display = lambda *args, **kwargs: None
 warnings.simplefilter("ignore")
@@ -48,7 +49,7 @@ def answer(expression, arguments):
         if isinstance(result, str):
             return [True, repr("".join(result))]
         return [True, repr(list(result) if isinstance(result, Iterator) else result)]
-    except Exception as error:
+    except Exception as error:  # noqa: BLE001 - any exception is an answer
         return [False, f"{type(error).__name__}: {error}"]
 
 
