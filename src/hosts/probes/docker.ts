@@ -1,6 +1,8 @@
+import { posix } from 'node:path';
 import { KplayError } from '../../model/errors.ts';
 import type { Plain } from '../../model/module.ts';
 import type { ProbeKind } from '../../model/probe.ts';
+import { shellPath } from '../shell/path.ts';
 import { raw, sh } from '../shell/sh.ts';
 
 /** JSON of `docker inspect`. */
@@ -189,6 +191,17 @@ export const registryDigest: ProbeKind<string | undefined> = {
   parse: (stdout, subjects) => {
     const answers = stdout.toString().split('\0');
     return subjects.map((_, i) => /"digest":"(sha256:[0-9a-f]{64})"/.exec(answers[i] ?? '')?.[1]);
+  },
+};
+
+/** The source of a bind mount that starts with `~` or `.`, as an absolute path. */
+export const absolutePath: ProbeKind<string> = {
+  name: 'absolute path',
+  looksAt: 'host',
+  script: subjects => sh`printf '%s\0' "$PWD" ${raw(subjects.map(subject => shellPath(subject).text).join(' '))}`,
+  parse(stdout, subjects) {
+    const [directory = '', ...paths] = stdout.toString().split('\0');
+    return subjects.map((_, index) => posix.resolve(directory, paths[index] ?? ''));
   },
 };
 

@@ -33,8 +33,14 @@ interface Seen {
 const isWhole = (name: string): boolean => /[:@][^/]*$/.test(name) || /^[0-9a-f]{64}$/.test(name);
 const isId = (name: string): boolean => /^sha256:[0-9a-f]{64}$/i.test(name);
 
-const acquireScript = ({ args: { source, load_path = '' }, reference }: Prepared): string => {
+const lacks = (reference: string): string => sh`{ echo ${`the archive holds no image ${reference}`} >&2; exit 1; }`;
+
+const acquireScript = ({ args: { source, load_path = '' }, reference }: Prepared, isPresent: boolean): string => {
   const archive = raw(shellPath(load_path).text);
+  // That the image is present afterward does not show that the archive has it.
+  if (source === 'load' && isPresent)
+    return sh`loaded=$(docker load -i ${archive}) || exit
+printf '%s\n' "$loaded" | sed 's/^Loaded image[ ID]*: //' | grep -qxF -- ${reference.replace(/^(?:docker\.io\/)?(?:library\/)?/, '')} || ${raw(lacks(reference))}`;
   if (source === 'load') return sh`docker load -i ${archive} >&2`;
   if (source === 'import') return sh`docker import ${archive} ${reference} >&2`;
   return sh`docker pull ${reference} >&2`;
@@ -52,12 +58,12 @@ export const dockerImage = definePrepared<Seen, Prepared>()({
       throw new KplayError('E_ARGS', 'state is present but all of the following are missing: source');
     if ((source === 'load' || source === 'import') && load_path === undefined)
       throw new KplayError('E_ARGS', `source is ${source} but all of the following are missing: load_path`);
-    return { args: params, reference: isWhole(name) ? name : `${name}:${tag}` };
+    return { args: params, reference: isWhole(name) ? name : `${name}:${tag || 'latest'}` };
   },
 
-  observe: ({ args: { load_path }, reference }) => ({
+  observe: ({ args: { source, load_path = '' }, reference }) => ({
     image: { kind: image, subject: reference },
-    archive: load_path === undefined ? undefined : { kind: stat, subject: load_path },
+    archive: source === 'load' || source === 'import' ? { kind: stat, subject: load_path } : undefined,
   }),
 
   analyze({ args: { source, state, force_source, load_path }, reference }, { image: found, archive }) {
@@ -76,19 +82,19 @@ export const dockerImage = definePrepared<Seen, Prepared>()({
     return [change];
   },
 
-  act(ready): readonly Step[] {
+  act(ready, { image: found }): readonly Step[] {
     const { reference, args: params } = ready;
     if (params.state === 'absent') return [{ script: sh`docker rmi ${params.force_absent ? ['-f'] : []} -- ${reference} >&2` }];
     return [
-      { script: acquireScript(ready) },
-      { script: sh`docker image inspect -- ${reference} || { echo ${`the archive holds no image ${reference}`} >&2; exit 1; }` },
+      { script: acquireScript(ready, found !== undefined) },
+      { script: sh`docker image inspect -- ${reference} || ${raw(lacks(reference))}` },
     ];
   },
 
   result(ready, { image: found }, changes, outputs): Fields {
     const { state } = ready.args;
     const after = inspected(outputs?.at(-1)) ?? found;
-    const same = state === 'present' && found !== undefined && after !== undefined && dig(after, 'Id') === dig(found, 'Id');
+    const same = state === 'present' && found !== undefined && outputs !== undefined && dig(after, 'Id') === dig(found, 'Id');
     return {
       changed: changes.length > 0 && !same,
       image: state === 'present' ? (after ?? {}) : changes.length > 0 ? { state: 'Deleted' } : {},
@@ -101,5 +107,5 @@ const actionOf = ({ args: { state, source, load_path }, reference }: Prepared): 
   if (state === 'absent') return `Removed image ${reference}`;
   if (source === 'load') return `Loaded image ${reference} from ${load_path}`;
   if (source === 'import') return `Imported image ${reference} from ${load_path}`;
-  return `Pulled image ${reference}`;
+  return `Pulled image ${reference.replace('@', ':')}`;
 };

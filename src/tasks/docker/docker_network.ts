@@ -8,7 +8,7 @@ import { argsOf, bool, choice, dict, list, listOf, optional, str } from '../argu
 import { definePrepared } from '../arguments/define.ts';
 import { inspected } from './inspected.ts';
 import { labelsOf, optionsOf } from './named-values.ts';
-import { items, record, string } from './option.ts';
+import { byKey, items, record, string } from './option.ts';
 
 const pool = z.strictObject({
   subnet: optional(str),
@@ -19,7 +19,7 @@ const pool = z.strictObject({
 type Pool = z.output<typeof pool>;
 
 const args = argsOf(() => ({
-  name: str.describe('Network mode.'),
+  name: str.describe('Name of the network.'),
   state: choice('present', 'absent')
     .default('present')
     .describe('Whether the network should exist. `absent` disconnects its containers first.'),
@@ -71,7 +71,9 @@ const compressed = (address: string): string => {
 const POOL = { subnet: 'Subnet', iprange: 'IPRange', gateway: 'Gateway', aux_addresses: 'AuxiliaryAddresses' } as const;
 const comparable = (value: Plain): string =>
   JSON.stringify(
-    typeof value === 'string' ? compressed(value) : Object.entries(record(value)).map(([name, at]) => [name, compressed(string(at))]),
+    typeof value === 'string'
+      ? compressed(value)
+      : Object.entries(byKey(record(value))).map(([name, at]) => [name, compressed(string(at))]),
   );
 const poolChanges = (wanted: Pool, index: number, there: readonly Plain[]): Changes => {
   const stated = Object.entries(POOL).flatMap(([name, key]) => {
@@ -104,7 +106,7 @@ const differences = (wanted: Args, found: Inspected): Changes => {
   for (const [name, value] of labelsOf(wanted.labels)) compare(`labels.${name}`, value, dig(found, 'Labels', name));
   const given = wanted.ipam_driver_options;
   const old = record(dig(found, 'IPAM', 'Options'));
-  if (given && JSON.stringify(Object.entries(given).toSorted()) !== JSON.stringify(Object.entries(old).toSorted()))
+  if (given && JSON.stringify(optionsOf(given).toSorted()) !== JSON.stringify(Object.entries(old).toSorted()))
     changes.push({ key: 'ipam_driver_options', before: old, after: given });
   const pools = items(dig(found, 'IPAM', 'Config'));
   return [...changes, ...(wanted.ipam_config ?? []).flatMap((one, index) => poolChanges(one, index, pools))];

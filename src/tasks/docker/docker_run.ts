@@ -2,8 +2,20 @@ import { KplayError } from '../../model/errors.ts';
 import { argsOf, bool, choice, float, int, optional, str } from '../arguments/args.ts';
 import { definePrepared } from '../arguments/define.ts';
 import { parseLine, type RunLine } from './run-line.ts';
-import { analyze, disturbs, observe, PULLS, result, type ContainerSeen, STATES, steps, type ContainerSpec } from './container.ts';
-import { checkValues } from './compare.ts';
+import {
+  analyze,
+  disturbs,
+  observe,
+  PULLS,
+  result,
+  type ContainerPlan,
+  type ContainerSeen,
+  STATES,
+  steps,
+  type ContainerSpec,
+} from './container.ts';
+import { checkValues, differences } from './compare.ts';
+import { createFrom, updatesFor } from './run-commands.ts';
 import { imageName } from './values.ts';
 
 const args = argsOf(() => ({
@@ -32,14 +44,18 @@ const refuseConflicts = ({ options }: RunLine): void => {
     throw new KplayError('E_ARGS', '--detach=false cannot be used here: the container runs detached');
 };
 
-export const dockerRun = definePrepared<ContainerSeen, ContainerSpec>()({
+interface Wanted extends ContainerSpec {
+  readonly line: RunLine;
+}
+
+export const dockerRun = definePrepared<ContainerSeen, Wanted, ContainerPlan>()({
   name: 'docker_run',
   summary: 'Manage a container from its `docker run` command, and recreate it only if its configuration differs.',
   args,
   freeForm: 'command',
   disruptive: true,
   reach: 'world',
-  prepare(params): ContainerSpec {
+  prepare(params): Wanted {
     const parsed = parseLine(params.command);
     refuseConflicts(parsed);
     const said = parsed.options.get('--name')?.at(-1);
@@ -56,14 +72,22 @@ export const dockerRun = definePrepared<ContainerSeen, ContainerSpec>()({
       name,
       line: { ...line, options: new Map([...line.options].filter(([option]) => option !== '--pull' && option !== '--detach')) },
       pull: pulls === 'always' || pulls === 'never' ? pulls : params.pull,
+      image: line.image,
+      platform: line.options.get('--platform')?.at(-1),
       restart: false,
+      comparesImage: true,
+      keepsRunning: true,
       settleSeconds: Math.max(0, Math.round(settle)),
-      ...(stop_timeout === undefined ? {} : { stopTimeoutSeconds: stop_timeout }),
+      stopTimeoutSeconds: stop_timeout,
     };
   },
   observe,
-  analyze,
+  analyze: (wanted, seen) =>
+    analyze(wanted, seen, found => {
+      const changes = differences(wanted.line, wanted.name, seen.current);
+      return { changes, updates: updatesFor(wanted.line, found, changes) };
+    }),
   disturbs,
-  act: steps,
+  act: (wanted, seen, plan) => steps(wanted, seen, plan, createFrom(wanted.line)),
   result,
 });

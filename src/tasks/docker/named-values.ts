@@ -1,11 +1,15 @@
 import { KplayError } from '../../model/errors.ts';
 import type { Plain } from '../../model/module.ts';
+import { str } from '../arguments/args.ts';
 
 type Named = Readonly<Record<string, Plain>>;
 
 /** Options of a driver as docker takes them: texts, with Go's words for yes and no. */
 export const optionsOf = (values: Named): readonly (readonly [string, string])[] =>
-  Object.entries(values).map(([name, value]) => [name, String(value)]);
+  Object.entries(values).map(([name, value]) => [
+    name,
+    value === null ? 'None' : typeof value === 'boolean' ? String(value) : str.parse(value),
+  ]);
 
 /** Labels are texts: what YAML took for a number with a point or for yes was meant as something else. */
 export const labelsOf = (values: Named): readonly (readonly [string, string])[] => {

@@ -36,7 +36,7 @@ export const publish: Option = {
     ),
 };
 /** An image may expose `80` or `80/TCP`. Docker 29 makes that `80/tcp` in the container. */
-const portsIn = (exposed: Plain): readonly string[] =>
+export const portsIn = (exposed: Plain): readonly string[] =>
   Object.keys(record(exposed)).map(port => (port.includes('/') ? port.toLowerCase() : `${port}/tcp`));
 export const expose: Option = {
   name: '--expose',

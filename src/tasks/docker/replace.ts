@@ -1,15 +1,21 @@
 import { raw, sh } from '../../hosts/shell/sh.ts';
 
+/** How to make a new container. */
+export interface Creation {
+  /** Creates the container, and starts it if it is to run. Prints why it failed. */
+  readonly script: string;
+  readonly isAutoRemoved: boolean;
+  /** Names that must exist exactly: docker also reads a name as the beginning of another object's ID. */
+  readonly requiredNames: Readonly<Record<'container' | 'network', readonly string[]>>;
+}
+
 /** What to do with a container; all decisions were made before. */
 interface ReplaceOptions {
   readonly name: string;
-  /** Words after `docker run` or `docker create`. */
-  readonly words: readonly string[];
-  /** Names among them that docker could also read as the beginning of another container's id. */
-  readonly ambiguousNames: Readonly<Record<'container' | 'network', readonly string[]>>;
-  /** Whether to start the new container; otherwise it is only created. */
+  readonly creation: Creation;
+  /** Whether the creation starts the new container. */
   readonly start: boolean;
-  readonly stopTimeoutSeconds?: number;
+  readonly stopTimeoutSeconds: number | undefined;
   /** How long a new container must run before the old one is removed. */
   readonly settleSeconds: number;
 }
@@ -51,9 +57,8 @@ const SETTLED = `settled() {
  */
 export const replaceScript = ({
   name,
-  words,
+  creation: { script, isAutoRemoved, requiredNames },
   start,
-  ambiguousNames: mistakable,
   stopTimeoutSeconds,
   settleSeconds,
 }: ReplaceOptions): string => sh`name=${name} old=${backupName(name)} settle=${settleSeconds} was= auto= aside=
@@ -72,8 +77,8 @@ back() {
   [ -z "$was" ] || docker start "$aside" >/dev/null || die "$1; the previous container was restored, but does not start"
   die "$1; the previous container was restored. $said"
 }
-${raw(mistakable.container.map(other => sh`id_of ${other} >/dev/null || die ${`there is no container ${other}`}`).join('\n'))}
-${raw(mistakable.network.map(other => sh`[ "$(docker network inspect --format '{{.Name}}' -- ${other} 2>/dev/null)" = ${other} ] || die ${`there is no network ${other}`}`).join('\n'))}
+${raw(requiredNames.container.map(other => sh`id_of ${other} >/dev/null || die ${`there is no container ${other}`}`).join('\n'))}
+${raw(requiredNames.network.map(other => sh`[ "$(docker network inspect --format '{{.Name}}' -- ${other} 2>/dev/null)" = ${other} ] || die ${`there is no network ${other}`}`).join('\n'))}
 there=$(docker container inspect --format '{{.Name}} {{.Id}} {{.State.Running}} {{.HostConfig.AutoRemove}}' -- "$name" "$old" 2>/dev/null)
 now= left=
 set -- $there
@@ -106,13 +111,16 @@ elif [ -n "$left" ]; then
   was=yes aside=$left
   stop "$left" || die "the container $old of an earlier run cannot be stopped"
 fi
-auto=${words.includes('--rm=true') ? 'yes' : ''}
-out=$(docker ${start ? ['run', '--detach=true', ...words] : ['create', ...words]} 2>&1) ||
+auto=${isAutoRemoved ? 'yes' : ''}
+create() {
+${raw(script)}
+}
+out=$(create 2>&1) ||
   back "docker cannot run the container: $(printf '%s\n' "$out" | sed "/^See 'docker /d")"
 new=$(id_of "$name")
 ${raw(start ? '[ -z "$aside" ] || settled || back "the container does not keep running"' : ':')}
 if [ -n "$aside" ]; then docker rm -f -- "$aside" >/dev/null || die "the container $old, now replaced, cannot be removed"; fi
-docker container inspect -- "$new"`;
+docker container inspect -- "$new" || [ -n "$auto" ]`;
 
 /** Removes the container that an earlier run has renamed and left. Its name cannot be the beginning of an id. */
 export const forgetScript = (name: string, id: string): string =>
@@ -129,9 +137,7 @@ export const stopScript = (id: string, seconds: number | undefined): string =>
 export const restartScript = (id: string, seconds: number | undefined): string =>
   sh`docker restart ${raw(seconds === undefined ? '' : `-t ${seconds}`)} ${id} >/dev/null && docker container inspect -- ${id}`;
 
-/** New limits and another restart policy, while it runs. */
-export const updateScript = (id: string, options: readonly string[]): string =>
-  sh`docker update ${options} ${id} >/dev/null && docker container inspect -- ${id}`;
+export const inspectScript = (id: string): string => sh`docker container inspect -- ${id}`;
 
 /** Stops the container first, with its stop timeout, and keeps its volumes. */
 export const removeScript = (name: string, seconds: number | undefined): string => sh`${raw(START)}
@@ -156,5 +162,5 @@ export const unlessSameImage = (
 ): string => sh`if [ "$(docker image inspect --format '{{.Id}}' -- ${reference})" != "$(docker container inspect --format '{{.Image}}' -- ${id})" ]; then
 ${raw(replace)}
 else
-${raw(rest.length > 0 ? rest.join('\n') : sh`docker container inspect -- ${id}`)}
+${raw(rest.length > 0 ? rest.join(' &&\n') : inspectScript(id))}
 fi`;

@@ -4,7 +4,7 @@
 # run:
 # run:
 # run: --check --diff
-# differs: ^load what the archive lacks on .*: stdout(_lines)?:
+# differs: ^load what the archive lacks.* on .*: stdout(_lines)?:
 # differs: ^load from no archive on .*: stdout(_lines)?:
 # before: lab=$registry/root; docker rm -f kp-user >/dev/null 2>&1
 # before: docker rmi -f $lab/kp-image:1 kp-load:1 kp-load:2 kp-used:1 >/dev/null 2>&1
@@ -54,6 +54,11 @@
     - name: load what the archive lacks
       community.docker.docker_image: {name: kp-load:2, source: load, load_path: /root/kp-load.tar}
       ignore_errors: true
+    - name: load what the archive lacks, though it is there
+      community.docker.docker_image: {name: '{{ lab }}/busybox:1', source: load, load_path: /root/kp-load.tar, force_source: true}
+      ignore_errors: true
+    - name: a path that is not needed
+      community.docker.docker_image: {name: '{{ lab }}/busybox:1', source: pull, force_source: true, load_path: /root/kp-nothing.tar}
     - name: load from nothing
       community.docker.docker_image: {name: kp-load:2, source: load, load_path: /root/kp-nothing.tar}
       ignore_errors: true

@@ -55,6 +55,19 @@
         enable_ipv6: true
         ipam_config: [{subnet: 10.79.0.0/24}, {subnet: 'fd00:0:0:9::/64', gateway: 'fd00:0:0:9:0::1'}]
       loop: [1, 2]
+    - name: address management
+      community.docker.docker_network:
+        driver: bridge
+        scope: local
+        attachable: true
+        ingress: false
+        ipam_driver: default
+        ipam_driver_options: {b: '2', a: '1'}
+        labels: {empty: null}
+        ipam_config: [{subnet: 10.78.0.0/24, iprange: 10.78.0.128/25, aux_addresses: {z: 10.78.0.9, a: 10.78.0.8}}]
+      loop: [1, 2]
+      register: managed
+    - debug: {msg: "{{ managed.results[-1].network | default({}, true) | dict2items | rejectattr('key', 'in', ['Id', 'Created', 'Containers']) }}"}
     - name: a configuration
       community.docker.docker_network: {name: kp-base, config_only: true, ipam_config: [{subnet: 10.80.0.0/24}]}
       loop: [1, 2]
@@ -79,6 +92,11 @@
     - name: another label changes nothing unless it may
       community.docker.docker_volume: {labels: {a: c}, recreate: '{{ item }}'}
       loop: [never, options-changed, options-changed, always]
+    - name: driver options
+      community.docker.docker_volume: {name: kp-vol, driver_options: {type: tmpfs, device: tmpfs, o: size=1m}, recreate: options-changed}
+      loop: [1, 2]
+      register: options
+    - debug: {msg: '{{ options.results[-1].volume.Options | default(none) }}'}
     - name: no volume
       community.docker.docker_volume: {state: absent}
       loop: [1, 2]

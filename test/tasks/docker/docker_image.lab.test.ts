@@ -70,21 +70,27 @@ describe('docker_container', () => {
     expect((await keep(wanted)).changes).toEqual([]);
     expect((await keep({ command: ['sleep', '1000'] })).changes).toEqual([]);
     expect((await keep({ env: {} })).changes).toEqual([]);
-    expect((await keep({ env: {}, comparisons: { env: 'strict' } }, true)).changes.map(({ key }) => key)).toEqual(['--env']);
-    expect((await keep({ env: { B: 'x' } }, true)).changes.map(({ key }) => key)).toEqual(['--env']);
+    expect((await keep({ env: {}, comparisons: { env: 'strict' } }, true)).changes.map(({ key }) => key)).toEqual(['env']);
+    expect((await keep({ env: { B: 'x' } }, true)).changes.map(({ key }) => key)).toEqual(['env']);
     expect((await keep({ env: { B: 'x' }, comparisons: { '*': 'ignore' } }, true)).changes).toEqual([]);
     expect((await keep({ ...wanted, restart: true })).changes.map(({ key }) => key)).toEqual(['restart']);
     expect((await keep({ ...wanted, command: 'sleep 999' })).changes.map(({ key }) => key)).toEqual(['command']);
     expect((await keep({ state: 'absent' })).result).toEqual({ changed: true, container: {} });
   });
+
+  test('restores the previous container if the new one fails', async () => {
+    const idOf = (): string => on(`docker container inspect --format '{{.Id}} {{.State.Running}}' kplay-test-c`);
+    await keep({ command: 'sleep 1000' });
+    const before = idOf();
+    for (const broken of [{ command: '/missing' }, { command: 'false', settle: 2 }, { command: 'sleep 1', memory: '1K' }])
+      await expect(keep(broken)).rejects.toThrow(/the previous container was restored/);
+    expect(idOf()).toBe(before);
+  });
 });
 
-test.for([{}, { image: 'x', pull: 'often' }, { image: 'x', comparisons: { '*': 'loose' } }, { image: 'x', networks: [{}] }])(
-  '%o is refused',
-  async args => {
-    await expect(runOnce(dockerContainer, { name: 'x', ...args }, { shell })).rejects.toMatchObject({ code: 'E_ARGS' });
-  },
-);
+test.for([{}, { image: 'x', pull: 'often' }, { image: 'x', comparisons: { '*': 'loose' } }])('%o is refused', async args => {
+  await expect(runOnce(dockerContainer, { name: 'x', ...args }, { shell })).rejects.toMatchObject({ code: 'E_ARGS' });
+});
 test.for([{ name: 'x' }, { name: 'x', source: 'load' }])('docker_image refuses %o', async args => {
   await expect(get(args)).rejects.toMatchObject({ code: 'E_ARGS' });
 });
