@@ -108,6 +108,8 @@ export interface ModuleInfo {
   readonly args: z.ZodObject;
   /** Other spellings of an argument: `{ dest: 'path', name: 'path' }`. */
   readonly aliases?: Readonly<Record<string, string>>;
+  /** Variables of the task's `environment` that are the defaults of arguments: `{ KUBECONFIG: 'kubeconfig' }`. The last one wins. */
+  readonly environment?: Readonly<Record<string, string>>;
   /** The argument that takes free-form text (`command: ls -l`). Unset: free-form text is `k=v` pairs. */
   readonly freeForm?: string;
   /** Ansible's message for a missing required argument, if it is not the usual one. */

@@ -42,7 +42,7 @@ export type Step =
   | { readonly type: 'recap'; readonly hosts: Readonly<Record<string, unknown>> };
 
 const short = (action: string): string =>
-  action.replace(/^(ansible\.(builtin|legacy)|community\.docker)\./, '').replace(/^gather_facts$/, 'setup');
+  action.replace(/^(ansible\.(builtin|legacy)|community\.docker|kubernetes\.core)\./, '').replace(/^gather_facts$/, 'setup');
 /** Whether a block rescued a failure is known from the recap only, and whether a failed item is ignored from the task's own end. */
 const status = ({ type, status: told }: { readonly type: string; readonly status: string }): string =>
   told === 'rescued' || (type === 'item' && ['ignored', 'unreachable'].includes(told)) ? 'failed' : told;

@@ -13,15 +13,28 @@ import type { Task } from './types.ts';
 export const moduleOf = ({ action, actionAsWritten, isAnsibles }: Task, catalog: Catalog): Definition | undefined =>
   isAnsibles === true ? catalog.thirdParty?.module?.(actionAsWritten) : catalog.get(action);
 
+type Context = Pick<Task, 'native' | 'collections'>;
+
+/**
+ * Whether a task asks for a collection's API module, by its full name or through `collections`. kplay's modules of those names work
+ * differently (docs/guides/kubernetes-api.md), so they only stand in where the collection's cannot run.
+ */
+export const asksForCollection = (asWritten: string, { native, collections }: Context, own: Definition): boolean => {
+  if (own.kind !== 'api' || own.collections === undefined) return false;
+  if (native !== undefined) return !native;
+  const searched = [collections?.value].flat();
+  return own.collections.some(name => asWritten === `${name}.${own.name}` || (asWritten === own.name && searched.includes(name)));
+};
+
 /** Whether Ansible's module has to do a task for which kplay has one: that lacks an argument or a value which Ansible's documents, or `native` says no. */
-export const isAnsibles = (
-  { asWritten, args }: Pick<Action, 'asWritten' | 'args'>,
-  { native }: Pick<Task, 'native'>,
-  catalog: Catalog,
-): boolean => {
+export const isAnsibles = ({ asWritten, args }: Pick<Action, 'asWritten' | 'args'>, context: Context, catalog: Catalog): boolean => {
   const own = catalog.get(asWritten);
   if (own === undefined || isThirdParty(own) || own.open === true || own.standsFor !== undefined) return false;
-  if (native === false && own.kind === 'module') return true;
+  if (context.native === false && own.kind === 'module') return true;
+  if (asksForCollection(asWritten, context, own)) {
+    const options = catalog.thirdParty?.optionsOf?.(asWritten);
+    return options !== undefined && [...args.keys()].every(name => isComputed(name) || options.has(name));
+  }
   const lacking = [...args].filter(([name, { value }]) => lacks(own, name, value));
   const documented = lacking.length === 0 ? undefined : catalog.thirdParty?.optionsOf?.(asWritten);
   return (
@@ -32,9 +45,10 @@ export const isAnsibles = (
   );
 };
 
+const isComputed = (name: string): boolean => name.startsWith('_') || name.includes('{{');
 const takes = (definition: Definition, name: string): boolean => canonical(name, definition) in definition.args.shape;
 const lacks = (own: Definition, name: string, value: Value): boolean => {
-  if (name.startsWith('_') || name.includes('{{')) return false;
+  if (isComputed(name)) return false;
   if (!takes(own, name)) return true;
   const plain = typeof value === 'string' && !holdsTemplate(value) ? literal(value) : undefined;
   return plain !== undefined && !z.safeParse(own.args.shape[canonical(name, own)]!, plain).success;

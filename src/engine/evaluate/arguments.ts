@@ -140,6 +140,10 @@ export const argumentsOf = (
   };
   const unsafeWrites = definition.args.shape['unsafe_writes'] && fromEnvironment('ANSIBLE_UNSAFE_WRITES', task, templar, scope);
   if (unsafeWrites !== undefined) put('unsafe_writes', unsafeWrites, task.at);
+  for (const [variable, name] of Object.entries(definition.environment ?? {})) {
+    const value = fromEnvironment(variable, task, templar, scope);
+    if (value !== undefined && value !== '') put(name, value, task.at);
+  }
   for (const [name, value] of defaultsFor(task, definition, templar, scope, argumentCache)) put(name, value, task.at);
   const raw = definition.kind === 'action' ? (definition.raw ?? []) : [];
   const resolved = (name: string, { value, at }: Located): Value => {

@@ -12,6 +12,8 @@ export const accessArgs = {
   context: optional(str).describe('The kubeconfig context. Default: the current context.'),
 };
 
+export const environment = { KUBECONFIG: 'kubeconfig', K8S_AUTH_KUBECONFIG: 'kubeconfig', K8S_AUTH_CONTEXT: 'context' };
+
 const conditionArgs = argsOf(() => ({
   type: optional(str),
   status: choice('True', 'False', 'Unknown').default('True'),

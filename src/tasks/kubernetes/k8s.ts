@@ -5,7 +5,7 @@ import { withoutSecrets } from '../../cluster/kubernetes/diff-text.ts';
 import type { Fields } from '../../model/module.ts';
 import { any, argsOf, bool, choice, dict, optional, path, str } from '../arguments/args.ts';
 import { defineApi } from '../arguments/define.ts';
-import { accessArgs, collections, conditionOf, patienceOf, waitArgs } from './arguments.ts';
+import { accessArgs, collections, conditionOf, environment, patienceOf, waitArgs } from './arguments.ts';
 import { type Definition, definitionsOf } from './definitions.ts';
 import { apply, changeOf, explainConflict, resolveRef, diffApply, diffRemoval, type ObjectDiff } from './objects.ts';
 import { untilGone, untilReady } from './waiting.ts';
@@ -21,7 +21,7 @@ const args = argsOf(() => ({
   namespace: optional(str).describe('The namespace, for a definition that omits it.'),
   field_manager: str.default('kplay').describe('The field manager for server-side apply.'),
   force_conflicts: bool.default(false).describe('Take ownership of fields that another field manager has set to other values.'),
-  apply: bool.default(true).describe('Accepted and ignored: the module always uses server-side apply.'),
+  apply: bool.default(true).describe('The module always uses server-side apply, and warns if this is false.'),
   server_side_apply: optional(z.strictObject({ field_manager: optional(str), force_conflicts: optional(bool) })).describe(
     '`field_manager` and `force_conflicts`, in the form that kubernetes.core uses.',
   ),
@@ -65,6 +65,7 @@ export const k8s = defineApi({
   collections,
   summary: 'Apply or delete Kubernetes objects.',
   args,
+  environment,
   aliases: { resource_definition: 'definition', inline: 'definition', api: 'api_version', version: 'api_version' },
 
   prepare: async (params: Args, controller): Promise<Prepared> => ({ params, definitions: await definitionsOf(params, controller) }),
@@ -112,6 +113,9 @@ export const k8s = defineApi({
       return { changed: differs, method, result: object === undefined ? {} : withoutSecrets(object) };
     });
     const [only] = results;
-    return results.length === 1 && only !== undefined ? only : { changed: diffs.some(({ differs }) => differs), result: { results } };
+    return {
+      ...(results.length === 1 ? only : { changed: diffs.some(({ differs }) => differs), result: { results } }),
+      ...(!params.apply && { warnings: ["kplay's k8s ignores apply: false. To patch objects instead, use kubernetes.core.k8s."] }),
+    };
   },
 });

@@ -7,7 +7,7 @@ import { nodeRef } from '../../cluster/kubernetes/drain.ts';
 import type { Changes } from '../../model/module.ts';
 import { argsOf, bool, str } from '../arguments/args.ts';
 import { defineApi } from '../arguments/define.ts';
-import { accessArgs, ownerArg } from './arguments.ts';
+import { accessArgs, environment, ownerArg } from './arguments.ts';
 
 const cordonArgs = argsOf(() => ({ name: str.describe('The name of the Node.'), owner: ownerArg, ...accessArgs }));
 const uncordonArgs = argsOf(() => ({
@@ -33,6 +33,7 @@ export const k8sCordon = defineApi({
   name: 'k8s_cordon',
   summary: 'Cordon a Node, and record the owner of the cordon and the previous state in annotations.',
   args: cordonArgs,
+  environment,
   prepare: (params: Cordon) => params,
   connect: (params, tunnel) => Kubernetes.connect(tunnel, params),
   observe: ({ name }, api) => getExisting(api, nodeRef(name)),
@@ -45,6 +46,7 @@ export const k8sUncordon = defineApi({
   name: 'k8s_uncordon',
   summary: 'Restore a Node to its state before kplay cordoned or drained it.',
   args: uncordonArgs,
+  environment,
   prepare: (params: Uncordon) => params,
   connect: (params, tunnel) => Kubernetes.connect(tunnel, params),
   observe: ({ name }, api) => getExisting(api, nodeRef(name)),

@@ -7,7 +7,7 @@ import { podName } from '../../cluster/kubernetes/pods.ts';
 import { argsOf, bool, choice, int, list, optional, str } from '../arguments/args.ts';
 import { defineApi } from '../arguments/define.ts';
 import { cordonMessage, uncordonMessage } from './k8s_cordon.ts';
-import { accessArgs, collections, ownerArg } from './arguments.ts';
+import { accessArgs, collections, environment, ownerArg } from './arguments.ts';
 
 const options = z.strictObject({
   force: bool.default(false).describe('Also evict pods that have no controller to recreate them.'),
@@ -52,6 +52,7 @@ export const k8sDrain = defineApi({
   collections,
   summary: 'Cordon a Node and evict its pods. k8s_uncordon restores its previous state.',
   args,
+  environment,
   aliases: { label_selectors: 'pod_selectors' },
   prepare: (params: Args) => ({ params, task: drainOf(params) }),
   connect: ({ params }, tunnel) => Kubernetes.connect(tunnel, params),

@@ -6,7 +6,7 @@ import { pollUntil } from '../../cluster/kubernetes/poll.ts';
 import { KplayError } from '../../model/errors.ts';
 import { argsOf, list, optional, str } from '../arguments/args.ts';
 import { defineApi } from '../arguments/define.ts';
-import { accessArgs, collections, conditionOf, patienceOf, waitArgs } from './arguments.ts';
+import { accessArgs, collections, conditionOf, environment, patienceOf, waitArgs } from './arguments.ts';
 
 const args = argsOf(() => ({
   kind: str.describe('The kind of the objects, or its plural, singular or short name.'),
@@ -50,6 +50,7 @@ export const k8sInfo = defineApi({
   collections,
   summary: 'Get or list Kubernetes objects.',
   args,
+  environment,
   aliases: { api: 'api_version', version: 'api_version' },
   prepare: (params: Args) => params,
   connect: (params, tunnel) => Kubernetes.connect(tunnel, params),

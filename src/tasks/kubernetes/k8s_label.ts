@@ -6,7 +6,7 @@ import { withoutSecrets } from '../../cluster/kubernetes/diff-text.ts';
 import type { Plain } from '../../model/module.ts';
 import { any, argsOf, choice, optional, str } from '../arguments/args.ts';
 import { defineApi } from '../arguments/define.ts';
-import { accessArgs } from './arguments.ts';
+import { accessArgs, environment } from './arguments.ts';
 import { resolveRef } from './objects.ts';
 
 const labelled = z
@@ -45,6 +45,7 @@ export const k8sLabel = defineApi({
   name: 'k8s_label',
   summary: 'Set or remove labels on a Kubernetes object, by default a Node.',
   args,
+  environment,
   prepare: (params: Args) => params,
   connect: (params, tunnel) => Kubernetes.connect(tunnel, params),
   async observe({ api_version, kind, name, namespace }, api): Promise<Seen> {

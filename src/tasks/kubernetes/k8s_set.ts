@@ -6,7 +6,7 @@ import { KplayError } from '../../model/errors.ts';
 import type { Change } from '../../model/module.ts';
 import { any, argsOf, bool, choice, int, optional, str } from '../arguments/args.ts';
 import { defineApi } from '../arguments/define.ts';
-import { accessArgs, patienceOf } from './arguments.ts';
+import { accessArgs, environment, patienceOf } from './arguments.ts';
 import { type Definition, definitionsOf } from './definitions.ts';
 import { apply, changeOf, diffApply, diffRemoval, type ObjectDiff, provides, resolveRef } from './objects.ts';
 import { asMemberOf, readRecord, recordText, setOf, writeRecord } from './set-record.ts';
@@ -130,6 +130,7 @@ export const k8sSet = defineApi({
   name: 'k8s_set',
   summary: 'Apply a named set of Kubernetes objects, and prune the objects that are no longer in it.',
   args,
+  environment,
 
   async prepare(params: Args, controller): Promise<Prepared> {
     if (params.state === 'absent') return { params, definitions: [] };

@@ -5,7 +5,7 @@ import type { Manifest } from '../../cluster/kubernetes/manifest.ts';
 import { nodeRef } from '../../cluster/kubernetes/drain.ts';
 import { argsOf, bool, choice, optional, str } from '../arguments/args.ts';
 import { defineApi } from '../arguments/define.ts';
-import { accessArgs, collections } from './arguments.ts';
+import { accessArgs, collections, environment } from './arguments.ts';
 
 const taint = z.strictObject({
   key: str,
@@ -47,6 +47,7 @@ export const k8sTaint = defineApi({
   collections,
   summary: 'Add or remove taints on a Node.',
   args,
+  environment,
   prepare: (params: Args) => params,
   connect: (params, tunnel) => Kubernetes.connect(tunnel, params),
   observe: ({ name }, api) => getExisting(api, nodeRef(name)),

@@ -6,6 +6,7 @@ import type { ModuleExecution } from '../execution.ts';
 import { runActionPlugin } from './action-plugin.ts';
 import { runAction } from './action.ts';
 import { runApiModule } from './api.ts';
+import { orBuiltIn, warnIfStandingIn } from './built-in-fallback.ts';
 import { runNativeModule } from './native.ts';
 import { runThirdPartyModule } from './third-party.ts';
 
@@ -20,10 +21,11 @@ export const executeModule = async (execution: ModuleExecution): Promise<Result>
     case 'action':
       return await runAction(execution, module);
     case 'api':
+      warnIfStandingIn(execution);
       return await runApiModule(execution, module);
     case 'third-party':
       return await runThirdPartyModule(execution, module, asyncOptions);
     case 'action-plugin':
-      return await runActionPlugin(execution, module, asyncOptions);
+      return await orBuiltIn(execution, await runActionPlugin(execution, module, asyncOptions));
   }
 };
