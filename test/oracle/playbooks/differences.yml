@@ -9,6 +9,7 @@
 # differs: ^only (ansible|kplay): TASK an address of the other family
 # differs: ^other names of add_host's arguments on one
 # differs: ^hosts of the play on one .*: msg: ansible .*five.*, kplay \["one"\]
+# differs: ^only (ansible|kplay): TASK a script with decrypt
 # differs: ^recap: one: ansible .*"ignored":
 - name: Differences
   hosts: one
@@ -41,3 +42,6 @@
       ignore_errors: true
     - name: hosts of the play
       debug: { msg: '{{ ansible_play_hosts }}' }
+    - name: a script with decrypt
+      script: { cmd: /bin/true, decrypt: false }
+      ignore_errors: true
