@@ -5,7 +5,7 @@ import { pythonClass } from '../yaml/python-class.ts';
 import { Fields, asText, isTemplate, located, scalarText } from './fields.ts';
 import { KEYWORDS, isKeyword } from './keywords.ts';
 import { isKnownModule, knownNames } from './modules.ts';
-import { parsePairs, splitArguments } from './arguments/split-arguments.ts';
+import { parsePairs, splitArguments } from '../value/text/split-arguments.ts';
 import type { Compilation } from './compilation.ts';
 import { unknownKeyword } from './inherit.ts';
 import type { Located } from './types.ts';

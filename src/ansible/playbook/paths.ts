@@ -1,6 +1,6 @@
 import { homedir } from 'node:os';
 import { dirname, isAbsolute, join, resolve } from 'node:path';
-import { unquote } from './arguments/split-arguments.ts';
+import { unquote } from '../value/text/split-arguments.ts';
 import type { Files } from './options.ts';
 import type { Task } from './types.ts';
 

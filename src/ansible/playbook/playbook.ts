@@ -14,7 +14,7 @@ import type { CompileOptions } from './options.ts';
 import { compilePlay } from './play.ts';
 import type { PlaybookImport } from './play.ts';
 import { NO_KEYWORDS, checkKeywords, inheritKeywords, varsOf } from './inherit.ts';
-import { splitArguments } from './arguments/split-arguments.ts';
+import { splitArguments } from '../value/text/split-arguments.ts';
 import type { Play, Playbook } from './types.ts';
 
 interface Compiled {

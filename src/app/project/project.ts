@@ -7,7 +7,7 @@ import { loadInventory } from '../../inventory/load.ts';
 import { readLimit } from '../../inventory/pattern.ts';
 import { type CompileOptions, type Files, filesOf } from '../../ansible/playbook/options.ts';
 import { isStatement } from '../../ansible/playbook/modules.ts';
-import { parsePairs } from '../../ansible/playbook/arguments/split-arguments.ts';
+import { parsePairs } from '../../ansible/value/text/split-arguments.ts';
 import { ModuleFinder } from '../../ansible/python/finder.ts';
 import { InstalledAnsible } from '../../ansible/python/installation.ts';
 import { ForeignModules } from '../../ansible/python/modules.ts';

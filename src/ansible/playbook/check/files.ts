@@ -6,7 +6,7 @@ import { isStatement } from '../modules.ts';
 import type { Inspection } from '../options.ts';
 import { findFile, findIncludedTasks } from '../paths.ts';
 import type { FileSearch } from '../paths.ts';
-import { splitArguments, unquote } from '../arguments/split-arguments.ts';
+import { splitArguments, unquote } from '../../value/text/split-arguments.ts';
 import type { Located, Task } from '../types.ts';
 import { inspect } from './expressions.ts';
 import { positionOf } from './location.ts';

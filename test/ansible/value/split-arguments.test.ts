@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Plain } from '../../../src/model/module.ts';
-import { joinArguments, parsePairs, splitArguments } from '../../../src/ansible/playbook/arguments/split-arguments.ts';
+import { joinArguments, parsePairs, splitArguments } from '../../../src/ansible/value/text/split-arguments.ts';
 import { askOracle, oracleBin } from '../yaml/_oracle.ts';
 
 const PIECES = [
