@@ -59,16 +59,18 @@ const realPath = (path: string): string => {
     throw error;
   }
 };
-const pipe = (command: string): string => {
+const pipe = (command: string, cwd: string, lookup: string): string => {
+  const call = `lookup_plugin.${lookup}(${command})`;
   const done = spawnSync('/bin/sh', ['-c', command], {
+    cwd,
     encoding: 'utf8',
     stdio: ['ignore', 'pipe', 'inherit'],
     maxBuffer: LIMITS.output.max,
   });
   if ((done.error as NodeJS.ErrnoException | undefined)?.code === 'ENOBUFS')
-    throw limitError('E_TEMPLATE', 'output', `the output of lookup_plugin.pipe(${command})`);
-  if (done.error) throw evaluationError(`lookup_plugin.pipe(${command}) failed: ${done.error.message}`);
-  if (done.status !== 0) throw evaluationError(`lookup_plugin.pipe(${command}) returned ${done.status ?? done.signal}`);
+    throw limitError('E_TEMPLATE', 'output', `the output of ${call}`);
+  if (done.error) throw evaluationError(`${call} failed: ${done.error.message}`);
+  if (done.status !== 0) throw evaluationError(`${call} returned ${done.status ?? done.signal}`);
   return done.stdout;
 };
 

@@ -24,6 +24,8 @@ export interface TemplateServices {
   filter(name: string): Filter | undefined;
   test(name: string): Test | undefined;
   lookup(name: string): Lookup | undefined;
+  /** Ansible's own version of a built-in lookup, for a `feature` that kplay's lacks. E_TEMPLATE where Ansible is not installed. */
+  ansibleLookup(name: string, feature: string): Lookup;
   /** The error for a lookup that is not there. */
   missingLookup(name: string): KplayError;
   global(name: string, context: EvaluationContext): Value | undefined;

@@ -3,22 +3,28 @@ import type { FileNames } from './file-variables.ts';
 
 export type FileKind = 'file' | 'directory' | 'link' | 'other';
 
-export type Redirects = 'all' | 'none';
 /** A GET that a template makes. */
 export interface WebRequest {
   readonly url: string;
   readonly headers: Readonly<Record<string, string>>;
-  readonly redirects: Redirects;
   readonly timeoutMs: number;
   /** Check the server's certificate. */
   readonly verify: boolean;
   /** Use the proxies that the environment names. */
   readonly proxy: boolean;
-  /** A file of more certificates to trust. */
-  readonly authority?: string;
+  /** The CA certificates to trust instead of the system's. */
+  readonly caFile?: string | undefined;
+  /** A Unix socket to connect to instead of the URL's host. */
+  readonly socketPath?: string | undefined;
+  /** An OpenSSL cipher list. */
+  readonly ciphers?: string | undefined;
 }
 export interface WebResponse {
   readonly status: number;
+  readonly reason: string;
+  readonly location?: string;
+  /** The WWW-Authenticate header. */
+  readonly challenge?: string;
   readonly body: string;
 }
 
@@ -42,8 +48,8 @@ export interface TemplateIo {
   aboutFile(path: string, names: FileNames): ReadonlyMap<string, Value>;
   env(name: string): string | undefined;
   now(): Date;
-  /** Runs a command in the controller's shell and gives its stdout; E_TEMPLATE when it fails. */
-  pipe(command: string): string;
+  /** Runs a command in the controller's shell and gives its stdout; E_TEMPLATE, which names the lookup, when it fails. */
+  pipe(command: string, directory: string, lookup: string): string;
   /** Asks a web server; E_TEMPLATE when it does not answer. */
   fetch(request: WebRequest): WebResponse;
   /** At least 0, below 1; good enough for secrets. */
@@ -52,8 +58,8 @@ export interface TemplateIo {
   parseYaml(text: string): Value;
   /** All documents of a YAML stream. */
   parseYamlAll(text: string): readonly Value[];
-  /** Names of the hosts that an inventory pattern matches. */
-  hostNames(pattern: string): readonly string[];
+  /** Names of the hosts that inventory patterns match. */
+  hostNames(patterns: readonly string[]): readonly string[];
 }
 
 /** A task's template was evaluated ahead of its turn, and needs something impure. The engine then gives up the guess; it is no error of the user's. */

@@ -14,7 +14,7 @@ import type { Filters } from './filters/define.ts';
 import { filterNames, findFilter } from './filters/index.ts';
 import { makeGlobal } from './globals.ts';
 import type { TemplateIo } from './io.ts';
-import type { PythonPlugins } from './plugins/python-plugins.ts';
+import { type PythonPlugins, refuseWithoutAnsible } from './plugins/python-plugins.ts';
 import type { Statement } from './language/ast.ts';
 import { type Inspection, inspectStatements } from './language/inspect.ts';
 import { TemplateCache } from './template-cache.ts';
@@ -100,6 +100,7 @@ export class Templar {
       filter: name => python?.filter(name, true) ?? findFilter(name) ?? own.get(name) ?? plugins.find(name) ?? python?.filter(name),
       test: name => python?.test(name, true) ?? findTest(name) ?? python?.test(name),
       lookup: name => python?.lookup(name, true) ?? findLookup(name) ?? python?.lookup(name),
+      ansibleLookup: (name, feature) => python?.lookup(`ansible.builtin.${name}`) ?? refuseWithoutAnsible(`the ${name} lookup`, feature),
       missingLookup: name => {
         const hint = python?.hintFor(name);
         return evaluationError(`lookup plugin (${name}) not found${hint === undefined ? '' : ` (${hint})`}`);

@@ -4,7 +4,7 @@ import type { Inventory } from '../../inventory/inventory.ts';
 import type { Catalog } from '../../model/catalog.ts';
 import { ANSIBLE_CORE } from '../../model/semantics.ts';
 import { loadInventory } from '../../inventory/load.ts';
-import { readLimit } from '../../inventory/pattern.ts';
+import { readLimit, selectHosts } from '../../inventory/pattern.ts';
 import { type CompileOptions, type Files, filesOf } from '../../ansible/playbook/options.ts';
 import { isStatement } from '../../ansible/playbook/modules.ts';
 import { parsePairs } from '../../ansible/value/text/split-arguments.ts';
@@ -96,7 +96,7 @@ export class Project {
         vault,
         parseYaml: text => parseYaml(text, '<from_yaml>').value,
         parseYamlAll: text => parseYamlAll(text, '<from_yaml_all>').map(({ value }) => value),
-        hostNames: pattern => this.inventory.match(pattern).hosts.map(({ name }) => name),
+        hostNames: patterns => selectHosts(this.inventory, patterns, []).hosts.map(({ name }) => name),
       }),
       {
         filters: clusterFilters,

@@ -17,7 +17,7 @@ export const testHost = (overrides: Partial<TemplateIo> = {}): TemplateIo => ({
     env: { HOME: '/root', KPLAY_TEST: 'from-env' },
     parseYaml: fromJson,
     parseYamlAll: text => [fromJson(text)],
-    hostNames: pattern => [pattern],
+    hostNames: patterns => patterns,
   }),
   random: () => 0.5,
   ...overrides,

@@ -65,7 +65,7 @@ export const expandUser = (path: string, context: EvaluationContext): string => 
     }) || (path === '' ? '' : '/')
   );
 };
-const expandVars = (path: string, context: EvaluationContext): string =>
+export const expandVars = (path: string, context: EvaluationContext): string =>
   path.replace(/\$(?:(\w+)|\{([^}]*)\})/g, (whole, bare?: string, braced?: string) => context.io.env(bare ?? braced ?? '') ?? whole);
 
 const of = (change: (path: string, context: EvaluationContext) => Value): Filter =>

@@ -1,18 +1,18 @@
 import { evaluationError } from '../../value/errors.ts';
-import { isInteger, isText, textOf } from '../../value/kinds.ts';
+import { isInteger, isList, isText, textOf } from '../../value/kinds.ts';
 import { str } from '../../value/repr.ts';
 import type { Value } from '../../value/value.ts';
 import type { EvaluationContext } from '../evaluation.ts';
 import type { Lookup } from '../evaluation.ts';
 import { readText } from './search.ts';
-import { wordsOf } from './inline-options.ts';
+import { inlineOptions, LookupOptions } from './options.ts';
 
 /** Rows as Python's csv module reads them: RFC 4180, any end of line, a quote in the middle of a field stands for itself. */
 const csvRows = (text: string, delimiter: string): string[][] => {
   const rows: string[][] = [];
   let [row, field, at] = [[] as string[], '', 0];
   const endRow = (): void => {
-    rows.push([...row, field]);
+    if (row.length > 0 || field !== '') rows.push([...row, field]);
     [row, field] = [[], ''];
   };
   while (at < text.length) {
@@ -36,7 +36,7 @@ const csvRows = (text: string, delimiter: string): string[][] => {
       at++;
     }
   }
-  if (row.length > 0 || field !== '') endRow();
+  endRow();
   return rows;
 };
 
@@ -63,28 +63,30 @@ const cell = (row: readonly string[], column: number): string => {
   return found;
 };
 const search = (key: string, options: ReadonlyMap<string, Value>, context: EvaluationContext): Value => {
-  const option = (name: string): Value => options.get(name) ?? null;
+  const option = (name: string): Value => options.get(name) ?? DEFAULTS.get(name) ?? null;
   const delimiter = str(option('delimiter')).replace(/^TAB$/, '\t');
   if (delimiter.length !== 1) throw evaluationError('csvfile: "delimiter" must be a 1-character string');
   const text = readText(str(option('file')), str(option('encoding')), 'csvfile', context);
-  const keyColumn = integerOf(option('keycol'));
-  const row = csvRows(text, delimiter).find(cells => cells.some(value => value !== '') && cell(cells, keyColumn) === key);
+  const keyColumn = new LookupOptions('csvfile', options).integer('keycol') ?? 0;
+  const row = csvRows(text, delimiter).find(cells => cell(cells, keyColumn) === key);
   return row ? cell(row, integerOf(option('col'))) : option('default');
 };
 
 /** https://docs.ansible.com/ansible/latest/collections/ansible/builtin/csvfile_lookup.html */
 export const csvfile: Lookup = (terms, named, context) => {
   if (terms.length === 0) throw evaluationError('Search key is required but was not found');
-  const options = new Map([...DEFAULTS, ...named]);
+  const options = new Map(named);
   return terms.flatMap(term => {
-    const { words, pairs } = wordsOf(str(term));
-    if (words.length === 0) throw evaluationError('Search key is required but was not found');
+    const pairs = new Map(inlineOptions(str(term)));
+    const key = pairs.get('_raw_params');
+    pairs.delete('_raw_params');
+    if (key === undefined) throw evaluationError('Search key is required but was not found');
     for (const [name, value] of pairs) {
       if (!DEFAULTS.has(name)) throw evaluationError(`${name} is not a valid option`);
       // They hold for the terms after this one, too.
       options.set(name, value);
     }
-    const found = search(words.join(' '), options, context);
-    return found === null ? [] : [found];
+    const found = search(key, options, context);
+    return found === null ? [] : isList(found) ? found : [found];
   });
 };

@@ -1,5 +1,6 @@
 import { withoutCollection } from '../../../model/builtin.ts';
 import { extendError, KplayError } from '../../../model/errors.ts';
+import { ANSIBLE_ERROR, isPluginError, LOOKUP_ERROR, OPTIONS_ERROR, PluginError } from '../../python/plugin-error.ts';
 import type { NamedArguments } from '../../value/call.ts';
 import { isText, VerbatimText, textOf, isTruthy } from '../../value/kinds.ts';
 import { str } from '../../value/repr.ts';
@@ -11,9 +12,11 @@ import type { Lookup } from '../evaluation.ts';
 import { fileLookups } from './file.ts';
 import { listLookups } from './list.ts';
 import { password } from './password.ts';
+import { sequence } from './sequence.ts';
 import { url } from './url.ts';
+import { variableLookups } from './variables.ts';
 
-const lookups: ReadonlyMap<string, Lookup> = new Map(Object.entries({ ...fileLookups, ...listLookups, password, url }));
+const lookups: ReadonlyMap<string, Lookup> = new Map(Object.entries({ ...fileLookups, ...listLookups, ...variableLookups, password, sequence, url }));
 /** One of kplay's own. */
 export const findLookup = (name: string): Lookup | undefined => lookups.get(withoutCollection(name));
 export const lookupNames = (): Iterable<string> => lookups.keys();
@@ -38,14 +41,12 @@ const SEE_UNDEFINED: ReadonlySet<string> = new Set(['env', 'first_found']);
 const templated = (terms: readonly Value[], context: EvaluationContext): readonly Value[] =>
   context.native || context.isTainted() ? terms : terms.map(term => context.services.render(term, context));
 
-/** They raise what Ansible expects of lookups. */
-const HANDLE_ERRORS: ReadonlySet<string> = new Set(['file', 'first_found', 'ini']);
 const UNHANDLED = 'An unhandled exception occurred while running the lookup plugin';
 /** An error is wrapped once: each wrapping doubles the message, and lookups may be nested hundreds deep. */
-const isHandled = ({ code, message }: KplayError, name: string): boolean =>
-  code !== 'E_TEMPLATE' || message.startsWith(UNHANDLED) || findLookup(name) === undefined || HANDLE_ERRORS.has(withoutCollection(name));
-const unhandled = ({ message }: KplayError, name: string): string =>
-  `${UNHANDLED} '${name}'. Error was a <class 'ansible.errors.AnsibleError'>, original message: ${message}`;
+const isHandled = (error: KplayError): boolean =>
+  error.code !== 'E_TEMPLATE' || error.message.startsWith(UNHANDLED) || isPluginError(error, LOOKUP_ERROR) || isPluginError(error, OPTIONS_ERROR);
+const unhandled = (error: KplayError, name: string): string =>
+  `${UNHANDLED} '${name}'. Error was a <class '${error instanceof PluginError ? error.classes[0] : ANSIBLE_ERROR}'>, original message: ${error.message}`;
 
 /** lookup(name, …): answers joined by commas when they are text, the sole one as it is, a list with `wantlist`. */
 export const lookup = (name: string, terms: readonly Value[], named: NamedArguments, context: EvaluationContext): Value => {
@@ -59,8 +60,8 @@ export const lookup = (name: string, terms: readonly Value[], named: NamedArgume
     found = lookupList(name, templated(terms, context), rest, context);
   } catch (error) {
     if (!(error instanceof KplayError)) throw error;
-    const message = isHandled(error, name) ? undefined : unhandled(error, name);
-    if (error.code === 'E_UNDEFINED' || (errors !== 'ignore' && errors !== 'warn'))
+    const message = isHandled(error) ? undefined : unhandled(error, name);
+    if (error.code === 'E_UNDEFINED' || error.code === 'E_ARGS' || isPluginError(error, OPTIONS_ERROR) || (errors !== 'ignore' && errors !== 'warn'))
       throw message === undefined ? error : extendError(error, { message: `${message}. ${error.message}` });
     if (errors === 'warn') context.onWarning?.(message ?? `Lookup failed but the error is being ignored: ${error.message}`);
     return wantList ? [] : null;

@@ -1,10 +1,10 @@
 import { pythonRegex } from '../../value/text/python-regex.ts';
-import { evaluationError } from '../../value/errors.ts';
-import { isText, textOf, isTruthy } from '../../value/kinds.ts';
+import { isList, isTruthy } from '../../value/kinds.ts';
 import { str } from '../../value/repr.ts';
 import type { Value } from '../../value/value.ts';
 import type { EvaluationContext } from '../evaluation.ts';
 import type { Lookup } from '../evaluation.ts';
+import { isYes, lookupError, LookupOptions, optionsError } from './options.ts';
 import { readText } from './search.ts';
 
 type Section = Map<string, string | null>;
@@ -15,7 +15,7 @@ interface Reading {
 
 const DEFAULT_SECTION = 'DEFAULT';
 const fail = (what: string): never => {
-  throw evaluationError(`ini lookup: ${what}`);
+  throw lookupError(what);
 };
 
 /** One line after another, as Python's configparser takes them: an indented line goes on with the value above. */
@@ -66,12 +66,12 @@ class IniReader {
 
 const MAX_DEPTH = 10;
 /** `%(name)s` of the same section, `%%`. */
-const interpolated = (text: string, values: Section, depth = 0): string => {
+const interpolated = (text: string, valueOf: (name: string) => Value | undefined, depth = 0): string => {
   if (depth > MAX_DEPTH) fail(`Recursion limit exceeded in value substitution: ${text}`);
   return text.replace(/%(?:%|\(([^)]+)\)s|)/g, (sign, name?: string) => {
     if (sign === '%%') return '%';
-    const value = name === undefined ? fail(`'%' must be followed by '%' or '(', found: '${text}'`) : values.get(name.toLowerCase());
-    return typeof value === 'string' ? interpolated(value, values, depth + 1) : fail(`Bad value substitution: ${name}`);
+    const value = name === undefined ? fail(`'%' must be followed by '%' or '(', found: '${text}'`) : valueOf(name);
+    return typeof value === 'string' ? interpolated(value, valueOf, depth + 1) : fail(`Bad value substitution: ${name}`);
   });
 };
 
@@ -86,7 +86,6 @@ const DEFAULTS: ReadonlyMap<string, Value> = new Map<string, Value>([
   ['allow_no_value', false],
   ['interpolation', true],
 ]);
-const flag = (value: Value): boolean => (isText(value) ? /^(?:yes|on|1|true|y|t)$/i.test(textOf(value)) : isTruthy(value));
 
 /** `key name=value …`: values go on until the next option. */
 const inline = (term: string): { key: string; options: ReadonlyMap<string, Value> } => {
@@ -102,34 +101,36 @@ const inline = (term: string): { key: string; options: ReadonlyMap<string, Value
     } else if (name === undefined) key = key === undefined ? word : `${key} ${word}`;
     else options.set(name, `${str(options.get(name) ?? '')} ${word}`);
   }
-  return { key: key ?? fail(`No key to lookup was provided as first term with in string inline options: ${term}`), options };
+  if (key === undefined) throw optionsError(`No key to lookup was provided as first term with in string inline options: ${term}`);
+  return { key, options };
 };
 
 const one = (key: string, options: ReadonlyMap<string, Value>, context: EvaluationContext): Value[] => {
   const option = (name: string): Value => options.get(name) ?? DEFAULTS.get(name) ?? null;
-  const properties = str(option('type')) === 'properties';
+  const properties = new LookupOptions('ini', options).choice('type', ['ini', 'properties']) === 'properties';
   const section = properties ? 'java_properties' : str(option('section'));
   const text = readText(str(option('file')), str(option('encoding')), 'ini', context);
-  const reading = { caseSensitive: flag(option('case_sensitive')), allowNoValue: flag(option('allow_no_value')) };
+  // case_sensitive has no type in Ansible, so any text that is not empty enables it.
+  const reading = { caseSensitive: isTruthy(option('case_sensitive')), allowNoValue: isYes(option('allow_no_value')) };
   const { sections } = new IniReader(properties ? `[java_properties]\n${text}` : text, reading);
   const own = sections.get(section) ?? fail(`No section '${section}' in ${str(option('file'))}`);
   const values: Section = new Map([...(sections.get(DEFAULT_SECTION) ?? []), ...own]);
-  const shown = (value: string | null): Value => (value === null || !flag(option('interpolation')) ? value : interpolated(value, values));
-  if (flag(option('re'))) {
+  const valueOf = (name: string): string | null | undefined => values.get(reading.caseSensitive ? name : name.toLowerCase());
+  const shown = (value: string | null): Value => (value === null || !isYes(option('interpolation')) ? value : interpolated(value, valueOf));
+  if (isYes(option('re'))) {
     const pattern = pythonRegex(key);
     return [...values].filter(([name]) => pattern.matchesStart(name)).map(([, value]) => shown(value));
   }
-  const value = values.get(reading.caseSensitive ? key : key.toLowerCase());
+  const value = valueOf(key);
   const found = value === undefined ? option('default') : shown(value);
-  return found === null ? [] : [found];
+  return found === null ? [] : isList(found) ? found : [found];
 };
 
 /** https://docs.ansible.com/ansible/latest/collections/ansible/builtin/ini_lookup.html */
 export const ini: Lookup = (terms, named, context) => {
   const options = new Map(named);
   const given = options.get('allow_none');
-  if (given !== undefined) options.set('allow_no_value', given);
-  if (options.has('type') && !['ini', 'properties'].includes(str(options.get('type') ?? null))) fail('type must be ini or properties');
+  if (given !== undefined && !options.has('allow_no_value')) options.set('allow_no_value', given);
   return terms.flatMap(term => {
     const text = str(term);
     if (!text.includes('=') && !text.trim().includes(' ')) return one(text, options, context);

@@ -1,19 +1,23 @@
-import { isAbsolute, join } from 'node:path';
+import { resolve } from 'node:path';
 import { checkItems } from '../budget.ts';
-import { integerArgument, type NamedArguments } from '../../value/call.ts';
+import type { NamedArguments } from '../../value/call.ts';
 import { evaluationError } from '../../value/errors.ts';
-import { isSequence, isTruthy } from '../../value/kinds.ts';
+import { isTruthy } from '../../value/kinds.ts';
 import { str } from '../../value/repr.ts';
 import type { Value } from '../../value/value.ts';
 import { cryptPassword, randomSalt, usualIdent, usualSaltSize } from '../crypt/index.ts';
 import { randomBelow } from '../random.ts';
 import type { EvaluationContext } from '../evaluation.ts';
 import type { Lookup } from '../evaluation.ts';
+import { unquote } from '../../value/text/split-arguments.ts';
+import { inlineOptions, LookupOptions } from './options.ts';
+import { baseDirectory, expandPath } from './search.ts';
 
 const LOWER = 'abcdefghijklmnopqrstuvwxyz';
 const UPPER = LOWER.toUpperCase();
 const DIGITS = '0123456789';
 const PUNCTUATION = '!"#$%&\'()*+,-./:;<=>?@[\\]^_`{|}~';
+const WHITESPACE = ' \t\n\r\v\f';
 /** The classes of Python's string module. */
 const CLASSES: Readonly<Record<string, string>> = {
   ascii_letters: LOWER + UPPER,
@@ -23,28 +27,43 @@ const CLASSES: Readonly<Record<string, string>> = {
   hexdigits: `${DIGITS}abcdefABCDEF`,
   octdigits: '01234567',
   punctuation: PUNCTUATION,
-  letters: LOWER + UPPER,
+  whitespace: WHITESPACE,
+  printable: DIGITS + LOWER + UPPER + PUNCTUATION + WHITESPACE,
 };
 const DEFAULT_LENGTH = 20;
 
-const candidates = (chars: Value | undefined): string => {
-  if (chars === undefined) return `${LOWER}${UPPER}${DIGITS}.,:-_`;
-  const parts = isSequence(chars)
-    ? chars.map(str)
-    : [...(str(chars).includes(',,') ? [','] : []), ...str(chars).replaceAll(',,', ',').split(',').filter(Boolean)];
-  return parts
-    .map(part => CLASSES[part] ?? part)
+const DEFAULT_CHARS: readonly Value[] = ['ascii_letters', 'digits', '.,:-_'];
+const PARAMETERS: readonly string[] = ['length', 'encrypt', 'chars', 'ident', 'seed'];
+
+const candidates = (parts: readonly Value[]): readonly string[] => [
+  ...parts
+    .map(str)
+    .map(part => (Object.hasOwn(CLASSES, part) ? CLASSES[part] : part))
     .join('')
-    .replace(/["']/g, '');
+    .replace(/["']/g, ''),
+];
+/** `path key=value …`; a path may contain spaces. Options in the term replace all keyword arguments. */
+const parameters = (term: string, named: NamedArguments): { path: string; given: LookupOptions } => {
+  const [first = '', ...rest] = term.split(' ');
+  const inline = new Map<string, Value>(inlineOptions(rest.join(' ')));
+  const path = inline.has('_raw_params') ? `${first} ${str(inline.get('_raw_params')!)}` : first;
+  inline.delete('_raw_params');
+  if (!term.startsWith(path)) throw evaluationError('Unrecognized value after key=value parameters given to password lookup');
+  const unknown = [...inline.keys()].filter(name => !PARAMETERS.includes(name));
+  if (unknown.length > 0) throw evaluationError(`Unrecognized parameter(s) given to password lookup: ${unknown.join(', ')}`);
+  const chars = inline.get('chars');
+  if (typeof chars === 'string') inline.set('chars', [...(chars.includes(',,') ? [','] : []), ...chars.split(',')]);
+  return { path, given: new LookupOptions('password', inline.size > 0 ? inline : named) };
 };
-/** `path key=value …`; a path may hold blanks. Options inside the term leave nothing of those beside it. */
-const parameters = (term: string, named: NamedArguments): { path: string; given: NamedArguments } => {
-  const inner = new Map<string, Value>();
-  const path = term.replace(/\s+(length|encrypt|chars|ident|seed)=(\S*)/g, (_, name: string, value: string) => {
-    inner.set(name, value.replace(/^(['"])(.*)\1$/, '$2'));
-    return '';
-  });
-  return { path, given: inner.size > 0 ? inner : named };
+
+/** Relative to the playbook. Earlier versions of kplay started from the current directory, and their passwords must not be replaced. */
+const fileOf = (path: string, context: EvaluationContext): string => {
+  const name = unquote(path);
+  const file = resolve(expandPath(/^[/~]/.test(name) ? name : `${baseDirectory(context)}/${name}`, context));
+  const previous = resolve(path);
+  if (previous === file || context.io.kind(file, true) !== undefined || context.io.kind(previous, true) !== 'file') return file;
+  context.onWarning?.(`the password lookup uses ${previous}; move it to ${file}, where Ansible looks for it`);
+  return previous;
 };
 
 /** What a password's file holds: the password, and what its hash was made with. */
@@ -61,12 +80,11 @@ const written = ({ password, salt, ident }: Stored): string =>
   `${password}${salt === undefined ? '' : ` salt=${salt}${ident === undefined ? '' : ` ident=${ident}`}`}\n`;
 
 const textOption = (value: Value | undefined): string | undefined => (value === undefined || !isTruthy(value) ? undefined : str(value));
-const made = (given: NamedArguments, context: EvaluationContext): string => {
-  const chars = candidates(given.get('chars'));
-  const draw = randomBelow(given.get('seed') ?? null, 'the password lookup', context);
-  const wanted = given.get('length');
-  const size =
-    wanted === undefined ? DEFAULT_LENGTH : typeof wanted === 'string' ? Number(wanted) : integerArgument(wanted, DEFAULT_LENGTH);
+const made = (given: LookupOptions, context: EvaluationContext): string => {
+  const chars = candidates(given.list('chars') ?? DEFAULT_CHARS);
+  if (chars.length === 0) throw evaluationError('the password lookup has no characters to choose from: chars is empty');
+  const draw = randomBelow(given.text('seed') ?? null, 'the password lookup', context);
+  const size = given.integer('length') ?? DEFAULT_LENGTH;
   checkItems('the length of the password', size);
   return Array.from({ length: size }, () => chars[draw(chars.length)] ?? '').join('');
 };
@@ -84,12 +102,12 @@ const salted = (stored: Stored, algorithm: string | undefined, ident: string | u
 
 const one = (term: Value, named: NamedArguments, context: EvaluationContext): string => {
   const { path, given } = parameters(str(term), named);
-  const algorithm = textOption(given.get('encrypt'));
-  const file = isAbsolute(path) ? path : join(context.searchPath[0] ?? '.', path);
+  const algorithm = textOption(given.raw('encrypt'));
+  const file = fileOf(path, context);
   const keeps = file !== '/dev/null';
   const content = keeps && context.io.kind(file, true) !== undefined ? context.io.readFile(file).toString('utf8').trimEnd() : undefined;
   const before: Stored = content === undefined ? { password: made(given, context) } : parsed(content);
-  const stored = salted(before, algorithm, textOption(given.get('ident')), context);
+  const stored = salted(before, algorithm, textOption(given.raw('ident')), context);
   const changed = content === undefined || (algorithm !== undefined && (before.salt !== stored.salt || before.ident !== stored.ident));
   if (keeps && changed) context.io.writeSecret(file, written(stored));
   return algorithm === undefined

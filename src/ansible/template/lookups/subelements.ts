@@ -1,8 +1,9 @@
 import { evaluationError } from '../../value/errors.ts';
-import { isDict, isList, isSequence, isText, isTruthy, textOf } from '../../value/kinds.ts';
+import { isDict, isList, isSequence, isText, textOf } from '../../value/kinds.ts';
 import { str } from '../../value/repr.ts';
 import { type Dict, Tuple, type Value } from '../../value/value.ts';
 import type { Lookup } from '../evaluation.ts';
+import { isYes } from './options.ts';
 
 const wrongTerms = (message = ''): Error => evaluationError(`subelements lookup expects a list of two or three items, ${message}`);
 
@@ -42,7 +43,7 @@ export const subelements: Lookup = terms => {
   if (!isDict(flags)) throw wrongTerms("the optional third item must be a dict with flags ('skip_missing',)");
   // A skipped task's result has no lists to offer.
   if (isDict(source) && isSkipped(source)) return [];
-  const skipMissing = isTruthy(flags.get('skip_missing') ?? false);
+  const skipMissing = isYes(flags.get('skip_missing') ?? false);
   return (isDict(source) ? [...source.values()] : source).flatMap(element => {
     if (!isDict(element)) throw evaluationError(`subelements lookup expects a dictionary, got '${str(element)}'`);
     return isSkipped(element) ? [] : pairsOf(element, textOf(path).split('.'), skipMissing);
