@@ -5,7 +5,9 @@ import { str } from '../ansible/value/repr.ts';
 import type { Dict, Value } from '../ansible/value/value.ts';
 import type { YamlNode } from '../ansible/yaml/node.ts';
 import type { Host } from './group.ts';
-import { type Inventory, safeGroupName, shortName } from './inventory.ts';
+import { safeGroupName } from './group-names.ts';
+import { shortName } from './hostname.ts';
+import type { Inventory } from './inventory.ts';
 
 type HostVars = ReadonlyMap<string, Value>;
 /** A template's value with these variables in sight. */

@@ -1,4 +1,6 @@
-import type { Value } from '../ansible/value/value.ts';
+import { KplayError } from '../model/errors.ts';
+import { unwrapText } from '../ansible/value/kinds.ts';
+import { Float, type Value } from '../ansible/value/value.ts';
 
 /** A host as the inventory knows it; `vars` are those of inventory files alone. */
 export class Host {
@@ -42,4 +44,12 @@ const reachable = (from: Iterable<Group>, next: (group: Group) => Iterable<Group
   const found = new Set(from);
   for (const group of found) for (const further of next(group)) found.add(further);
   return found;
+};
+
+/** `ansible_group_priority`, by Python's int(value). */
+export const priorityOf = (value: Value): number => {
+  const given = value instanceof Float ? value.value : unwrapText(value);
+  if (typeof given === 'number' || typeof given === 'boolean' || typeof given === 'bigint') return Math.trunc(Number(given));
+  if (typeof given === 'string' && /^\s*[-+]?[0-9]+(?:_[0-9]+)*\s*$/.test(given)) return Number(given.replaceAll('_', ''));
+  throw new KplayError('E_INVENTORY', 'ansible_group_priority must be an integer');
 };

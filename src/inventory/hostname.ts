@@ -94,3 +94,6 @@ export const expandHosts = (pattern: string): { readonly names: readonly string[
   const names = expandRanges(host);
   return port === undefined ? { names } : { names, port };
 };
+
+/** `inventory_hostname_short`: up to the first dot, unless the name is an address. */
+export const shortName = (name: string): string => (isIpAddress(name) ? name : name.replace(/\..*$/s, ''));

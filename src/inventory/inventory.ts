@@ -1,14 +1,13 @@
 import { checkLimit } from '../model/limits/limits.ts';
 import { KplayError } from '../model/errors.ts';
 import type { Source } from '../model/source.ts';
-import { isIpAddress } from './hostname.ts';
-import { Group, Host } from './group.ts';
+import { Group, Host, priorityOf } from './group.ts';
+import { type GroupNames, groupNameUnder } from './group-names.ts';
+import { Memberships } from './memberships.ts';
 import { selectHosts } from './pattern.ts';
 import type { HostSelection } from './pattern.ts';
 import { merged } from '../ansible/value/merge.ts';
-import { unwrapText } from '../ansible/value/kinds.ts';
-import { repr } from '../ansible/value/repr.ts';
-import { type Dict, Float, type Value } from '../ansible/value/value.ts';
+import type { Dict, Value } from '../ansible/value/value.ts';
 
 /** The source that first names a host: its `inventory_file` and `inventory_dir`. */
 export interface Origin {
@@ -23,9 +22,6 @@ interface HostOptions {
 
 /** How to report a part of a pattern that matches nothing (Ansible's host_pattern_mismatch). */
 export type PatternMismatch = 'warning' | 'error' | 'ignore';
-
-/** What becomes of group names that are no variable names (Ansible's TRANSFORM_INVALID_GROUP_CHARS). */
-export type GroupNames = 'always' | 'never' | 'ignore' | 'silently';
 
 export interface InventoryRules {
   readonly patternMismatch?: PatternMismatch | undefined;
@@ -56,9 +52,7 @@ export class Inventory {
   #hosts = new Map<string, Host>();
   #groups = new Map<string, Group>();
   #localhost: Host | undefined;
-  readonly #members = new Map<Group, readonly Host[]>();
-  readonly #memberships = new Map<Host, readonly Group[]>();
-  readonly #depths = new Map<Group, number>();
+  readonly #memberships = new Memberships();
   #namesByGroup: Dict | undefined;
   #revision = 0;
   /** What plays have added, to be added again. */
@@ -102,22 +96,11 @@ export class Inventory {
 
   /** The hosts of a group and of the groups below it. */
   hostsOf(group: Group): readonly Host[] {
-    const known = this.#members.get(group);
-    if (known) return known;
-    const hosts = [...new Set([...group.withDescendants()].flatMap(member => [...member.hosts]))];
-    this.#members.set(group, hosts);
-    return hosts;
+    return this.#memberships.hostsOf(group);
   }
   /** All of a host's groups from `all` down: by depth, then priority, then name, so that later ones win. */
   groupsOf(host: Host): readonly Group[] {
-    const known = this.#memberships.get(host);
-    if (known) return known;
-    const groups = new Set([...host.groups].flatMap(group => [group, ...group.ancestors()]));
-    const sorted = [...groups].toSorted(
-      (left, right) => this.#depth(left) - this.#depth(right) || left.priority - right.priority || (left.name < right.name ? -1 : 1),
-    );
-    this.#memberships.set(host, sorted);
-    return sorted;
+    return this.#memberships.groupsOf(host);
   }
   /** `group_names`: sorted, without `all`. */
   groupNames(host: Host): readonly string[] {
@@ -148,15 +131,7 @@ export class Inventory {
 
   /** A group's name as the settings want it. */
   groupName(name: string): string {
-    if (!INVALID_IN_NAMES.test(name)) return name;
-    const isKept = this.#groupNames === 'never' || this.#groupNames === 'ignore';
-    const what = `invalid character(s) "{${[...new Set(name.match(EACH_INVALID))].map(repr).join(', ')}}" in group name (${name})`;
-    if (this.#groupNames === 'never' || this.#groupNames === 'always') {
-      this.remark(4, `${isKept ? 'Not replacing' : 'Replacing'} ${what}`);
-      const done = isKept ? 'but not replaced' : 'and automatically replaced';
-      this.warn(`Invalid characters were found in group names ${done}, use -vvvv to see details`);
-    }
-    return isKept ? name : safeGroupName(name);
+    return groupNameUnder(this.#groupNames, name, this);
   }
 
   addGroup(written: string): Group {
@@ -209,7 +184,7 @@ export class Inventory {
   set(name: string, variable: string, value: Value): void {
     const group = this.#groups.get(name);
     if (group && variable === 'ansible_group_priority') {
-      group.priority = priority(value);
+      group.priority = priorityOf(value);
       this.#clearCaches();
       return;
     }
@@ -265,27 +240,11 @@ export class Inventory {
     this.#clearCaches();
   }
   #clearCaches(): void {
-    this.#members.clear();
     this.#memberships.clear();
-    this.#depths.clear();
     this.#namesByGroup = undefined;
     this.#revision += 1;
   }
-
-  /** The longest way down from a group without parents. */
-  #depth(group: Group): number {
-    const known = this.#depths.get(group);
-    if (known !== undefined) return known;
-    const depth = [...group.parents].reduce((deepest, parent) => Math.max(deepest, this.#depth(parent) + 1), 0);
-    this.#depths.set(group, depth);
-    return depth;
-  }
 }
-
-const INVALID_IN_NAMES = /^\p{Nd}|[^\p{L}\p{N}_]/u;
-const EACH_INVALID = /^\p{Nd}|[^\p{L}\p{N}_]/gu;
-/** As a variable's: anything else becomes `_`. */
-export const safeGroupName = (name: string): string => name.replace(EACH_INVALID, '_');
 
 const isOther = ({ name }: Group): boolean => name !== 'all' && name !== 'ungrouped';
 const implicitLocalhost = (name: string): Host => {
@@ -293,14 +252,3 @@ const implicitLocalhost = (name: string): Host => {
   host.vars.set('ansible_connection', 'local');
   return host;
 };
-
-/** Python's int(value). */
-const priority = (value: Value): number => {
-  const given = value instanceof Float ? value.value : unwrapText(value);
-  if (typeof given === 'number' || typeof given === 'boolean' || typeof given === 'bigint') return Math.trunc(Number(given));
-  if (typeof given === 'string' && /^\s*[-+]?[0-9]+(?:_[0-9]+)*\s*$/.test(given)) return Number(given.replaceAll('_', ''));
-  throw inventoryError('ansible_group_priority must be an integer');
-};
-
-/** `inventory_hostname_short`: up to the first dot, unless the name is an address. */
-export const shortName = (name: string): string => (isIpAddress(name) ? name : name.replace(/\..*$/s, ''));

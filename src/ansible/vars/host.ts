@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import type { Group, Host } from '../../inventory/group.ts';
-import { type Inventory, shortName } from '../../inventory/inventory.ts';
+import { shortName } from '../../inventory/hostname.ts';
+import type { Inventory } from '../../inventory/inventory.ts';
 import type { Value } from '../value/value.ts';
 import type { YamlOptions } from '../yaml/parse.ts';
 import { VarsDirectories } from './files.ts';
