@@ -201,6 +201,8 @@ interface ForeignCatalog {
   readonly places: ThirdPartyRegistry;
   /** The project's own, which hides one of ours. */
   own(name: string): ModuleDefinition | undefined;
+  /** The name that a collection redirects this one to, which may be one of ours. */
+  redirected?(name: string): string | undefined;
   get(name: string): ModuleDefinition | undefined;
 }
 
@@ -211,7 +213,7 @@ export const catalog = (tasks: readonly ModuleDefinition[] = modules, foreign?: 
     for (const prefix of ['', 'ansible.builtin.', 'ansible.legacy.', ...(task.collections ?? []).map(name => `${name}.`)])
       byName.set(prefix + task.name, task);
   return {
-    get: name => foreign?.own(name) ?? byName.get(name) ?? foreign?.get(name),
+    get: name => foreign?.own(name) ?? byName.get(name) ?? byName.get(foreign?.redirected?.(name) ?? name) ?? foreign?.get(name),
     names: () => tasks.map(task => task.name),
     ...(foreign && { thirdParty: foreign.places }),
   };

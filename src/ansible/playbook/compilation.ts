@@ -84,8 +84,10 @@ export class Compilation {
   }
   /** `ansible.builtin.copy` is `copy`. An unknown name stays as it is, and so does that of another's module. */
   shortName(name: string): string {
-    if (!isStatement(name) && isThirdParty(this.options.catalog.get(name))) return name;
-    return isKnownModule(name, this.options.catalog) || this.isAnsibleOnly(name) ? shortName(name) : name;
+    if (isStatement(name)) return shortName(name);
+    const module = this.options.catalog.get(name);
+    if (module) return isThirdParty(module) ? name : module.name;
+    return this.isAnsibleOnly(name) ? shortName(name) : name;
   }
 
   /**

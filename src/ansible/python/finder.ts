@@ -125,9 +125,32 @@ export class ModuleFinder {
     return to === undefined ? undefined : this.foreign(to);
   }
 
+  /** The name of the module or action plugin that a collection redirects this name to; undefined if none does. */
+  redirected(name: string): string | undefined {
+    if (/^ansible\.(?:builtin|legacy)\./.test(name)) return undefined;
+    const candidates = name.includes('.') ? [name] : this.searched.map(collection => `${collection}.${name}`);
+    const full = candidates.find(candidate => this.hasModule(candidate));
+    const target = full && this.#target(full);
+    return target === full ? undefined : target;
+  }
+  /** Follows redirects until a name has an action plugin of its own, which comes before any module. */
+  #target(full: string): string {
+    let name = full;
+    for (let step = 0; step < MOST_REDIRECTS && !name.startsWith('ansible.builtin.'); step++) {
+      const [namespace = '', collection = '', ...rest] = name.split('.');
+      const routing = this.#routing(`${namespace}.${collection}`);
+      const action = routing.redirect('action', rest.join('.'));
+      const to = action?.startsWith('ansible.builtin.') ? action : routing.redirect('modules', rest.join('.'));
+      if (to === undefined || existsSync(`${join(this.collection(`${namespace}.${collection}`)!, 'plugins/action', ...rest)}.py`)) break;
+      name = to;
+    }
+    return name;
+  }
+
   #inCollection(full: string): FoundModule | FoundAction | undefined {
-    const name = this.currentName(full);
+    const name = this.#target(full);
     const [namespace = '', collection = '', ...rest] = name.split('.');
+    if (/^ansible\.(?:builtin|legacy)\./.test(name)) return this.own(name) ?? this.#builtin(rest.join('.'));
     return this.#fileOf(name, `${namespace}.${collection}`, rest);
   }
   #fileOf(name: string, collection: string, rest: readonly string[]): FoundModule | FoundAction | undefined {
@@ -200,11 +223,12 @@ export class ModuleFinder {
   #routing(collection: string): Routing {
     let known = this.#routings.get(collection);
     if (!known) {
-      const file =
-        collection === 'ansible.builtin'
-          ? join(this.ansible ?? '', 'ansible/config/ansible_builtin_runtime.yml')
-          : join(this.collection(collection) ?? '', 'meta/runtime.yml');
-      this.#routings.set(collection, (known = new Routing(file)));
+      const isCore = collection === 'ansible.builtin';
+      const directory = isCore ? this.ansible : this.collection(collection);
+      // Not cached: a later playbook may bring the collection.
+      if (directory === undefined) return new Routing('');
+      known = new Routing(join(directory, isCore ? 'ansible/config/ansible_builtin_runtime.yml' : 'meta/runtime.yml'));
+      this.#routings.set(collection, known);
     }
     return known;
   }

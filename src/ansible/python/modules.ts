@@ -41,11 +41,15 @@ export class ForeignModules {
   readonly #core: AnsibleCore;
   readonly #byFile = new Map<string, Foreign>();
   readonly #byName = new Map<string, Foreign | undefined>();
+  readonly #redirects = new Map<string, string | undefined>();
   readonly places: ThirdPartyRegistry;
   constructor(finder: ModuleFinder, core: AnsibleCore) {
     this.#shared = new Shared(finder);
     this.#core = core;
-    const changed = (): void => this.#byName.clear();
+    const changed = (): void => {
+      this.#byName.clear();
+      this.#redirects.clear();
+    };
     this.places = {
       asAction: name => (finder.ansible === undefined ? undefined : this.#action({ name, action: '' })),
       module: name => this.get(name),
@@ -65,6 +69,10 @@ export class ForeignModules {
   /** The project's own module, which hides one of kplay's. */
   own(name: string): Foreign | undefined {
     return this.#defined(this.#shared.finder.own(name));
+  }
+  redirected(name: string): string | undefined {
+    if (!this.#redirects.has(name)) this.#redirects.set(name, this.#shared.finder.redirected(name));
+    return this.#redirects.get(name);
   }
   get(name: string): Foreign | undefined {
     if (!this.#byName.has(name)) this.#byName.set(name, this.#defined(this.#shared.finder.foreign(name)));

@@ -126,6 +126,7 @@ export class Project {
     const known = catalog(undefined, {
       places: foreign.places,
       own: name => foreign.own(name),
+      redirected: name => (isStatement(name) ? undefined : foreign.redirected(name)),
       get: name => (isStatement(name) ? undefined : foreign.get(name)),
     });
     this.catalog = withoutRejectedModules(known, reading.pluginFilters);

@@ -10,8 +10,9 @@ const write = (name: string, text = ''): void => {
   writeFileSync(join(home, name), text);
 };
 const ROUTING = `plugin_routing:
-  modules: { routed: { action_plugin: own.kit.other }, before: { redirect: own.kit.plain } }
-  action: { moved: { redirect: own.kit.other } }
+  modules: { routed: { action_plugin: own.kit.other }, before: { redirect: own.kit.plain },
+    core: { redirect: ansible.builtin.fetch }, twice: { redirect: own.kit.core }, acts: { redirect: ansible.builtin.dnf } }
+  action: { moved: { redirect: own.kit.other }, prints: { redirect: ansible.builtin.debug } }
 `;
 write('play/library/both.py');
 write('play/library/_old.py');
@@ -56,4 +57,20 @@ test('a module that has moved is found by the name that it had', () => {
   expect(finder.currentName('own.kit.before')).toBe('own.kit.plain');
   expect(finder.foreign('own.kit.before')).toHaveProperty('name', 'own.kit.plain');
   expect(finder.currentName('own.kit.plain')).toBe('own.kit.plain');
+});
+
+test.for([
+  ['own.kit.core', 'ansible.builtin.fetch'],
+  ['own.kit.twice', 'ansible.builtin.fetch'],
+  ['own.kit.prints', 'ansible.builtin.debug'],
+  ['twice', 'ansible.builtin.fetch'],
+  ['own.kit.acts', undefined],
+  ['own.kit.plain', undefined],
+  ['no.such.module', undefined],
+] as const)('%s is redirected to %s', ([name, target]) => {
+  finder.searchCollection('own.kit');
+  expect(finder.redirected(name)).toBe(target);
+});
+test('a redirect to ansible.builtin finds the module of ansible-core', () => {
+  expect(finder.foreign('own.kit.twice')).toHaveProperty('name', 'ansible.builtin.fetch');
 });
