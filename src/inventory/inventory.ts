@@ -49,6 +49,8 @@ export class Inventory {
   readonly remarks: Remark[] = [];
   /** Directories in which group_vars and host_vars are looked for, in the order of the sources. */
   readonly folders: string[] = [];
+  /** The files, directories and host lists that have been read so far. A directory follows its files. */
+  readonly parsedSources: string[] = [];
   #hosts = new Map<string, Host>();
   #groups = new Map<string, Group>();
   #localhost: Host | undefined;

@@ -98,6 +98,7 @@ class Loader {
     if (this.#passesOver?.(source)) return false;
     const isParsed = isFolder(source) ? this.#directory(source) : this.#file(source);
     const isMissing = !existsSync(source);
+    if (isParsed) this.#inventory.parsedSources.push(source);
     if (isParsed || (source === MACHINE_INVENTORY && isMissing)) return isParsed;
     if (this.#anyFails ?? !(isMissing || isFolder(source))) throw unparsed(source);
     this.#inventory.warn(`Unable to parse ${source} as an inventory source`);

@@ -33,6 +33,10 @@ export interface ReaderContext {
   readonly constructed?: ConstructedContext | undefined;
   /** Runs plugins that are Ansible's or the user's own; without it their files are refused. */
   readonly runPlugin?: RunPlugin | undefined;
+  /** The extensions of YAML inventories. */
+  readonly yamlExtensions?: readonly string[] | undefined;
+  /** Whether the stderr of a script that succeeds is shown. */
+  readonly showsScriptStderr?: boolean;
 }
 
 const isReadable = (path: string): boolean => {
@@ -51,7 +55,7 @@ const isConfig = (path: string): boolean => /\.ya?ml$/.test(path);
 
 /** Ansible's own by name, and for any other name one that runs the user's plugin. */
 export const readerOf = (name: string, context: ReaderContext): Reader => {
-  const { inventory, vault } = context;
+  const { inventory, vault, yamlExtensions = YAML_EXTENSIONS, showsScriptStderr = true } = context;
   const plugin = (file: SourceFile, asked: string): void => runPlugin(file, asked, context);
   const readers: Readonly<Record<string, Omit<Reader, 'name'>>> = {
     host_list: { takes: isHostList, read: ({ origin }) => addList(inventory, origin.file, plainHost) },
@@ -59,7 +63,7 @@ export const readerOf = (name: string, context: ReaderContext): Reader => {
       takes: isHostList,
       read: ({ origin }) => addList(inventory, origin.file, entry => rangeOfHosts(inventory, entry)),
     },
-    script: { takes: path => isReadable(path) && isProgram(path), read: ({ origin }) => populateFromScript(inventory, origin, vault) },
+    script: { takes: path => isReadable(path) && isProgram(path), read: ({ origin }) => populateFromScript(inventory, origin, vault, showsScriptStderr) },
     auto: {
       takes: path => isReadable(path) && isConfig(path),
       read: file => {
@@ -77,7 +81,7 @@ export const readerOf = (name: string, context: ReaderContext): Reader => {
       },
     },
     yaml: {
-      takes: path => isReadable(path) && hasExtension(path, YAML_EXTENSIONS),
+      takes: path => isReadable(path) && hasExtension(path, yamlExtensions),
       read: file => populateFromYaml(inventory, groupsOf(file), file.origin),
     },
     ini: {
@@ -147,7 +151,7 @@ const runPlugin = (file: SourceFile, name: string, { inventory, constructed, run
     const at = (file.yaml.kind === 'mapping' ? file.yaml.get('plugin') : undefined)?.at;
     throw new KplayError('E_INVENTORY', `inventory config '${origin.file}' specifies unknown plugin '${name}'`, { at });
   }
-  populateFromPlugin(inventory, run(name, origin.file), origin);
+  populateFromPlugin(inventory, run(name, origin.file, inventory), origin);
 };
 const optionsOf = ({ yaml, origin }: SourceFile): YamlNode => {
   if (yaml.kind === 'mapping' && yaml.entries().length > 0) return yaml;

@@ -15,9 +15,10 @@ const MAX_OUTPUT_BYTES = 1 << 28;
  * Brings what `SCRIPT --list` prints into an inventory: groups by name, and `_meta.hostvars`; without those, `SCRIPT --host H` is asked for
  * each host (ansible/plugins/inventory/script.py). Throws E_INVENTORY; what the script said is in `detail`.
  */
-export const populateFromScript = (inventory: Inventory, origin: Origin, vault: Vault): void => {
+export const populateFromScript = (inventory: Inventory, origin: Origin, vault: Vault, showsStderr: boolean): void => {
   const script = new Script(origin.file, vault);
   const groups = script.ask('--list');
+  if (showsStderr && script.stderr !== '') inventory.warn(`the inventory script ${origin.file} wrote to stderr: ${script.stderr}`);
   const hosts = new Set<string>();
   for (const [name, data] of groups) if (name !== '_meta') populateGroup({ inventory, origin, script, hosts }, name, data);
   const meta = groups.get('_meta');
@@ -78,6 +79,11 @@ class Script {
     this.#vault = vault;
   }
 
+  /** Of the last call. */
+  get stderr(): string {
+    return this.#stderr.trim();
+  }
+
   ask(...args: readonly string[]): Dict {
     const { error, status, signal, stdout, stderr } = spawnSync(this.#path, args, {
       encoding: 'utf8',
@@ -112,7 +118,7 @@ class Script {
     throw this.error(`${what} must be a mapping`);
   }
   error(message: string): KplayError {
-    const detail = this.#stderr.trim();
+    const detail = this.stderr;
     return new KplayError('E_INVENTORY', `the inventory script ${this.#path}: ${message}`, detail === '' ? {} : { detail });
   }
 }

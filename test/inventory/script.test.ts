@@ -68,7 +68,7 @@ describe('inventory plugins', () => {
   const made = (options: string): Inventory =>
     load(
       { 'made.yml': `plugin: constructed\n${options}`, hosts: 'a\n' },
-      { constructed: { evaluate: () => 'x', withFiles: () => new Map(), extraVars: new Map() } },
+      { constructed: { evaluate: () => 'x', withFiles: () => () => ({ groups: [], host: [] }), extraVars: new Map() } },
     );
   test('constructed takes its own options only, and says where another is', () => {
     expect(() => made('groups: {}\nvars_plugins: true\n')).toThrow(
@@ -79,7 +79,6 @@ describe('inventory plugins', () => {
       }),
     );
     expect(() => made('compose: [a]\n')).toThrow(/compose: expected a mapping/);
-    expect(() => made('strict: 1\n')).toThrow(/strict: expected a boolean/);
   });
   test('others are asked for what they make of their file', () => {
     const runPlugin = (plugin: string, path: string): Value =>

@@ -9,8 +9,9 @@ import { markTainted, type Scope, ScopeDict } from '../value/scope.ts';
 import type { Value } from '../value/value.ts';
 import { LazyMappings, type MappingQuery } from './lazy-mappings.ts';
 import type { InstalledAnsible } from './installation.ts';
+import { PluginError } from './plugin-error.ts';
 import { LineProcess } from './process.ts';
-import { pack, unpack, type Wire } from './wire.ts';
+import { pack, unpack, type Wire, withoutUndecryptable } from './wire.ts';
 
 export type PluginKind = 'filter' | 'test' | 'lookup';
 
@@ -21,6 +22,8 @@ export interface AnsibleCoreOptions {
   readonly collectionsPath?: readonly string[];
   /** Vault passwords by their labels. */
   readonly secrets?: readonly { readonly label: string; readonly password: Uint8Array }[];
+  /** Those of `-e`, which inventory plugins see. */
+  readonly extraVars?: () => Variables;
   /** Called once, before the process is started. */
   readonly onStart?: () => void;
 }
@@ -32,6 +35,12 @@ export interface Worker {
 }
 type Variables = ReadonlyMap<string, Value>;
 
+/** The inventory that plugins see. It is sent again when its revision has changed. */
+export interface SharedInventory {
+  revision(): number;
+  describe(): Value;
+}
+
 export interface PluginCall {
   readonly args: readonly Value[];
   readonly named: NamedArguments;
@@ -41,7 +50,7 @@ export interface PluginCall {
   readonly tainted: boolean;
 }
 
-type Answer = { readonly value: Wire } | { readonly error: string; readonly undefined: boolean } | MappingQuery;
+type Answer = { readonly value: Wire } | { readonly error: string; readonly classes: readonly string[] } | MappingQuery;
 
 const INSTALL = 'install it (pip install ansible), or set ansible_python in kplay.config.yaml to a Python interpreter that has it';
 
@@ -61,6 +70,7 @@ export class AnsibleCore {
   readonly workers = new WeakMap<AbortSignal, Worker>();
   /** Where connections for action plugins are taken. */
   #socket: string | undefined;
+  #inventory: { readonly shared: SharedInventory; sentRevision?: number } | undefined;
   constructor(options: AnsibleCoreOptions) {
     this.#options = options;
   }
@@ -69,6 +79,10 @@ export class AnsibleCore {
   addFolder(folder: string): void {
     this.#folders.add(folder);
     for (const kind of ['filter', 'test', 'lookup', 'vars', 'inventory']) reportRead('tree', join(folder, `${kind}_plugins`));
+  }
+
+  shareInventory(shared: SharedInventory): void {
+    this.#inventory = { shared };
   }
 
   /** The file that a plugin is in; undefined if there is no such plugin, or no ansible-core. */
@@ -112,7 +126,7 @@ export class AnsibleCore {
       new KplayError('E_INVENTORY', `the inventory plugin "${plugin}": ${message}`, { hint });
     if (this.#options.installed.python === undefined)
       throw problem('it requires ansible-core, which is not installed on the controller', INSTALL);
-    this.#start();
+    this.#startWithInventory();
     const cache = !this.#inventories.has(path);
     this.#inventories.add(path);
     try {
@@ -124,7 +138,7 @@ export class AnsibleCore {
 
   /** What vars plugins say of a group or host: those that count before group_vars and host_vars, and those after. */
   variables(folder: string, kind: 'group_vars' | 'host_vars', name: string): { readonly before: Variables; readonly after: Variables } {
-    this.#start();
+    this.#startWithInventory();
     const [before, after] = this.#exchange({ do: 'vars', folder, isHost: kind === 'host_vars', name }) as readonly Variables[] as readonly [
       Variables,
       Variables,
@@ -136,7 +150,7 @@ export class AnsibleCore {
   async openWorker(): Promise<Socket> {
     if (this.#options.installed.python === undefined)
       throw new KplayError('E_STATE', 'action plugins require ansible-core, which is not installed on the controller', { hint: INSTALL });
-    this.#start();
+    this.#startWithInventory();
     this.#socket ??= String(this.#exchange({ do: 'listen' }));
     const socket = createConnection(this.#socket);
     await once(socket, 'connect');
@@ -147,6 +161,16 @@ export class AnsibleCore {
     this.#process?.close();
     this.#process = undefined;
     this.#socket = undefined;
+    this.#inventory &&= { shared: this.#inventory.shared };
+  }
+
+  #startWithInventory(): void {
+    this.#start();
+    const inventory = this.#inventory;
+    if (!inventory || inventory.sentRevision === inventory.shared.revision()) return;
+    const wire = (value: Value): Wire => pack(withoutUndecryptable(value), this.#held.hold);
+    this.#exchange({ do: 'share', inventory: wire(inventory.shared.describe()), extraVars: wire(new Map(this.#options.extraVars?.())) });
+    inventory.sentRevision = inventory.shared.revision();
   }
 
   #start(): void {
@@ -185,7 +209,7 @@ export class AnsibleCore {
       // serve.py wrote it.
       const answer = JSON.parse(process.read()) as Answer;
       if ('value' in answer) return unpack(answer.value, unsafe);
-      if ('error' in answer) throw cause ?? new KplayError(answer.undefined ? 'E_UNDEFINED' : 'E_TEMPLATE', answer.error);
+      if ('error' in answer) throw cause ?? new PluginError(answer.classes, answer.error);
       let reply: object;
       try {
         reply = this.#held.answer(answer, scope!);

@@ -1,11 +1,13 @@
 import { join } from 'node:path';
 import type { Event } from '../../model/event.ts';
+import type { Fields } from '../../model/json.ts';
 import { LineProcess } from './process.ts';
 
 export interface CallbackSettings {
-  readonly check: boolean;
-  readonly diff: boolean;
-  readonly verbosity: number;
+  /** The command line, under the names of ansible-playbook's options. */
+  readonly options: Fields;
+  /** Vault labels, each with its password in base64. */
+  readonly secrets: readonly (readonly [string, string])[];
   readonly columns: number;
   /** Directories of playbooks, which may have plugins of their own. */
   readonly folders: readonly string[];

@@ -2,12 +2,12 @@
 with what the plugins have printed: {"out": TEXT, "err": TEXT}.
 """
 
+import base64
 import json
 import os
 import signal
 import sys
 import tempfile
-import types
 
 ANSWERS = os.fdopen(os.dup(1), 'w', encoding='ascii')
 EVENTS = os.fdopen(os.dup(0), 'r', encoding='utf-8')
@@ -29,16 +29,24 @@ from ansible import constants, context
 from ansible.executor import task_result
 from ansible.executor.stats import AggregateStats
 from ansible.executor.task_queue_manager import TaskQueueManager
-from ansible.inventory.host import Host
+from ansible.inventory.manager import InventoryManager
 from ansible.parsing.dataloader import DataLoader
-from ansible.playbook.play import Play
+from ansible.parsing.vault import VaultSecret
+from ansible.playbook.included_file import IncludedFile
 from ansible.playbook.play_context import PlayContext
-from ansible.playbook.task import Task
-from ansible.playbook.task_include import TaskInclude
 from ansible.plugins import loader as loaders
 from ansible.utils import display
 from ansible.utils.collection_loader import AnsibleCollectionConfig
 from ansible.utils.context_objects import CLIArgs
+from ansible.utils.unsafe_proxy import wrap_var
+from ansible.vars.manager import VariableManager
+
+# No files beside kplay's own.
+sys.dont_write_bytecode, writes = True, sys.dont_write_bytecode
+from kplay_inventory import LazyVariableManager
+from kplay_playbooks import Playbooks
+
+sys.dont_write_bytecode = writes
 
 try:
     # From 2.21 on.
@@ -58,42 +66,29 @@ COUNTERS = {'ok': 'ok', 'changed': 'changed', 'unreachable': 'dark', 'failed': '
 RUNNER_METHODS = {'ok': 'ok', 'changed': 'ok', 'skipped': 'skipped', 'unreachable': 'unreachable'}
 
 
-class RunTask(Task):
-    """A task as kplay tells of it."""
-
-    def get_path(self):
-        return self.vars['_place']
-
-
-class RunInclude(TaskInclude):
-    """Callbacks pass over what is told of its own result."""
-
-    get_path = RunTask.get_path
-
-
-def task_of(info):
-    role = types.SimpleNamespace(get_name=lambda include_role_fqcn=True: info['role'], _role_name=info['role']) if info.get('role') else None
-    task = (RunInclude if info['action'].split('.')[-1] in ('include_tasks', 'include_role') else RunTask)(role=role)
-    task.name, task.action, task.args = info['name'], info['action'], {}
-    task.vars = {'_place': '%s:%s' % (info['at']['file'], info['at']['line'])}
-    task._uuid = 'kplay-%08d' % info['id']
-    return task
+def as_unsafe(fields):
+    """A plugin that templates a result must not run what a host put in it. From 2.19 on, text is unsafe by default."""
+    return fields if HAS_TYPED_WARNINGS else wrap_var(fields)
 
 
 class Run:
     """Has the plugins, and the objects that they know by now."""
 
     def __init__(self, settings):
-        self.tasks = {}
         display.logger = None
         screen = display.Display()
-        screen.verbosity, screen.columns = settings['verbosity'], settings['columns']
-        context.CLIARGS = CLIArgs({'args': [], 'connection': constants.DEFAULT_TRANSPORT, **{name: settings[name] for name in ('check', 'diff', 'verbosity')}})
+        screen.verbosity, screen.columns = settings['options']['verbosity'], settings['columns']
+        context.CLIARGS = CLIArgs({'args': [], 'connection': constants.DEFAULT_TRANSPORT, **settings['options']})
         loaders.init_plugin_loader(settings['collections'])
         for folder in settings['folders']:
             loaders.add_all_plugin_dirs(folder)
         AnsibleCollectionConfig.playbook_paths = settings['folders']
-        self.manager = TaskQueueManager(None, types.SimpleNamespace(_extra_vars={}), DataLoader(), {})
+        reader = DataLoader()
+        reader.set_vault_secrets([(label, VaultSecret(base64.b64decode(password))) for label, password in settings['secrets']])
+        self.variables = LazyVariableManager(reader, lambda: InventoryManager(reader, list(settings['options']['inventory'])))
+        self.objects = Playbooks(reader, self.variables, VariableManager(reader, InventoryManager(reader, parse=False)))
+        self.task, self.host = self.objects.task, self.objects.host
+        self.manager = TaskQueueManager(None, self.variables, reader, {})
         signal.signal(signal.SIGINT, signal.SIG_IGN)
         self.manager.load_callbacks()
         if not settings['lines']:
@@ -104,11 +99,9 @@ class Run:
     def send(self, method, *args, **named):
         self.manager.send_callback('v2_' + method, *args, **named)
 
-    def task(self, info):
-        return self.tasks.get(info['id']) or self.tasks.setdefault(info['id'], task_of(info))
-
     def result(self, outcome, **more):
-        task, fields, status = self.task(outcome['task']), {**outcome['result'], **more}, outcome['status']
+        task, fields, status = self.task(outcome['task']), {**as_unsafe(outcome['result']), **more}, outcome['status']
+        task.delegate_to, task.ignore_errors = outcome.get('delegate'), status == 'ignored'
         for name, is_so in (('failed', status in ('failed', 'ignored', 'rescued')), ('skipped', status == 'skipped'), ('unreachable', status == 'unreachable')):
             if is_so:
                 fields[name] = True
@@ -122,15 +115,16 @@ class Run:
             for text in fields.pop('warnings', []):
                 display.Display().warning(text)
             fields.pop('deprecations', None)
-        return raw_result(Host(outcome['host']), task, fields, {'name': task.name, 'ignore_errors': status == 'ignored'})
+        return raw_result(self.host(outcome['host']), task, fields, {'name': task.name, 'ignore_errors': status == 'ignored'})
 
     def on_run_start(self, event):
         for playbook in event['playbooks']:
-            self.send('playbook_on_start', types.SimpleNamespace(_file_name=playbook, _basedir=os.path.dirname(playbook), _entries=[], get_plays=list))
+            self.send('playbook_on_start', self.objects.playbook(playbook))
 
     def on_play_start(self, event):
-        play = Play()
-        play.name, play.hosts = event['name'], event['hosts']
+        play = self.objects.start_play(event)
+        # kplay has printed its own warnings about the play's files.
+        printed()
         for plugin in [getattr(self.manager, '_stdout_callback', None), *self.manager._callback_plugins]:
             if hasattr(plugin, 'set_play_context'):
                 plugin.set_play_context(PlayContext(play))
@@ -149,7 +143,7 @@ class Run:
             self.send('playbook_on_task_start', task, is_conditional=False)
 
     def on_host_start(self, event):
-        self.send('runner_on_start', Host(event['host']), self.task(event['task']))
+        self.send('runner_on_start', self.host(event['host']), self.task(event['task']))
 
     def on_host_wait(self, event):
         if 'retriesLeft' in event:
@@ -166,6 +160,7 @@ class Run:
     def on_outcome(self, event):
         outcome = event['outcome']
         result = self.result(outcome)
+        self.remember(outcome)
         status = RUNNER_METHODS.get(outcome['status'], 'failed')
         if status == 'ok' and 'diff' in outcome['result']:
             self.send('on_file_diff', result)
@@ -174,21 +169,30 @@ class Run:
         else:
             self.send('runner_on_' + status, result)
 
+    def remember(self, outcome):
+        """For plugins that read a host's variables."""
+        fields, name = as_unsafe(outcome['result']), self.task(outcome['task']).register
+        facts = fields.get('ansible_facts')
+        registered = {name: fields} if isinstance(name, str) else {}
+        self.variables.set_nonpersistent_facts(outcome['host'], {**(facts if isinstance(facts, dict) else {}), **registered})
+
     def on_job(self, event):
         state = {'running': 'poll', 'ok': 'ok', 'failed': 'failed'}[event['state']]
         told = {'ansible_job_id': event['id'], 'started': 1, 'finished': int(state != 'poll')}
         self.send('runner_on_async_' + state, self.result({**event, 'status': 'ok', 'result': told}))
 
     def on_included(self, event):
-        hosts = [Host(name) for name in event['hosts']]
+        hosts = [self.host(name) for name in event['hosts']]
         for host in hosts:
             self.send('runner_on_start', host, self.task(event['task']))
             self.send('runner_on_ok', self.result({'task': event['task'], 'host': host.name, 'status': 'ok', 'result': {'include': event['file']}}))
         args = {'item': event['item']} if 'item' in event else {}
-        self.send('playbook_on_include', types.SimpleNamespace(_filename=event['file'], _hosts=hosts, _vars=args, _args=args, _task=self.task(event['task'])))
+        included = IncludedFile(event['file'], {}, args, self.task(event['task']), is_role='includes' in event['task'])
+        included._hosts = hosts
+        self.send('playbook_on_include', included)
 
     def on_notified(self, event):
-        self.send('playbook_on_notify', types.SimpleNamespace(name=event['handler'], get_name=lambda include_role_fqcn=True: event['handler']), Host(event['host']))
+        self.send('playbook_on_notify', self.objects.handler(event['handler']), self.host(event['host']))
 
     def on_playbook_end(self, event):
         self.on_recap(event)

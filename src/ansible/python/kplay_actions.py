@@ -25,13 +25,14 @@ from ansible.parsing.ajson import AnsibleJSONEncoder
 from ansible.playbook.block import Block
 from ansible.playbook.play import Play
 from ansible.playbook.play_context import PlayContext
-from ansible.playbook.role import Role
 from ansible.playbook.task import Task
 from ansible.plugins import loader as loaders
 from ansible.plugins.action import ActionBase
 from ansible.utils.context_objects import CLIArgs
 from ansible.utils.unsafe_proxy import wrap_var
-from kplay_values import KPLAY, Held, pack, trust_as_template, unpack
+from kplay_inventory import INVENTORY, TaskVariableManager
+from kplay_playbooks import bare_role
+from kplay_values import KPLAY, held, pack, trust_as_template, unpack
 
 try:
     # From 2.19 on warnings and errors are objects. Playbooks see something else.
@@ -45,6 +46,8 @@ except ImportError:
     TaskContext = None
 # From 2.19 on the executor has one that is not for plugins.
 Templar = getattr(task_executor, 'TemplateEngine', template.Templar)
+# Options of ansible-playbook, and the variables that have their values.
+COMMAND_LINE = {'check': 'ansible_check_mode', 'diff': 'ansible_diff_mode', 'tags': 'ansible_run_tags', 'skip_tags': 'ansible_skip_tags'}
 HANGUP = getattr(select, 'POLLRDHUP', select.POLLHUP)
 
 
@@ -135,15 +138,18 @@ def raised(lead, said):
 
 
 def run(request, reader, kept):
-    variables = Held(request['variables'], False)
+    variables = held(request['variables'], False)
     given = unpack(request['task'], False)
     there = variables
     if delegate := given['delegate_to']:
-        there = Held(request['there'], False)
+        there = held(request['there'], False)
         variables['ansible_delegated_vars'] = {delegate: there}
     reader.set_basedir(request['folder'])
-    context.CLIARGS = CLIArgs(request['settings'])
-    task = ours(given, unpack(request['args'], request['tainted']), request)
+    context.CLIARGS = CLIArgs({**{option: variables.get(name) for option, name in COMMAND_LINE.items()}, **request['settings']})
+    manager = TaskVariableManager(reader, lambda: INVENTORY.manager(reader), variables)
+    play = Play()
+    play.name, play._loader, play._variable_manager = variables.get('ansible_play_name'), reader, manager
+    task = ours(given, unpack(request['args'], request['tainted']), request, play)
     executor = Executor.__new__(Executor)
     templar = Templar(loader=reader, variables=variables)
     state = {
@@ -156,7 +162,7 @@ def run(request, reader, kept):
         'shared_loader_obj': loaders,
         'connection': None,
         'final_q': Unheard(),
-        'variable_manager': None,
+        'variable_manager': manager,
     }
     for name, value in state.items():
         setattr(executor, '_' + name, value)
@@ -206,14 +212,13 @@ class Unheard:
         pass
 
 
-def ours(given, args, request):
+def ours(given, args, request, play):
     """The task as its plugin sees it: everything in it is evaluated already."""
-    play = Play()
-    role = None
-    if request['role']:
-        role = Role(play=play)
-        role._role_name, role._role_path = request['role']['name'], request['role']['path']
-    task = OurTask(block=Block(play=play, role=role), role=role)
+    role = request['role'] and bare_role(play, request['role']['name'], request['role']['path'])
+    block = Block(play=play, role=role)
+    task = OurTask(block=block, role=role)
+    for part in (block, task):
+        part._loader, part._variable_manager = play._loader, play._variable_manager
     # Nothing is inherited any more.
     task._squashed = task._finalized = True
     task.args = args
@@ -230,6 +235,9 @@ def ours(given, args, request):
 class OurTask(Task):
     def get_search_path(self):
         return self.search_path
+
+    def get_path(self):
+        return self.place
 
 
 def wire(connection):

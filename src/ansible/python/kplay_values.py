@@ -1,14 +1,18 @@
 """What kplay and this side tell each other: lines of JSON. Values of types that JSON has not are lists that begin with their type's name."""
 
 import base64
+import copy
 import datetime
 import json
 import os
-from collections.abc import ItemsView, Iterator, Mapping, MappingView, Sequence, Set, ValuesView
+from collections import deque
+from collections.abc import ItemsView, Iterator, Mapping, MappingView, Set, ValuesView
 
+import yaml
 from ansible import template
 from ansible.errors import AnsibleConnectionFailure, AnsibleError
 from ansible.utils.unsafe_proxy import wrap_var
+from ansible.vars.hostvars import HostVars, HostVarsVars
 from jinja2.runtime import StrictUndefined, Undefined
 
 try:
@@ -92,8 +96,17 @@ class Held(dict):
     def __eq__(self, other):
         return dict(self.items()) == other
 
+    def __ne__(self, other):
+        return not self == other
+
     def __repr__(self):
         return repr(dict(self.items()))
+
+    def __reversed__(self):
+        return reversed(self._names())
+
+    def __reduce__(self):
+        return dict, (list(self.items()),)
 
     def keys(self):
         return self._names().keys()
@@ -105,17 +118,37 @@ class Held(dict):
         return ItemsView(self)
 
     def copy(self):
-        copy = type(self)(self._handle, self._tainted)
-        copy._removed, copy._known = set(self._removed), self._known
-        dict.update(copy, {key: dict.__getitem__(self, key) for key in dict.keys(self)})
-        return copy
+        other = type(self)(self._handle, self._tainted)
+        other._removed, other._known = set(self._removed), self._known
+        dict.update(other, dict.items(self))
+        return other
 
     __copy__ = copy
 
+    def __deepcopy__(self, memo):
+        other = self.copy()
+        dict.update(other, copy.deepcopy(dict(dict.items(self)), memo))
+        return other
+
     def __or__(self, other):
-        copy = self.copy()
-        copy.update(other)
-        return copy
+        both = self.copy()
+        both.update(other)
+        return both
+
+    def __ror__(self, other):
+        both = self.copy()
+        both.update({key: value for key, value in other.items() if key not in self})
+        return both
+
+    def clear(self):
+        self._removed.update(self)
+        dict.clear(self)
+
+    def popitem(self):
+        if not self:
+            raise KeyError('popitem(): dictionary is empty')
+        key = next(reversed(self))
+        return key, self.pop(key)
 
     def plain(self):
         """A dict in which what was not asked for yet is a template that asks."""
@@ -140,19 +173,86 @@ class Held(dict):
         return self[key]
 
 
+class HeldVariables(Held):
+    """The variables of a task or a host."""
+
+
 class HeldHosts(Held):
     """`hostvars`: it also has hosts that it does not name, such as localhost where no inventory does."""
 
+    def __missing__(self, key):
+        try:
+            return super().__missing__(key)
+        except KeyError:
+            if trust_as_template:
+                raise
+            return template.AnsibleUndefined(name=f"hostvars['{key}']")
+
     def __contains__(self, key):
-        return self.get(key) is not None
+        return isinstance(self.get(key), Mapping)
+
+    def __deepcopy__(self, memo):
+        return self
+
+    def raw_get(self, host_name):
+        found = self[host_name]
+        return found.copy() if isinstance(found, Held) else found
+
+    # As in Ansible's workers, no other task sees what these set.
+    def set_host_variable(self, host, varname, value):
+        self[str(host)][varname] = value
+
+    def set_nonpersistent_facts(self, host, facts):
+        self[str(host)].update(facts)
+
+    set_host_facts = set_nonpersistent_facts
+
+    def set_inventory(self, inventory):
+        self._inventory = inventory
+
+    def set_variable_manager(self, variable_manager):
+        self._variable_manager, variable_manager._hostvars = variable_manager, self
+
+
+def held(handle, tainted, is_hostvars=False):
+    mapping = (HeldHosts if is_hostvars else HeldVariables)(handle, tainted)
+    # Python's JSON encoder writes {} for a dict with nothing stored in it, whatever its methods return.
+    mapping.get('localhost' if is_hostvars else 'inventory_hostname')
+    return mapping
+
+
+class Decrypted(str):
+    """The text of an encrypted value, for plugins that redact those."""
+
+    @property
+    def data(self):
+        return str(self)
+
+
+def decrypted(parts, _):
+    plain, ciphertext = parts
+    if trust_as_template:
+        return VaultedValue(ciphertext=ciphertext).tag(plain)
+    if has_template(plain):
+        return wrap_var(plain)
+    return Decrypted(plain)
 
 
 if trust_as_template:
     # From 2.19 on a template's variables must be in a dict, and in none of another class.
+    from ansible._internal._datatag._tags import VaultedValue
     from ansible._internal._templating import _jinja_bits
 
     layers_of = _jinja_bits._flatten_and_lazify_vars
     _jinja_bits._flatten_and_lazify_vars = lambda variables: layers_of(variables.plain() if isinstance(variables, Held) else variables)
+else:
+    from ansible.parsing.yaml.objects import AnsibleVaultEncryptedUnicode
+
+    AnsibleVaultEncryptedUnicode.register(Decrypted)
+    HostVars.register(HeldHosts)
+    HostVarsVars.register(HeldVariables)
+    yaml.representer.SafeRepresenter.add_multi_representer(Decrypted, lambda dumper, value: dumper.represent_str(str(value)))
+    yaml.representer.SafeRepresenter.add_multi_representer(Held, lambda dumper, value: dumper.represent_dict(dict(value.items())))
 
 
 def pack(value):
@@ -183,7 +283,7 @@ def pack(value):
         return ['date', value.isoformat()]
     if isinstance(value, tuple):
         return ['tuple', *map(pack, value)]
-    if isinstance(value, (list, range, Iterator, MappingView)):
+    if isinstance(value, (list, range, deque, Iterator, MappingView)):
         return ['list', *map(pack, value)]
     return str(value)
 
@@ -238,5 +338,6 @@ KINDS = {
     'datetime': lambda parts, _: datetime.datetime.fromtimestamp(parts[0], datetime.timezone.utc).replace(
         microsecond=parts[2], tzinfo=None if parts[1] is None else datetime.timezone(datetime.timedelta(minutes=parts[1]))),
     'date': lambda parts, _: datetime.date.fromisoformat(parts[0]),
-    'held': lambda parts, tainted: (HeldHosts if parts[1] == 'HostVars' else Held)(parts[0], tainted),
+    'held': lambda parts, tainted: held(parts[0], tainted, parts[1] == 'HostVars'),
+    'vault': decrypted,
 }

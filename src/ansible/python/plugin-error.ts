@@ -18,3 +18,9 @@ export const ANSIBLE_ERROR = 'ansible.errors.AnsibleError';
 export const LOOKUP_ERROR = 'ansible.errors.AnsibleLookupError';
 /** An invalid option, which `errors='ignore'` does not hide. */
 export const OPTIONS_ERROR = 'ansible.errors.AnsibleOptionsError';
+
+/** A plugin's TypeError as ansible-core 2.18 reports it for a template. Any other error is returned as it is. */
+export const withTypeErrorWording = (error: unknown, template: string): unknown =>
+  error instanceof PluginError && error.classes.includes('TypeError')
+    ? new KplayError('E_TEMPLATE', `Unexpected templating type error occurred on (${template}): ${error.message}. ${error.message}`)
+    : error;

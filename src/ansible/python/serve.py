@@ -1,6 +1,6 @@
 """Runs plugins of the user's own ansible-core. kplay asks in lines of JSON on stdin, and reads the answers on stdout.
 
-A request is {"do": NAME, …}, its answer {"value": …} or {"error": TEXT, "undefined": BOOL}. In between this side may ask for a part of a mapping that
+A request is {"do": NAME, …}, its answer {"value": …} or {"error": TEXT, "classes": […]}. In between this side may ask for a part of a mapping that
 kplay holds: {"ask": HANDLE, "key": …}, or without a key for all keys. What kplay does to answer may lead to further requests.
 
 Action plugins take their time, and many run at once: each has a process of its own, and a connection to kplay (kplay_actions.py).
@@ -29,8 +29,7 @@ signal.signal(signal.SIGINT, signal.SIG_IGN)
 try:
     from ansible import constants as C
     from ansible import release, template
-    from ansible.errors import AnsibleError
-    from ansible.inventory.data import InventoryData
+    from ansible.errors import AnsibleError, AnsibleLookupError
     from ansible.inventory.group import Group
     from ansible.inventory.host import Host
     from ansible.parsing.dataloader import DataLoader
@@ -40,12 +39,13 @@ try:
     from ansible.vars import plugins as vars_plugins
     from jinja2 import defaults
 except ImportError as missing:
-    ANSWERS.write(json.dumps({'error': str(missing), 'undefined': False}) + '\n')
+    ANSWERS.write(json.dumps({'error': str(missing), 'classes': []}) + '\n')
     sys.exit(1)
 
 # No files beside kplay's own.
 sys.dont_write_bytecode, writes = True, sys.dont_write_bytecode
-from kplay_values import KPLAY, Held, pack, trust_as_template, unpack  # noqa: E402
+from kplay_inventory import INVENTORY, describe, variables_of  # noqa: E402
+from kplay_values import KPLAY, held, pack, trust_as_template, unpack  # noqa: E402
 
 sys.dont_write_bytecode = writes
 READER = DataLoader()
@@ -97,7 +97,7 @@ def call(request):
     if wanted is None:
         result = function(*args, **named)
     else:
-        result = call_with(wanted, Held(request['variables'], tainted), function, (kind, name, args, named))
+        result = call_with(wanted, held(request['variables'], tainted), function, (kind, name, args, named))
     return str(result) if kind == 'filter' and name in getattr(C, 'STRING_TYPE_FILTERS', ()) else result
 
 
@@ -116,38 +116,35 @@ def call_with(wanted, variables, function, call):
 def lookup(request):
     """Runs a lookup; its answers are a list."""
     name, tainted = request['name'], request['tainted']
-    variables = Held(request['variables'], tainted)
+    variables = held(request['variables'], tainted)
     if folder := variables.get('playbook_dir'):
         READER.set_basedir(folder)
     plugin = loaders.lookup_loader.get(name, loader=READER, templar=template.Templar(loader=READER, variables=variables))
     found = plugin.run(unpack(request['args'], tainted), variables=variables, **unpack(request['named'], tainted))
     if isinstance(found, Sequence) and not isinstance(found, (str, bytes)):
         return list(found)
-    raise AnsibleError(f"The lookup plugin '{name}' was expected to return a list, got '{type(found)}' instead.")
+    raise AnsibleLookupError(f"The lookup plugin '{name}' was expected to return a list, got '{type(found)}' instead.")
+
+
+def share(request):
+    INVENTORY.update(unpack(request['inventory'], False), unpack(request['extraVars'], False))
 
 
 def inventory(request):
-    """What an inventory plugin makes of a file: all variables of hosts, and groups with their hosts, variables and children."""
+    """What an inventory plugin makes of a file and of the sources before it."""
     path, name = request['path'], request['plugin']
     plugin = loaders.inventory_loader.get(name)
     if not plugin:
         raise AnsibleError(f"there is no inventory plugin '{name}'")
     if not plugin.verify_file(path):
         raise AnsibleError(f"the inventory plugin '{name}' takes no file of this name")
-    data = InventoryData()
+    data = INVENTORY.data()
+    before = variables_of(data)
     data.current_source = path
     plugin.parse(data, READER, path, cache=request['cache'])
     if hasattr(plugin, 'update_cache_if_changed'):
         plugin.update_cache_if_changed()
-    groups = {
-        group.name: {
-            'hosts': [host.name for host in group.hosts],
-            'children': [child.name for child in group.child_groups],
-            'vars': group.vars | ({} if group.priority == 1 else {'ansible_group_priority': group.priority}),
-        }
-        for group in data.groups.values()
-    }
-    return {'hosts': {host.name: host.vars for host in data.hosts.values()}, 'groups': groups}
+    return describe(data, before)
 
 
 def vars_of(plugin, folder, entity):
@@ -159,7 +156,8 @@ def vars_of(plugin, folder, entity):
 
 def variables(request):
     """What vars plugins say of a host or group, beside host_group_vars, which kplay has: before it and after it."""
-    entity = Host(request['name']) if request['isHost'] else Group(request['name'])
+    known, name = INVENTORY.manager(READER), request['name']
+    entity = (known.get_host(name) or Host(name)) if request['isHost'] else (known.groups.get(name) or Group(name))
     if loaders.vars_loader._paths is None:
         vars_plugins._prime_vars_loader()
     found, at = [{}, {}], 0
@@ -212,7 +210,8 @@ def listen(_):
     return WORKERS[0].folder + '/socket'
 
 
-ACTIONS = {'inventory': inventory, 'start': start, 'folders': add_folders, 'find': find, 'call': call, 'lookup': lookup, 'vars': variables, 'listen': listen}
+ACTIONS = {'start': start, 'folders': add_folders, 'share': share, 'listen': listen, 'find': find}
+ACTIONS |= {'inventory': inventory, 'call': call, 'lookup': lookup, 'vars': variables}
 
 
 def answer(request):
@@ -220,11 +219,10 @@ def answer(request):
     try:
         return {'value': pack(ACTIONS[request['do']](request))}
     except KeyboardInterrupt:
-        return {'error': 'interrupted', 'undefined': False}
+        return {'error': 'interrupted', 'classes': []}
     except Exception as error:
-        names = [each.__name__ for each in type(error).__mro__]
-        undefined = 'UndefinedError' in names or 'AnsibleUndefinedVariable' in names
-        return {'error': getattr(error, 'message', None) or str(error) or type(error).__name__, 'undefined': undefined}
+        classes = [f'{each.__module__}.{each.__name__}'.removeprefix('builtins.') for each in type(error).__mro__]
+        return {'error': getattr(error, 'message', None) or str(error) or type(error).__name__, 'classes': classes}
     finally:
         signal.signal(signal.SIGINT, before)
 

@@ -1,8 +1,10 @@
 import { CalendarDate, DateTime } from '../value/datetime.ts';
+import { KplayError } from '../../model/errors.ts';
 import { dictOf } from '../value/dict.ts';
-import { Bytes, isMapping, type ObjectMapping, RangeOrView, VerbatimText } from '../value/kinds.ts';
+import { Bytes, isList, isMapping, type ObjectMapping, RangeOrView, VerbatimText } from '../value/kinds.ts';
 import { floatRepr, str } from '../value/repr.ts';
 import { markUnsafe, UnsafeText } from '../value/unsafe.ts';
+import { VaultedText } from '../value/vaulted.ts';
 import { Float, Tuple, Undefined, type Value } from '../value/value.ts';
 
 /** A value as JSON. What JSON has not, and every container, is a list that begins with the name of its type (serve.py has the other side). */
@@ -17,12 +19,25 @@ export const pack = (value: Value, hold: (mapping: ObjectMapping) => number): Wi
   if (value instanceof Map) return ['dict', ...[...value].flatMap(([key, item]) => [pack(key, hold), pack(item, hold)])];
   if (value instanceof Undefined) return ['undefined', value.message];
   if (value instanceof Bytes) return ['bytes', value.bytes.toString('base64')];
+  if (value instanceof VaultedText) return ['vault', value.text, value.ciphertext];
   if (value instanceof UnsafeText) return ['unsafe', value.text];
   if (value instanceof VerbatimText) return value.text;
   if (value instanceof DateTime)
     return ['datetime', Math.floor(value.fields.getTime() / 1000), value.offsetMinutes ?? null, value.microsecond];
   if (value instanceof CalendarDate) return ['date', value.toString()];
   return isMapping(value) ? ['held', hold(value), value.typeName] : str(value);
+};
+/** Encrypted values for which there is no password become undefined, so that only a plugin that uses them fails. */
+export const withoutUndecryptable = (value: Value): Value => {
+  if (isList(value)) return value.map(withoutUndecryptable);
+  if (value instanceof Map) return new Map([...value].map(([key, item]) => [key, withoutUndecryptable(item)]));
+  try {
+    if (value instanceof VaultedText) void value.text;
+    return value;
+  } catch (error) {
+    if (error instanceof KplayError && error.code === 'E_VAULT') return new Undefined(error.message);
+    throw error;
+  }
 };
 const listName = (value: Value[]): string => {
   if (value instanceof Tuple) return 'tuple';

@@ -1,6 +1,7 @@
 import { isAbsolute, join } from 'node:path';
 import { withRuntimeLimits } from '../../model/limits/limits.ts';
 import { extendError, KplayError } from '../../model/errors.ts';
+import { withTypeErrorWording } from '../python/plugin-error.ts';
 import { isNumber } from '../value/kinds.ts';
 import type { Value } from '../value/value.ts';
 import { decodeTemplate } from '../../model/text/decode-text.ts';
@@ -84,7 +85,7 @@ export class Renderer {
     try {
       return evaluate();
     } catch (thrown) {
-      const error = withRuntimeLimits(thrown, 'E_TEMPLATE');
+      const error = withRuntimeLimits(this.#services.semantics.native ? thrown : withTypeErrorWording(thrown, text ?? ''), 'E_TEMPLATE');
       if (error instanceof RangeError) throw new KplayError('E_TEMPLATE', error.message, { cause: error });
       if (!(error instanceof KplayError) || error.at || error.detail !== undefined) throw error;
       const { file, line } = context.place;

@@ -11,10 +11,11 @@ import type { Value } from '../value/value.ts';
 import { type OnDifference, conditionDifference } from './difference.ts';
 import { FilterPlugins } from './plugins/filter-plugins.ts';
 import type { Filters } from './filters/define.ts';
-import { filterNames, findFilter } from './filters/index.ts';
+import { filterNames } from './filters/index.ts';
 import { makeGlobal } from './globals.ts';
 import type { TemplateIo } from './io.ts';
-import { type PythonPlugins, refuseWithoutAnsible } from './plugins/python-plugins.ts';
+import { builtInFilter, builtInTest, refuseWithoutAnsible } from './plugins/fallback.ts';
+import type { PythonPlugins } from './plugins/python-plugins.ts';
 import type { Statement } from './language/ast.ts';
 import { type Inspection, inspectStatements } from './language/inspect.ts';
 import { TemplateCache } from './template-cache.ts';
@@ -24,7 +25,7 @@ import { EvaluationContext, type TemplateServices } from './evaluation.ts';
 import { contextForFile, scopeForFile, withFileVariables } from './file-context.ts';
 import { chooseSemantics, type Purpose, type Semantics } from './semantics.ts';
 import { FILE_SYNTAX, isTemplate, readHeader, withOptions } from './language/syntax.ts';
-import { findTest, testNames } from './tests.ts';
+import { testNames } from './tests.ts';
 
 export interface TemplarOptions {
   /** Directories for `{% include %}` and relative lookups in playbook strings: in Ansible, the playbook's directory. */
@@ -97,8 +98,8 @@ export class Templar {
       semantics: this.#semantics,
       io,
       onExternalCall: () => this.onExternalCall(),
-      filter: name => python?.filter(name, true) ?? findFilter(name) ?? own.get(name) ?? plugins.find(name) ?? python?.filter(name),
-      test: name => python?.test(name, true) ?? findTest(name) ?? python?.test(name),
+      filter: name => python?.filter(name, true) ?? builtInFilter(name, python) ?? own.get(name) ?? plugins.find(name) ?? python?.filter(name),
+      test: name => python?.test(name, true) ?? builtInTest(name, python) ?? python?.test(name),
       lookup: name => python?.lookup(name, true) ?? findLookup(name) ?? python?.lookup(name),
       ansibleLookup: (name, feature) => python?.lookup(`ansible.builtin.${name}`) ?? refuseWithoutAnsible(`the ${name} lookup`, feature),
       missingLookup: name => {

@@ -18,6 +18,12 @@ export type VarsPlugins = (
   name: string,
 ) => { readonly before: Vars; readonly after: Vars };
 
+interface HostVariablesOptions extends YamlOptions {
+  readonly plugins?: VarsPlugins | undefined;
+  /** Where the inventory's group_vars and host_vars are, while it is still being loaded. */
+  readonly sourceDirectories?: readonly string[];
+}
+
 /**
  * What inventory, group_vars and host_vars say about hosts, untemplated. Files are read when first needed, and once; what add_host and
  * group_by change is seen.
@@ -27,6 +33,7 @@ export class HostVariables {
   readonly #folders: VarsDirectories;
   readonly #plugins: VarsPlugins | undefined;
   readonly #playDirectories: readonly string[];
+  readonly #sourceDirectories: readonly string[];
   readonly #hosts = new Map<Host, readonly Vars[]>();
   /** Hosts of the same groups share their levels. */
   readonly #groups = new Map<string, GroupLevels>();
@@ -38,10 +45,11 @@ export class HostVariables {
   constructor(
     inventory: Inventory,
     playDirectories: string | readonly string[] = [],
-    { plugins, ...reading }: YamlOptions & { readonly plugins?: VarsPlugins | undefined } = {},
+    { plugins, sourceDirectories = inventory.folders, ...reading }: HostVariablesOptions = {},
     merges = false,
   ) {
     this.#plugins = plugins;
+    this.#sourceDirectories = sourceDirectories;
     this.#merges = merges;
     this.#inventory = inventory;
     this.#playDirectories = [playDirectories].flat();
@@ -67,6 +75,11 @@ export class HostVariables {
     ].filter(({ size }) => size > 0);
     this.#hosts.set(host, levels);
     return levels;
+  }
+
+  /** The levels below and above a host's own inventory variables. */
+  around(host: Host): { readonly groups: readonly Vars[]; readonly host: readonly Vars[] } {
+    return { groups: this.#groupLevels(this.#inventory.groupsOf(host)), host: this.#besideInventory('host_vars', [host]) };
   }
 
   /** The same as one mapping: what `ansible-inventory --host` shows. */
@@ -108,7 +121,7 @@ export class HostVariables {
 
   /** A later source beats an earlier one, whatever the groups. */
   #besideInventory(kind: 'group_vars' | 'host_vars', owners: readonly { readonly name: string }[]): readonly Vars[] {
-    return this.#inventory.folders.flatMap(directory => owners.flatMap(({ name }) => this.#beside(directory, kind, name)));
+    return this.#sourceDirectories.flatMap(directory => owners.flatMap(({ name }) => this.#beside(directory, kind, name)));
   }
   #besidePlaybook(kind: 'group_vars' | 'host_vars', owners: readonly { readonly name: string }[]): readonly Vars[] {
     return this.#playDirectories.flatMap(directory => owners.flatMap(({ name }) => this.#beside(directory, kind, name)));

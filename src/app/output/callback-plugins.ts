@@ -35,8 +35,10 @@ export const openPlugins = (
     if (out !== '') stdout.write(escaped(out));
     if (err !== '') stderr.write(escaped(err));
   };
-  const { verbosity, check = false, diff, collectionsPath: collections } = settings;
-  print(plugins.start({ check, diff, verbosity, columns: lineWidth(stdout.columns), folders: directories, collections, lines }));
+  const { verbosity, check = false, diff, collectionsPath: collections, inventory, extraVars, vault } = settings;
+  const options = { check, diff, verbosity, inventory: [...inventory], extra_vars: [...extraVars], tags: ['all'], skip_tags: [] };
+  const secrets = vault.secrets.map(({ label, password }) => [label, Buffer.from(password).toString('base64')] as const);
+  print(plugins.start({ options, secrets, columns: lineWidth(stdout.columns), folders: directories, collections, lines }));
   return {
     handle(event: Event): void {
       if (event.type === 'warning' && lines) warn(warningText(event));

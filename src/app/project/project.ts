@@ -4,6 +4,7 @@ import type { Inventory } from '../../inventory/inventory.ts';
 import type { Catalog } from '../../model/catalog.ts';
 import { ANSIBLE_CORE } from '../../model/semantics.ts';
 import { loadInventory } from '../../inventory/load.ts';
+import { describeInventory } from '../../inventory/plugin.ts';
 import { readLimit, selectHosts } from '../../inventory/pattern.ts';
 import { type CompileOptions, type Files, filesOf } from '../../ansible/playbook/options.ts';
 import { isStatement } from '../../ansible/playbook/modules.ts';
@@ -24,7 +25,7 @@ import { type NamedValues, type Scope, TaintTracker } from '../../ansible/value/
 import type { Vault } from '../../ansible/vault/vault.ts';
 import { readExtraVars } from '../../ansible/vars/extra.ts';
 import { HostVariables, type VarsPlugins } from '../../ansible/vars/host.ts';
-import { type LayeredScope, layeredScope, type Resolve, type Vars } from '../../ansible/vars/layered.ts';
+import { type LayeredScope, layeredScope, type Vars } from '../../ansible/vars/layered.ts';
 import { HostVars, type MagicContext, magicVariables } from '../../ansible/vars/magic.ts';
 import { layersByPrecedence } from '../../ansible/vars/precedence.ts';
 import type { hosts } from '../settings/definitions/hosts.ts';
@@ -32,12 +33,11 @@ import type { taskRules } from '../settings/definitions/task-rules.ts';
 import { fromHome } from '../settings/value-types.ts';
 import type { InventorySettings } from '../settings/settings.ts';
 import { realClock } from '../clock.ts';
+import { constructedContext } from './constructed-context.ts';
+import type { FactSettings } from './fact-cache.ts';
 import { withoutRejectedModules } from './rejected-modules.ts';
 import { varsPlugins } from './vars-plugins.ts';
 import { clusterFilters } from '../../cluster/filters/index.ts';
-
-/** For inventories, which are read before there is a play. */
-const NO_MAGIC_VARIABLES: NamedValues = { lookup: () => undefined, names: () => [] };
 
 /** The hosts, variables, templates and modules that a command works with, before anything is run. */
 export class Project {
@@ -67,7 +67,7 @@ export class Project {
       ansiblePython,
       collectionsPath,
       ...reading
-    }: Pick<InventorySettings, keyof typeof hosts.options | 'vault' | 'ansiblePython' | 'collectionsPath'>,
+    }: Pick<InventorySettings, keyof typeof hosts.options | 'vault' | 'ansiblePython' | 'collectionsPath'> & Omit<FactSettings, 'secrets'>,
     { directories = [], onPython }: { readonly directories?: readonly string[]; readonly onPython?: () => void } = {},
   ) {
     this.vault = vault;
@@ -78,6 +78,7 @@ export class Project {
       installed: this.ansible,
       collectionsPath,
       secrets: vault.secrets,
+      extraVars: () => this.extraVars,
       ...(onPython && { onStart: onPython }),
     });
     for (const directory of directories) this.#ansibleCore.addFolder(directory);
@@ -107,20 +108,23 @@ export class Project {
         ...(reading.jinjaExtensions && { extensions: reading.jinjaExtensions }),
       },
     );
-    const resolve: Resolve = (value, scope) => this.templar.resolve(value, scope);
+    const varsPluginsOf = (unfinished: Inventory): VarsPlugins | undefined => {
+      this.#share(unfinished);
+      return this.varsPlugins(directories[0] ?? process.cwd());
+    };
     this.#load = () =>
       loadInventory(inventory, {
         ...reading,
         enabled: reading.inventoryPlugins,
         vault,
-        runPlugin: (plugin, path) => this.#ansibleCore.inventory(plugin, path),
-        constructed: {
-          evaluate: (template, vars) => resolve(template, layeredScope([{ vars, final: false }], resolve, NO_MAGIC_VARIABLES, this.#taint)),
-          withFiles: (unfinished, host) => new HostVariables(unfinished, undefined, { vault }, this.#merges).merged(host),
-          extraVars: this.extraVars,
+        runPlugin: (plugin, path, unfinished) => {
+          this.#share(unfinished);
+          return this.#ansibleCore.inventory(plugin, path);
         },
+        constructed: constructedContext({ ...reading, vault }, { templar: this.templar, extraVars: this.extraVars, varsPlugins: varsPluginsOf }),
       });
     this.inventory = this.#load();
+    this.#share(this.inventory);
     this.limit = limit === undefined ? [] : readLimit(limit);
     const foreign = new ForeignModules(new ModuleFinder(collectionsPath, () => this.ansible.found?.packages), this.#ansibleCore);
     const known = catalog(undefined, {
@@ -143,6 +147,12 @@ export class Project {
   /** Reads the inventory's sources again, for the rest of the run. */
   refreshInventory(): void {
     this.inventory.refresh(this.#load());
+    this.#share(this.inventory);
+  }
+
+  /** Makes it the inventory that plugins in Python see. */
+  #share(inventory: Inventory): void {
+    this.#ansibleCore.shareInventory({ revision: () => inventory.revision, describe: () => describeInventory(inventory) });
   }
 
   /** The variables that are the same for every host, and those of a role about itself. */

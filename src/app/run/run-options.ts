@@ -7,7 +7,7 @@ import { connectionDefaults, connectorOf } from '../connections/connector.ts';
 import type { Io } from '../io.ts';
 import type { Project } from '../project/project.ts';
 import type { Settings } from '../settings/settings.ts';
-import { openFactCache } from './fact-cache.ts';
+import { openFactCache } from '../project/fact-cache.ts';
 import { originOf } from './origin.ts';
 
 type EngineSettings = Settings & Pick<RunMode, 'asksGuards' | 'adHoc'>;

@@ -48,3 +48,7 @@ const filters: ReadonlyMap<string, Filter> = new Map(
 /** A filter by its short name or its FQCN. */
 export const findFilter = (name: string): Filter | undefined => filters.get(withoutCollection(name));
 export const filterNames = (): Iterable<string> => filters.keys();
+
+const OF_COLLECTIONS: ReadonlySet<Filter> = new Set(Object.values({ ...ipFilters, ...communityFilters }));
+/** Whether it is kplay's version of a filter that Ansible has in a collection. */
+export const isCollectionFilter = (filter: Filter): boolean => OF_COLLECTIONS.has(filter);

@@ -4,7 +4,8 @@ import { str } from '../../value/repr.ts';
 import type { Value } from '../../value/value.ts';
 import type { EvaluationContext } from '../evaluation.ts';
 import type { Lookup } from '../evaluation.ts';
-import { isYes, lookupError, LookupOptions, optionsError } from './options.ts';
+import { isYes } from '../../value/boolean.ts';
+import { lookupError, LookupOptions, optionsError } from './options.ts';
 import { readText } from './search.ts';
 
 type Section = Map<string, string | null>;

@@ -1,4 +1,5 @@
 import { LOOKUP_ERROR, OPTIONS_ERROR, PluginError } from '../../python/plugin-error.ts';
+import { isYes } from '../../value/boolean.ts';
 import type { NamedArguments } from '../../value/call.ts';
 import { evaluationError, requireDefined } from '../../value/errors.ts';
 import { isMapping, isNumber, isSequence, isText, pairsOf, textOf, toNumber } from '../../value/kinds.ts';
@@ -9,10 +10,6 @@ import type { Value } from '../../value/value.ts';
 
 export const lookupError = (message: string): PluginError => new PluginError([LOOKUP_ERROR], message);
 export const optionsError = (message: string): PluginError => new PluginError([OPTIONS_ERROR], message);
-
-/** Ansible's `boolean(value, strict=False)`. */
-export const isYes = (value: Value): boolean =>
-  isText(value) ? /^\s*(?:y|yes|on|1|true|t)\s*$/i.test(textOf(value)) : isNumber(value) && toNumber(value) === 1;
 
 /** The `name=value` pairs in a term, and its other words under `_raw_params`. */
 export const inlineOptions = (term: string): ReadonlyMap<string, string> => {

@@ -3,7 +3,7 @@ import { isDict, isList, isSequence, isText, textOf } from '../../value/kinds.ts
 import { str } from '../../value/repr.ts';
 import { type Dict, Tuple, type Value } from '../../value/value.ts';
 import type { Lookup } from '../evaluation.ts';
-import { isYes } from './options.ts';
+import { isYes } from '../../value/boolean.ts';
 
 const wrongTerms = (message = ''): Error => evaluationError(`subelements lookup expects a list of two or three items, ${message}`);
 

@@ -1,6 +1,5 @@
 import { dirname, join } from 'node:path';
 import { existsSync, readdirSync, readFileSync } from '../../../model/files/reads.ts';
-import { KplayError } from '../../../model/errors.ts';
 import type { AnsibleCore, PluginKind } from '../../python/ansible-core.ts';
 import type { NamedArguments } from '../../value/call.ts';
 import { isTruthy } from '../../value/kinds.ts';
@@ -60,12 +59,6 @@ export class PythonPlugins {
     return this.#core.run(kind, name, { args, named, scope: context.scope, tainted: context.isTainted() });
   }
 }
-
-export const refuseWithoutAnsible = (plugin: string, feature: string): never => {
-  throw new KplayError('E_ARGS', `${plugin} supports ${feature} only if ansible-core is installed on the controller`, {
-    hint: 'run pip install ansible-core, and check that `ansible` is on PATH',
-  });
-};
 
 /** `'name': …`, `dict(name=…)`, `filters['name'] = …`. */
 const KEY = /['"](\w+)['"]\s*(?::|\]\s*=)|\b(\w+)=(?!=)/g;

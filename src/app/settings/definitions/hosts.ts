@@ -87,6 +87,23 @@ export const hosts = group(
         'inventory plugins to try, in order: `host_list`, `advanced_host_list`, `script`, `auto`, `constructed`, `yaml`, ' +
         '`ini`, and Python plugins such as `toml`',
     },
+    yamlExtensions: {
+      type: type.list,
+      ansible: ['inventory_plugin_yaml', 'yaml_valid_extensions', 'ANSIBLE_INVENTORY_PLUGIN_EXTS'],
+      docs: 'file name extensions of YAML inventories (default: `.yaml`, `.yml`, `.json`)',
+    },
+    showsScriptStderr: {
+      type: type.yesNo,
+      ansible: ['inventory_plugin_script', 'always_show_stderr', 'ANSIBLE_INVENTORY_PLUGIN_SCRIPT_STDERR'],
+      docs: 'show the stderr of an inventory script that succeeds',
+      default: true,
+    },
+    inventoryUsesExtraVars: {
+      type: type.yesNo,
+      ansible: ['inventory_plugins', 'use_extra_vars', 'ANSIBLE_INVENTORY_USE_EXTRA_VARS'],
+      docs: 'the default of `use_extra_vars` in `constructed` and other inventory plugins',
+      default: false,
+    },
     anyUnparsedFails: {
       type: type.yesNo,
       ansible: ['inventory', 'any_unparsed_is_failed', 'ANSIBLE_INVENTORY_ANY_UNPARSED_IS_FAILED'],

@@ -1,3 +1,4 @@
+import { withoutUndecryptable } from '../../../ansible/python/wire.ts';
 import type { Value } from '../../../ansible/value/value.ts';
 import { KplayError } from '../../../model/errors.ts';
 import type { Fields, Mode, Output, Step } from '../../../model/module.ts';
@@ -144,6 +145,13 @@ const describe = (execution: ModuleExecution): ((mode: Mode) => TaskDescription)
     ['no_log', keywords.flag('noLog', context.config.noLog)],
     ['ignore_errors', keywords.flag('ignoreErrors')],
     ['register', task.register ?? null],
+    ['place', `${task.at.file}:${task.at.line}`],
+    ['tags', [...task.tags]],
+    ['run_once', keywords.flag('runOnce')],
+    ['when', task.when.map(({ value }) => value)],
+    ['notify', task.notify.length > 0 ? task.notify.map(({ value }) => value) : null],
+    ['loop', withoutUndecryptable(task.loop?.items.value ?? null)],
+    ['loop_with', task.loop && task.loop.style !== 'loop' ? task.loop.style : null],
     ['remote_user', keyword('remoteUser', defaults.user)],
     ['port', address.port ?? null],
     ['connection', connectionName(address)],

@@ -3,7 +3,9 @@ import { FactCache } from '../../ansible/vars/fact-cache.ts';
 import { realClock } from '../clock.ts';
 import type { Settings } from '../settings/settings.ts';
 
-type FactSettings = Pick<Settings, 'factCaching' | 'factCacheDirectory' | 'factCachePrefix' | 'factCacheMaxAgeMs' | 'secrets'>;
+export interface FactSettings extends Pick<Settings, 'factCaching' | 'factCacheDirectory' | 'factCachePrefix' | 'factCacheMaxAgeMs'> {
+  readonly secrets: Pick<Settings['secrets'], 'isIn'>;
+}
 
 /** The fact cache, if one is configured. As in Ansible, an unusable configuration is only a warning. */
 export const openFactCache = (settings: FactSettings, emit: Emit): { readonly factCache?: FactCache } => {
