@@ -131,6 +131,25 @@ export const CONSTRUCTED: Readonly<Record<string, Case>> = {
     ...constructed(''),
     files: { 'inv/1': 'a x=1\n', 'inv/2.yaml': 'plugin: ansible.builtin.constructed\ngroups: {g: x}\n' },
   },
+  'flags as text, and extra variables': constructed(
+    'strict: "no"\nleading_separator: "no"\nuse_extra_vars: 1\ncompose: {seen: extra | default(0)}\ngroups: {unseen: extra is defined}\nkeyed_groups: [{key: os}]\n',
+  ),
+  'group_vars and host_vars of the sources read so far': {
+    files: {
+      'inv/1-hosts.yml': 'all: {children: {db: {hosts: {one: {own: 1}}, vars: {x: source}}, web: {hosts: {two: }}}}\n',
+      'inv/2-sub/hosts': '[far]\nthree\n',
+      'inv/2-sub/group_vars/far.yml': 'x: sub\n',
+      'inv/group_vars/all.yml': 'everywhere: 1\n',
+      'inv/group_vars/db.yml': 'x: file\nown: group\n',
+      'inv/host_vars/two.yml': 'x: host\nmade: file\n',
+      'inv/9-made.yml':
+        'plugin: constructed\nuse_vars_plugins: true\ncompose: {made: "\'composed\'"}\n' +
+        'keyed_groups: [{key: x, prefix: x}, {key: own | string, prefix: own}, {key: made, prefix: made}]\ngroups: {has_all: everywhere is defined}\n',
+      'later/hosts': 'four\n',
+      'later/group_vars/db.yml': 'x: later\n',
+    },
+    sources: ['inv', 'later'],
+  },
   strict: constructed(
     'strict: true\ncompose: {y: x + 1}\ngroups: {big: x > 1}\nkeyed_groups: [{key: x|string, prefix: n}]\n',
     'a x=1\nb x=2\n',

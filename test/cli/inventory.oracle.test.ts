@@ -36,7 +36,7 @@ describe.runIf(oracleBin)('kplay inventory prints what ansible-inventory does', 
     return agree(Object.fromEntries(undated), ['--list --yaml', '--list --yaml --export', '--list --export']);
   });
   test('scripts', () => agree(SCRIPTS, ['--list', '--list --yaml']));
-  test('constructed groups and variables', () => agree(CONSTRUCTED, ['--list', '--graph --vars']));
+  test('constructed groups and variables', () => agree(CONSTRUCTED, ['--list -e extra=5', '--graph --vars']));
   test('plugins in Python', () =>
     agree(PLUGINS(`${oracleBin}/python3`), ['--list --playbook-dir play', '--graph --vars --playbook-dir play']));
 });

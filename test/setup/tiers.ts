@@ -51,6 +51,7 @@ const CASE_COUNTS: Readonly<Record<Tier, Readonly<Record<string, string>>>> = {
   quick: { KPLAY_LIMIT_RUNS: '25', KPLAY_SHARD_RUNS: '30' },
   ci: {
     KPLAY_SECRET_RUNS: '2',
+    KPLAY_COLLECTION_CALLS: '10',
     KPLAY_EDITED_KILLS: '5',
     KPLAY_KILLED_CHAINS: '10',
     KPLAY_PLAN_INPUTS: '42',

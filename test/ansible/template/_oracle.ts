@@ -33,6 +33,7 @@ export const askAnsible = (
   files: Readonly<Record<string, string>>,
   cases: readonly Case[],
   keepsTypes = false,
+  env: Readonly<Record<string, string>> = {},
 ): readonly Answer[] => {
   const request = `{"vars": ${vars}, "files": ${JSON.stringify(files)}, "cases": ${JSON.stringify(cases)}}`;
   const done = spawnSync(join(bin, 'python3'), ['-I', join(import.meta.dirname, 'oracle.py')], {
@@ -47,6 +48,7 @@ export const askAnsible = (
       TZ: process.env['TZ'],
       ANSIBLE_JINJA2_NATIVE: String(keepsTypes),
       ...(bin !== process.env['KPLAY_ORACLE'] && { ANSIBLE_COLLECTIONS_PATH: collections() }),
+      ...env,
     },
   });
   if (done.error) throw done.error;

@@ -72,6 +72,14 @@ describe('password', () => {
     expect(resolve(`{{ lookup('password', '${path} encrypt=md5_crypt') }}`)).toBe(first);
     expect(resolve(`{{ lookup('password', '${path}') }}`)).toHaveLength(6);
   });
+  test('a relative path starts from the playbook, unless the file is only in the current directory', () => {
+    const inPlaybook = (path: string, onWarning?: (message: string) => void): unknown =>
+      engine.resolve(`{{ lookup('password', '${path}') }}`, plainScope({ playbook_dir: join(folder, 'play') }), { onWarning });
+    expect(`${String(inPlaybook('own/db'))}\n`).toBe(readFileSync(join(folder, 'play/own/db'), 'utf8'));
+    const warnings: string[] = [];
+    expect(inPlaybook('test/setup/linters.txt', message => warnings.push(message))).toBe(readFileSync('test/setup/linters.txt', 'utf8').trimEnd());
+    expect(warnings).toEqual([expect.stringContaining(`move it to ${folder}/play/test/setup/linters.txt`)]);
+  });
   test('/dev/null keeps nothing', () => {
     expect(resolve("{{ lookup('password', '/dev/null', length=8) }}")).toHaveLength(8);
     expect(existsSync('/dev/null')).toBe(true);
@@ -84,6 +92,7 @@ describe('url', () => {
     require('node:http').createServer((request, response) => {
       if (request.url === '/lines') return response.end('one\\ntwo\\r\\n');
       if (request.url === '/moved') return response.writeHead(302, { location: '/lines' }).end();
+      if (request.url === '/elsewhere') return response.writeHead(302, { location: 'http://localhost:' + request.socket.localPort + '/headers' }).end();
       if (request.url === '/headers') return response.end(JSON.stringify(request.headers));
       response.writeHead(404).end('gone');
     }).listen(0, '127.0.0.1', function () { console.log(this.address().port); });
@@ -102,12 +111,21 @@ describe('url', () => {
     expect(resolve(`{{ lookup('url', '${at}/moved') }}`)).toBe('one,two');
   });
   test('says who asks', () => {
-    const headers = resolve(`{{ lookup('url', '${at}/headers', username='u', password='p', headers={'X-A': 'b'}) | from_json }}`);
+    const headers = resolve(`{{ lookup('url', '${at}/headers', username='u', password='p', force_basic_auth=true, headers={'X-A': 'b'}) | from_json }}`);
     expect(Object.fromEntries(headers as Map<string, string>)).toMatchObject({
       'user-agent': 'ansible-httpget',
       'x-a': 'b',
       authorization: 'Basic dTpw',
     });
+  });
+  test('credentials do not follow a redirect to another host', () => {
+    const sent = resolve(`{{ lookup('url', '${at}/elsewhere', headers={'Authorization': 'x', 'Cookie': 'y', 'X-A': 'b'}) | from_json | list }}`);
+    expect((sent as string[]).filter(name => /^(?:authorization|cookie|x-a)$/.test(name))).toEqual(['x-a']);
+  });
+  test('what needs Ansible is refused by name without it, whatever errors says', () => {
+    expect(failure(() => resolve(`{{ lookup('url', '${at}/lines', use_gssapi=true, errors='ignore') }}`)).message).toBe(
+      'the url lookup supports use_gssapi only if ansible-core is installed on the controller',
+    );
   });
   test('fails when there is nothing, or nobody', () => {
     expect(failure(() => resolve(`{{ lookup('url', '${at}/gone') }}`)).message).toContain(

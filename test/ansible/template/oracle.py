@@ -77,7 +77,7 @@ def main():
         with open(os.path.join(folder, name), "w", encoding="utf-8") as file:
             file.write(text)
     loader = DataLoader()
-    loader.set_basedir(folder)
+    loader.set_basedir(request["vars"].get("playbook_dir", folder))
     answers = []
     for mode, source in request["cases"]:
         try:

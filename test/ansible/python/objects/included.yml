@@ -1,0 +1,5 @@
+- name: Notify
+  debug: { msg: '{{ own }}' }
+  changed_when: true
+  notify: Handler
+  register: printed
