@@ -94,7 +94,10 @@ class Construction {
 
   apply(host: Host): void {
     const before = this.#variables(host);
-    const evaluator = (vars: HostVars, extraVars: HostVars): Evaluator => (what, template) => this.#evaluateOrSkip(what, () => this.#context.evaluate(template, host, vars, extraVars));
+    const evaluator =
+      (vars: HostVars, extraVars: HostVars): Evaluator =>
+      (what, template) =>
+        this.#evaluateOrSkip(what, () => this.#context.evaluate(template, host, vars, extraVars));
     for (const [name, expression] of this.#compose) {
       const value = evaluator(before, this.#extraVars)(`${str(name)} of the host ${host.name}`, `{{${str(expression)}}}`);
       if (value !== undefined) this.#inventory.set(host.name, str(name), value);
@@ -120,9 +123,12 @@ class Construction {
   /** The variables of a host's groups, its own, and its identity. */
   #variables(host: Host): HostVars {
     const files = this.#fromFiles?.get(host);
-    const levels = files ? [...files.groups, host.vars, ...files.host] : [...this.#inventory.groupsOf(host).map(group => group.vars), host.vars];
+    const levels = files
+      ? [...files.groups, host.vars, ...files.host]
+      : [...this.#inventory.groupsOf(host).map(group => group.vars), host.vars];
     const vars = new Map<string, Value>();
-    for (const [name, value] of levels.flatMap(level => [...level])) vars.set(name, this.#context.merges ? merged(vars.get(name), value) : value);
+    for (const [name, value] of levels.flatMap(level => [...level]))
+      vars.set(name, this.#context.merges ? merged(vars.get(name), value) : value);
     return vars
       .set('inventory_hostname', host.name)
       .set('inventory_hostname_short', shortName(host.name))

@@ -63,7 +63,10 @@ export const readerOf = (name: string, context: ReaderContext): Reader => {
       takes: isHostList,
       read: ({ origin }) => addList(inventory, origin.file, entry => rangeOfHosts(inventory, entry)),
     },
-    script: { takes: path => isReadable(path) && isProgram(path), read: ({ origin }) => populateFromScript(inventory, origin, vault, showsScriptStderr) },
+    script: {
+      takes: path => isReadable(path) && isProgram(path),
+      read: ({ origin }) => populateFromScript(inventory, origin, vault, showsScriptStderr),
+    },
     auto: {
       takes: path => isReadable(path) && isConfig(path),
       read: file => {

@@ -150,6 +150,15 @@ export const CONSTRUCTED: Readonly<Record<string, Case>> = {
     },
     sources: ['inv', 'later'],
   },
+  'group_vars of INI groups, which are not yet children of all': {
+    files: {
+      'inv/1-hosts': 'alone\n[db]\none\n',
+      'inv/group_vars/all.yml': 'x: all\n',
+      'inv/group_vars/db.yml': 'y: db\n',
+      'inv/2.yml': 'plugin: constructed\nuse_vars_plugins: true\nkeyed_groups: [{key: x}, {key: y}]\n',
+    },
+    sources: ['inv'],
+  },
   strict: constructed(
     'strict: true\ncompose: {y: x + 1}\ngroups: {big: x > 1}\nkeyed_groups: [{key: x|string, prefix: n}]\n',
     'a x=1\nb x=2\n',

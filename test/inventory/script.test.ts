@@ -92,6 +92,17 @@ describe('inventory plugins', () => {
     expect(String(made.host('b')?.vars.get('inventory_file'))).toContain('aws.yml');
     expect(() => load({ 'aws.yml': 'plugin: x.y.cloud\n' }, { runPlugin, enabled: ['yaml'] })).toThrow(/Plugin configuration YAML file/);
   });
+  test('a plugin cannot remove the hosts of earlier sources', () => {
+    const runPlugin = (): Value => fromJson('{"hosts": {}, "groups": {}}');
+    expect(() => load({ hosts: 'a\n', 'x.yml': 'plugin: x.y.cloud\n' }, { runPlugin })).toThrow(
+      /removed the host a, which is not supported/,
+    );
+  });
+  test('yaml_extensions decides which files are YAML inventories', () => {
+    const files = { 'hosts.inv': '{web: {hosts: {a: }}}\n' };
+    expect([...load(files, { yamlExtensions: ['.inv'], enabled: ['yaml'] }).hosts.keys()]).toEqual(['a']);
+    expect(() => load(files, { enabled: ['yaml'] })).toThrow(/Completely failed to parse/);
+  });
   test('others are refused by name', () => {
     expect(() => load({ 'aws.yml': 'plugin: amazon.aws.aws_ec2\n' })).toThrow(/unknown plugin 'amazon\.aws\.aws_ec2'/);
   });

@@ -25,7 +25,7 @@ def tell_why_it_ends(*error):
 
 sys.excepthook = tell_why_it_ends
 
-from ansible import constants, context
+from ansible import context
 from ansible.executor import task_result
 from ansible.executor.stats import AggregateStats
 from ansible.executor.task_queue_manager import TaskQueueManager
@@ -44,7 +44,7 @@ from ansible.vars.manager import VariableManager
 # No files beside kplay's own.
 sys.dont_write_bytecode, writes = True, sys.dont_write_bytecode
 from kplay_inventory import LazyVariableManager
-from kplay_playbooks import Playbooks
+from kplay_playbooks import Playbooks, default_options
 
 sys.dont_write_bytecode = writes
 
@@ -78,7 +78,7 @@ class Run:
         display.logger = None
         screen = display.Display()
         screen.verbosity, screen.columns = settings['options']['verbosity'], settings['columns']
-        context.CLIARGS = CLIArgs({'args': [], 'connection': constants.DEFAULT_TRANSPORT, **settings['options']})
+        context.CLIARGS = CLIArgs({'args': [], **default_options(), **settings['options']})
         loaders.init_plugin_loader(settings['collections'])
         for folder in settings['folders']:
             loaders.add_all_plugin_dirs(folder)

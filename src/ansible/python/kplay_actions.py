@@ -31,7 +31,7 @@ from ansible.plugins.action import ActionBase
 from ansible.utils.context_objects import CLIArgs
 from ansible.utils.unsafe_proxy import wrap_var
 from kplay_inventory import INVENTORY, TaskVariableManager
-from kplay_playbooks import bare_role
+from kplay_playbooks import bare_role, default_options
 from kplay_values import KPLAY, held, pack, trust_as_template, unpack
 
 try:
@@ -145,10 +145,11 @@ def run(request, reader, kept):
         there = held(request['there'], False)
         variables['ansible_delegated_vars'] = {delegate: there}
     reader.set_basedir(request['folder'])
-    context.CLIARGS = CLIArgs({**{option: variables.get(name) for option, name in COMMAND_LINE.items()}, **request['settings']})
-    manager = TaskVariableManager(reader, lambda: INVENTORY.manager(reader), variables)
+    context.CLIARGS = CLIArgs({**default_options(), **{option: variables.get(name) for option, name in COMMAND_LINE.items()}, **request['settings']})
+    manager = TaskVariableManager(reader, lambda: inventory_of(reader, variables), variables)
     play = Play()
-    play.name, play._loader, play._variable_manager = variables.get('ansible_play_name'), reader, manager
+    play.name, play.hosts = variables.get('ansible_play_name'), variables.get('ansible_play_hosts_all')
+    play._loader, play._variable_manager = reader, manager
     task = ours(given, unpack(request['args'], request['tainted']), request, play)
     executor = Executor.__new__(Executor)
     templar = Templar(loader=reader, variables=variables)
@@ -188,6 +189,12 @@ def run(request, reader, kept):
         return executor._poll_async_result(result=result, templar=templar, task_vars=variables)
 
 
+def inventory_of(reader, variables):
+    inventory = INVENTORY.manager(reader)
+    inventory.restrict_to_hosts([inventory.get_host(name) for name in variables['ansible_play_batch']])
+    return inventory
+
+
 def connected(executor, variables, templar, name, kept):
     """The connection of the loop's item before, or a new one."""
     known, play_context = kept.get('connection'), executor._play_context
@@ -216,19 +223,21 @@ def ours(given, args, request, play):
     """The task as its plugin sees it: everything in it is evaluated already."""
     role = request['role'] and bare_role(play, request['role']['name'], request['role']['path'])
     block = Block(play=play, role=role)
+    block._dep_chain = [role] if role else None
     task = OurTask(block=block, role=role)
     for part in (block, task):
         part._loader, part._variable_manager = play._loader, play._variable_manager
     # Nothing is inherited any more.
     task._squashed = task._finalized = True
-    task.args = args
+    task.args, task.untemplated_args, task.module_defaults = args, args, []
+    task._ds = {'name': given['name'], given['action']: args}
     task.search_path = request['search']
     for name, value in given.items():
         if value is not None:
             setattr(task, name, value)
     # From 2.19 on it is made of the other.
     setattr(task, '_resolved_action' if trust_as_template else 'resolved_action', given['action'])
-    task.collections = [*request['collections'], 'ansible.legacy'] if request['collections'] else None
+    task.collections = [*request['collections'], 'ansible.legacy'] if request['collections'] else []
     return task
 
 

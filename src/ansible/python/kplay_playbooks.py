@@ -5,6 +5,7 @@ What Ansible cannot load, such as a task with one of kplay's own modules, gets a
 
 import os
 
+from ansible import constants
 from ansible.errors import AnsibleError
 from ansible.inventory.host import Host
 from ansible.playbook import Playbook
@@ -23,6 +24,11 @@ except ImportError:
     Origin = None
 
 TASK_LISTS = ('pre_tasks', 'roles', 'tasks', 'post_tasks', 'handlers')
+
+
+def default_options():
+    """The options of ansible-playbook from which keywords take their defaults."""
+    return {'become': False, 'become_method': constants.DEFAULT_BECOME_METHOD, 'connection': constants.DEFAULT_TRANSPORT, 'force_handlers': False}
 
 
 def bare_role(play, name, path):
@@ -91,7 +97,8 @@ class Playbooks:
         if at:
             self.loader.set_basedir(os.path.dirname(at['file']))
         play = self._load(at, self._load_play) or self._load(at, self._load_play, without=TASK_LISTS) or self.bare_play()
-        play.name, play.hosts, play._variable_manager = event['name'], play.hosts or event['hosts'], self.variables
+        hosts = [play.hosts] if isinstance(play.hosts, str) else play.hosts or event['hosts']
+        play.name, play.hosts, play._variable_manager = event['name'], hosts, self.variables
         handlers = [*play.compile_roles_handlers(), *play.handlers]
         self.play, self._by_place = play, {task.get_path(): task for task in reversed([*tasks_in([*play.compile(), *handlers])]) if not task.implicit}
         return play

@@ -10,8 +10,7 @@ export class PluginError extends KplayError {
   }
 }
 
-export const isPluginError = (error: unknown, name: string): boolean =>
-  error instanceof PluginError && error.classes.includes(name);
+export const isPluginError = (error: unknown, name: string): boolean => error instanceof PluginError && error.classes.includes(name);
 
 export const ANSIBLE_ERROR = 'ansible.errors.AnsibleError';
 /** A failure that the lookup expected. */

@@ -98,7 +98,8 @@ export class Templar {
       semantics: this.#semantics,
       io,
       onExternalCall: () => this.onExternalCall(),
-      filter: name => python?.filter(name, true) ?? builtInFilter(name, python) ?? own.get(name) ?? plugins.find(name) ?? python?.filter(name),
+      filter: name =>
+        python?.filter(name, true) ?? builtInFilter(name, python) ?? own.get(name) ?? plugins.find(name) ?? python?.filter(name),
       test: name => python?.test(name, true) ?? builtInTest(name, python) ?? python?.test(name),
       lookup: name => python?.lookup(name, true) ?? findLookup(name) ?? python?.lookup(name),
       ansibleLookup: (name, feature) => python?.lookup(`ansible.builtin.${name}`) ?? refuseWithoutAnsible(`the ${name} lookup`, feature),

@@ -121,7 +121,10 @@ export class Project {
           this.#share(unfinished);
           return this.#ansibleCore.inventory(plugin, path);
         },
-        constructed: constructedContext({ ...reading, vault }, { templar: this.templar, extraVars: this.extraVars, varsPlugins: varsPluginsOf }),
+        constructed: constructedContext(
+          { ...reading, vault },
+          { templar: this.templar, extraVars: this.extraVars, varsPlugins: varsPluginsOf },
+        ),
       });
     this.inventory = this.#load();
     this.#share(this.inventory);

@@ -1,3 +1,4 @@
+import { withoutInternal } from '../../engine/result/result.ts';
 import type { Outcome, Status } from '../../model/event.ts';
 import type { Fields, Plain } from '../../model/module.ts';
 import { hostLabel } from './failure.ts';
@@ -97,7 +98,9 @@ const resultText = (outcome: Outcome, { verbosity, format = asJson() }: LineOpti
 /** The result without fields that are internal, that the line itself shows, or that are too long for this verbosity. */
 export const shownFields = ({ result, task }: Outcome, verbosity: number): Fields => {
   const hidden = new Set(['failed', 'skipped', 'exception', 'warnings', 'deprecations', ...(verbosity < 3 ? ['invocation', 'diff'] : [])]);
-  const shown = Object.entries(result).filter(([key]) => !key.startsWith('_ansible_') && !hidden.has(key));
+  const shown = Object.entries(result)
+    .filter(([key]) => !key.startsWith('_ansible_') && !hidden.has(key))
+    .map(([key, value]): [string, Plain] => [key, key === 'results' ? withoutInternal(value) : value]);
   return Object.fromEntries(shortName(task.action) === 'debug' ? debugFields(shown) : shown);
 };
 

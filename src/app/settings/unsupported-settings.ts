@@ -48,7 +48,13 @@ const WITHOUT_EFFECT: readonly Row[] = [
   ['defaults', 'allow_unsafe_lookups', '', NO, 'lookup results are never evaluated as templates'],
   ...'force timeout agent force_basic_auth follow_redirects use_gssapi use_netrc unix_socket ca_path unredirected_headers ciphers'
     .split(' ')
-    .map((name): Row => ['url_lookup', name, '', [], `set the variable \`ansible_lookup_url_${name.replace('unredirected', 'unredir')}\` instead`]),
+    .map((name): Row => [
+      'url_lookup',
+      name,
+      '',
+      [],
+      `set the variable \`ansible_lookup_url_${name.replace('unredirected', 'unredir')}\` instead`,
+    ]),
   ['defaults', 'poll_interval', 'ANSIBLE_POLL_INTERVAL', ['15'], '`poll` is 15 seconds unless the task sets it'],
   ['defaults', 'executable', 'ANSIBLE_EXECUTABLE', ['/bin/sh'], 'the shell is /bin/sh unless `ansible_shell_executable` names another'],
 ];

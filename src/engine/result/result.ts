@@ -109,7 +109,7 @@ const hasInternal = (value: Plain): boolean =>
     ? value.some(hasInternal)
     : isFields(value) && Object.entries(value).some(([key, item]) => isInternal(key) || hasInternal(item));
 /** Ansible's strip_internal_keys. What has none is not copied, and so keeps the types of its keys. */
-const withoutInternal = (value: Plain): Plain => {
+export const withoutInternal = (value: Plain): Plain => {
   if (!hasInternal(value)) return value;
   if (!isFields(value)) return Array.isArray(value) ? value.map(withoutInternal) : value;
   return orderedFields(Object.entries(value).flatMap(([key, item]) => (isInternal(key) ? [] : [[key, withoutInternal(item)]])));

@@ -2,7 +2,10 @@ import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
+import { AnsibleCore } from '../../../src/ansible/python/ansible-core.ts';
 import { ModuleFinder } from '../../../src/ansible/python/finder.ts';
+import { ForeignModules } from '../../../src/ansible/python/modules.ts';
+import { catalog } from '../../../src/tasks/index.ts';
 
 const home = mkdtempSync(join(tmpdir(), 'kplay-finder-'));
 const write = (name: string, text = ''): void => {
@@ -21,7 +24,8 @@ write('play/action_plugins/debug.py');
 write('settings/both.py');
 write('settings/more.py');
 write('collections/ansible_collections/own/kit/meta/runtime.yml', ROUTING);
-for (const name of ['plain', 'routed', 'moved', 'acts']) write(`collections/ansible_collections/own/kit/plugins/modules/${name}.py`);
+for (const name of ['plain', 'routed', 'moved', 'acts', 'ping'])
+  write(`collections/ansible_collections/own/kit/plugins/modules/${name}.py`);
 for (const name of ['acts', 'alone']) write(`collections/ansible_collections/own/kit/plugins/action/${name}.py`);
 write('core/ansible/modules/fetch.py');
 write('core/ansible/plugins/action/fetch.py');
@@ -73,4 +77,14 @@ test.for([
 });
 test('a redirect to ansible.builtin finds the module of ansible-core', () => {
   expect(finder.foreign('own.kit.twice')).toHaveProperty('name', 'ansible.builtin.fetch');
+});
+
+const modules = catalog(undefined, new ForeignModules(finder, new AnsibleCore({ env: {}, installed: { python: undefined } })));
+test('a redirect to a built-in module needs no Ansible', () => {
+  expect(modules.get('own.kit.twice')).toBe(catalog().get('fetch'));
+});
+test('the collections keyword does not hide a built-in module', () => {
+  finder.searchCollection('own.kit');
+  expect(modules.get('ping')).toBe(catalog().get('ping'));
+  expect(modules.get('own.kit.ping')).toHaveProperty('kind', 'third-party');
 });

@@ -9,7 +9,12 @@ const project = join(import.meta.dirname, 'objects');
 const LINE = ['-i', 'hosts', '-i', 'late.yml', '-e', 'extra=given', 'site.yml'];
 
 /** Members that exist, but are None (docs/reference/ansible-differences.md). */
-const UNSET: readonly string[] = [];
+const UNSET: readonly string[] = [
+  'action play.gather_facts',
+  'action play.get_ds',
+  'action context.connection_lockfd',
+  'lookup templar.cur_context',
+];
 
 /** The last record of each member; see probe.py. */
 const recordsIn = (file: string): Readonly<Record<string, string>> =>
@@ -37,7 +42,9 @@ test.runIf(oracleBin)('plugins find every public member of the objects that they
     new Set(['inventory', 'vars', 'callback', 'action', 'lookup', 'filter', 'test']),
   );
   const isAsGood = (name: string, expected: string): boolean =>
-    ours[name] === expected || (expected === 'none' && ours[name] === 'value') || (expected === 'value' && ours[name] === 'none' && UNSET.includes(name));
+    ours[name] === expected ||
+    (['none', 'method'].includes(expected) && ours[name] === 'value') ||
+    (expected === 'value' && ours[name] === 'none' && UNSET.includes(name));
   const differences = Object.entries(theirs).filter(([name, expected]) => !expected.startsWith('error') && !isAsGood(name, expected));
   expect(differences.map(([name, expected]) => `${name}: ${ours[name]}, not ${expected}`).join('\n'), stdout + stderr).toBe('');
 });

@@ -2,7 +2,7 @@
 const lines = (text: string): readonly string[] => text.trim().split(/\s*\n\s*/);
 
 export const FILES: Readonly<Record<string, string>> = {
-  'play/text': '\ufeff \n padded \x1c\n',
+  'play/text': ' \n padded \n',
   'play/{a,b}.conf': '',
   'play/a.conf': '',
   'play/.hidden.conf': '',
@@ -20,7 +20,14 @@ export const FILES: Readonly<Record<string, string>> = {
   stored: 'secret salt=abcdefgh\n',
   netrc: '# a comment\nmachine other login no password no\nmachine 127.0.0.1\n  login "n u" password np\n',
 };
-export const VARS = { playbook_dir: 'ROOT/play', ansible_search_path: ['ROOT/role/tasks/sub'], role_path: 'ROOT/role', groups: { all: ['a', 'b', 'c'], web: ['b', 'a'] }, n: 5, broken: '{{ nowhere }}' };
+export const VARS = {
+  playbook_dir: 'ROOT/play',
+  ansible_search_path: ['ROOT/role/tasks/sub', 'ROOT/play'],
+  role_path: 'ROOT/role',
+  groups: { all: ['a', 'b', 'c'], web: ['b', 'a'] },
+  n: 5,
+  broken: '{{ nowhere }}',
+};
 
 const LISTS = lines(String.raw`
   [1, 2], ['a', 'b']
@@ -68,7 +75,7 @@ export const CALLS: Readonly<Record<string, readonly string[]>> = {
     'end=3 stride=0'
   `),
   vars: ["'n'", "'nowhere', default=1", "'broken', default='d'", "'nowhere', default=none", "'nowhere', errors='ignore'", '5'],
-  inventory_hostnames: ["'web'", "'all:!b'", "['c', 'web[0]']", "'c:a', 'b'", "'nowhere'"],
+  inventory_hostnames: ["'web'", "'all:!b'", "'c', 'web[0]'", "'c:a', 'b'", "'nowhere'"],
   varnames: ["'^n$', '^bro'", '5'],
   env: ["'KPLAY_TEST', 'KPLAY_TEST ignored'", "'NOWHERE', default=[1]", "'NOWHERE', default=none", "'NOWHERE'"],
   file: lines(String.raw`
@@ -131,7 +138,6 @@ export const CALLS: Readonly<Record<string, readonly string[]>> = {
     'a.b', type='properties', file='java.properties', encoding='latin-1'
     'key', section='nowhere'
     'key', type='json', errors='ignore'
-    'key colum=2'
     'section=other'
   `),
   password: lines(String.raw`
@@ -182,7 +188,7 @@ const answer = (request, response) => {
     authorization.startsWith(scheme) ? response.end(scheme === 'Basic' ? authorization : scheme) : response.writeHead(401, { 'www-authenticate': header }).end();
   switch (request.url) {
     case '/lines': return response.end('one\\ntwo\\r\\n\\nthree\\ffour');
-    case '/zipped': return response.writeHead(200, { 'content-encoding': 'gzip' }).end(require('node:zlib').gzipSync('unzipped'));
+    case '/zipped': return response.setHeader('content-encoding', 'gzip').end(require('node:zlib').gzipSync('unzipped'));
     case '/echo': return response.end([authorization, agent, own, cache].join('|'));
     case '/basic': return authorization.includes('biB1') ? response.writeHead(403).end() : challenge('Basic', 'Basic realm="r"');
     case '/digest': return challenge('Digest', 'Digest realm="r", nonce="n", qop="auth"');

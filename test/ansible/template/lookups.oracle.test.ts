@@ -20,15 +20,24 @@ const fqcnOf = (name: string): string => `${['flattened', 'cartesian'].includes(
 
 /** Python's own exceptions, and the types of Ansible's strings, are not imitated. */
 const comparable = (message: string): string =>
-  /Error was a <class '(?!ansible)|not iterable|must be str/.test(message) ? 'a Python exception' : message.replace(/^Ansible\w+: /, '').trim();
+  /Error was a <class '(?!ansible)|not iterable|must be str/.test(message)
+    ? 'a Python exception'
+    : message.replace(/^Ansible\w+: /, '').trim();
 
 const serve = async (root: string): Promise<(text: string) => string> => {
   const subject = ['-subj', '/CN=test', '-addext', 'subjectAltName=IP:127.0.0.1', '-keyout', 'key.pem', '-out', 'cert.pem'];
-  execFileSync('openssl', ['req', '-x509', '-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:P-256', '-nodes', ...subject], { cwd: root, stdio: 'pipe' });
+  execFileSync('openssl', ['req', '-x509', '-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:P-256', '-nodes', ...subject], {
+    cwd: root,
+    stdio: 'pipe',
+  });
   const server = spawn(process.execPath, ['-e', SERVER, root], { stdio: ['ignore', 'pipe', 'inherit'] });
   onTestFinished(() => void server.kill());
   const [web, tls] = String((await once(server.stdout, 'data'))[0]).split(' ');
-  return text => text.replaceAll(/\bROOT/g, root).replaceAll('WEB', `http://127.0.0.1:${web}`).replaceAll('TLS', `https://127.0.0.1:${tls}`);
+  return text =>
+    text
+      .replaceAll(/\bROOT/g, root)
+      .replaceAll('WEB', `http://127.0.0.1:${web}`)
+      .replaceAll('TLS', `https://127.0.0.1:${tls}`);
 };
 
 describe.runIf(oracleBin)('built-in lookups', () => {
@@ -54,12 +63,20 @@ describe.runIf(oracleBin)('built-in lookups', () => {
     const core = oracleCore(env);
     onTestFinished(() => core.close());
     const inventory = new Inventory();
-    for (const [group, hosts] of Object.entries(VARS.groups)) for (const host of hosts) inventory.addHost(host, { group: inventory.addGroup(group).name });
+    for (const [group, hosts] of Object.entries(VARS.groups))
+      for (const host of hosts) inventory.addHost(host, { group: inventory.addGroup(group).name });
     const hostNames = (patterns: readonly string[]): string[] => inventory.match(patterns).hosts.map(({ name }) => name);
     const engine = templar({ env: name => env[name], hostNames }, '2.18', { python: new PythonPlugins(core) });
     const vars = placed(JSON.stringify(VARS));
     const sources = Object.entries(CALLS).flatMap(([name, calls]) => calls.map(call => placed(`{{ [query('${name}', ${call})] }}`)));
-    const theirs = askAnsible(oracleBin!, vars, {}, sources.map(source => ['s', source]), false, env);
+    const theirs = askAnsible(
+      oracleBin!,
+      vars,
+      {},
+      sources.map(source => ['s', source]),
+      false,
+      env,
+    );
     for (const [at, source] of sources.entries()) {
       const [type, text] = theirs[at]!;
       const ours = (): string => repr(engine.resolve(source, plainScope(JSON.parse(vars) as Record<string, Plain>, engine)));

@@ -30,6 +30,10 @@ describe('files', () => {
     engine.resolve("{{ lookup('file', 'none', errors='warn') }}", scope, { onWarning: message => warnings.push(message) });
     expect(warnings).toEqual([expect.stringContaining('Lookup failed but the error is being ignored: ')]);
   });
+  test('ini applies all options in a term', () => {
+    writeFileSync(join(folder, 'percent.ini'), '[global]\nshare = 5%\n');
+    expect(resolve("{{ lookup('ini', 'share file=percent.ini interpolation=no') }}")).toBe('5%');
+  });
   test('templates give data, or text when told', () => {
     expect(resolve("{{ lookup('template', 'data.j2') }}")).toEqual([1, 0]);
     expect(resolve("{{ lookup('template', 'data.j2', template_vars={'extra': 5}) }}")).toEqual([1, 5]);
@@ -77,7 +81,9 @@ describe('password', () => {
       engine.resolve(`{{ lookup('password', '${path}') }}`, plainScope({ playbook_dir: join(folder, 'play') }), { onWarning });
     expect(`${String(inPlaybook('own/db'))}\n`).toBe(readFileSync(join(folder, 'play/own/db'), 'utf8'));
     const warnings: string[] = [];
-    expect(inPlaybook('test/setup/linters.txt', message => warnings.push(message))).toBe(readFileSync('test/setup/linters.txt', 'utf8').trimEnd());
+    expect(inPlaybook('test/setup/linters.txt', message => warnings.push(message))).toBe(
+      readFileSync('test/setup/linters.txt', 'utf8').trimEnd(),
+    );
     expect(warnings).toEqual([expect.stringContaining(`move it to ${folder}/play/test/setup/linters.txt`)]);
   });
   test('/dev/null keeps nothing', () => {
@@ -111,7 +117,9 @@ describe('url', () => {
     expect(resolve(`{{ lookup('url', '${at}/moved') }}`)).toBe('one,two');
   });
   test('says who asks', () => {
-    const headers = resolve(`{{ lookup('url', '${at}/headers', username='u', password='p', force_basic_auth=true, headers={'X-A': 'b'}) | from_json }}`);
+    const headers = resolve(
+      `{{ lookup('url', '${at}/headers', username='u', password='p', force_basic_auth=true, headers={'X-A': 'b'}) | from_json }}`,
+    );
     expect(Object.fromEntries(headers as Map<string, string>)).toMatchObject({
       'user-agent': 'ansible-httpget',
       'x-a': 'b',
@@ -119,7 +127,9 @@ describe('url', () => {
     });
   });
   test('credentials do not follow a redirect to another host', () => {
-    const sent = resolve(`{{ lookup('url', '${at}/elsewhere', headers={'Authorization': 'x', 'Cookie': 'y', 'X-A': 'b'}) | from_json | list }}`);
+    const sent = resolve(
+      `{{ lookup('url', '${at}/elsewhere', headers={'Authorization': 'x', 'Cookie': 'y', 'X-A': 'b'}) | from_json | list }}`,
+    );
     expect((sent as string[]).filter(name => /^(?:authorization|cookie|x-a)$/.test(name))).toEqual(['x-a']);
   });
   test('what needs Ansible is refused by name without it, whatever errors says', () => {

@@ -4,7 +4,7 @@ import { compare, contains } from '../../value/compare.ts';
 import { dictOf, getValue, hasKey, setValue } from '../../value/dict.ts';
 import { requireDefined, evaluationError } from '../../value/errors.ts';
 import { iterate } from '../../value/iterate.ts';
-import { isDict, isMapping, isSequence, isText, textOf, isTruthy, typeName } from '../../value/kinds.ts';
+import { isDict, isMapping, isNumber, isSequence, isText, textOf, isTruthy, typeName } from '../../value/kinds.ts';
 import { repr, str } from '../../value/repr.ts';
 import type { Dict, Value } from '../../value/value.ts';
 import { randomBelow } from '../random.ts';
@@ -106,6 +106,7 @@ const randomMac: Filter = defineFilter(['seed'], (input, [seed = null], context)
   const prefix = textInput(input, 'random_mac').toLowerCase();
   const items = prefix.split(':');
   if (items.length > 5 || !items.every(item => /^[\da-f]{2}/.test(item))) throw evaluationError(`Invalid value (${prefix}) for random_mac`);
+  if (seed !== null && !isText(seed) && !isNumber(seed)) throw evaluationError(`the seed of random_mac cannot be a ${typeName(seed)}`);
   const drawn = LEAST + randomBelow(seed, 'random_mac', context)(MOST - LEAST + 1);
   return (
     prefix +

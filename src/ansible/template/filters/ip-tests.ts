@@ -1,7 +1,7 @@
 import { textArgument } from '../../value/call.ts';
 import { requireDefined, evaluationError } from '../../value/errors.ts';
-import { isList, isText, textOf } from '../../value/kinds.ts';
-import { str } from '../../value/repr.ts';
+import { iterate } from '../../value/iterate.ts';
+import { isText, textOf } from '../../value/kinds.ts';
 import type { Value } from '../../value/value.ts';
 import { defineTest } from './define.ts';
 import type { Test } from '../evaluation.ts';
@@ -45,7 +45,7 @@ const isIn = (inner: Value, outer: Value): boolean => {
 const inHowMany = (check: (count: number) => boolean): Test =>
   defineTest(
     ['networks'],
-    (value, [outer = null]) => check((isList(outer) ? outer : [...str(outer)]).filter(network => isIn(value, network)).length),
+    (value, [outer = null]) => check(iterate(outer).filter(network => isIn(value, network)).length),
     1,
   );
 /** A mask that is the same when it is made from its length. */
@@ -57,9 +57,13 @@ const mask = (of: (network: Network) => Address): Test =>
   });
 
 const PRIVATE =
-  '0.0.0.0/8 10.0.0.0/8 127.0.0.0/8 169.254.0.0/16 172.16.0.0/12 192.0.0.0/29 192.0.0.170/31 192.0.2.0/24 192.168.0.0/16 198.18.0.0/15 ' +
-  '198.51.100.0/24 203.0.113.0/24 240.0.0.0/4 ::1 :: ::ffff:0:0/96 100::/64 2001::/23 2001:db8::/32 fc00::/7 fe80::/10';
-const isPrivate = inRanges(PRIVATE);
+  '0.0.0.0/8 10.0.0.0/8 127.0.0.0/8 169.254.0.0/16 172.16.0.0/12 192.0.0.0/24 192.0.2.0/24 192.168.0.0/16 198.18.0.0/15 ' +
+  '198.51.100.0/24 203.0.113.0/24 240.0.0.0/4 ::1 :: 64:ff9b:1::/48 100::/64 2001::/23 2001:db8::/32 2002::/16 fc00::/7 fe80::/10';
+const inPrivateRange = inRanges(PRIVATE);
+const isException = inRanges('192.0.0.9 192.0.0.10 2001:1::1 2001:1::2 2001:3::/32 2001:4:112::/48 2001:20::/28 2001:30::/28');
+const isMapped = inRanges('::ffff:0:0/96');
+const unmapped = (address: Address): Address => (isMapped(address) ? { version: 4, value: address.value & 0xffffffffn } : address);
+const isPrivate = (address: Address): boolean => inPrivateRange(unmapped(address)) && !isException(unmapped(address));
 const isShared = inRanges('100.64.0.0/10');
 const RESERVED =
   '240.0.0.0/4 ::/8 100::/8 200::/7 400::/6 800::/5 1000::/4 4000::/3 6000::/3 8000::/3 a000::/3 c000::/3 e000::/4 f000::/5 f800::/6 fe00::/9';
@@ -76,7 +80,7 @@ export const ipTests: Readonly<Record<string, Test>> = {
   ipv6_address: ofAddress(({ version }) => version === 6),
   ipv4_netmask: mask(({ netmask }) => netmask),
   ipv4_hostmask: mask(({ hostmask }) => hostmask),
-  ipv6_ipv4_mapped: ofAddress(inRanges('::ffff:0:0/96')),
+  ipv6_ipv4_mapped: ofAddress(isMapped),
   ipv6_sixtofour: ofAddress(inRanges('2002::/16')),
   ipv6_teredo: ofAddress(inRanges('2001::/32')),
   in_network: defineTest(['network'], (value, [outer = null]) => isIn(value, outer), 1),
@@ -87,7 +91,7 @@ export const ipTests: Readonly<Record<string, Test>> = {
   loopback: ofAddress(isLoopback),
   multicast: ofAddress(address => isMulticast(new Network(address))),
   private: ofAddress(isPrivate),
-  public: ofAddress(address => !isPrivate(address) && !isShared(address)),
+  public: ofAddress(address => !isPrivate(address) && !isShared(unmapped(address))),
   reserved: ofAddress(inRanges(RESERVED)),
   unspecified: ofAddress(({ value }) => value === 0n),
   mac: defineTest([], value => MAC.test(textArgument(requireDefined(value), 'mac'))),

@@ -47,8 +47,8 @@ const checked = (input: Value, alias: string): Value => {
   throw evaluationError(`Unrecognized type <${typeName(value)}> for ${alias} filter <value>`);
 };
 const versionOption = (value: Value): Version | undefined => {
-  if (!isTruthy(value)) return undefined;
-  const version = integerOption(value);
+  const version = value === null || value === false ? 0 : integerOption(value);
+  if (version === 0) return undefined;
   if (version !== 4 && version !== 6) throw evaluationError(`unknown IP version ${version}`);
   return version;
 };
@@ -84,16 +84,15 @@ const networkOf = (value: Value): Network | undefined => {
 
 const power = (exponent: number): bigint => 1n << BigInt(exponent);
 /** The subnet of that size at an index, how many there are, or the network of that size around an address. */
-const subnetOfSize = (own: Network, size: number, index: Value | undefined): Value => {
+const subnetOfSize = (own: Network, size: number, at: number | undefined): Value => {
   const total = widthOf(own.version);
   if (size > total) return false;
   const single = own.size === 1n;
-  if (index === undefined || index === null) {
+  if (at === undefined) {
     if (single) return supernet(own, size, 0);
     if (size < own.prefix) throw evaluationError(`Requested subnet size of ${size} is invalid`);
     return String(power(size - own.prefix));
   }
-  const at = integerOption(index);
   if (single) return at > total + 1 - at || at < size - total ? false : supernet(own, size, at);
   // A larger network than the own one is its only one.
   const count = size < own.prefix ? 1n : power(size - own.prefix);
@@ -118,10 +117,10 @@ const rank = (own: Network, query: string): Value => {
 };
 const ipsubnet: Filter = defineFilter(['query', 'index'], (input, [query, index]) => {
   const own = networkOf(str(required(input)))?.cidr;
+  const [wanted, at] = [textOption(query), index === undefined || index === null ? undefined : integerOption(index)];
   if (!own) return false;
-  const wanted = textOption(query);
   if (wanted === '') return String(own);
-  return /^\d+$/.test(wanted) ? subnetOfSize(own, Number(wanted), index) : rank(own, wanted);
+  return /^\d+$/.test(wanted) ? subnetOfSize(own, Number(wanted), at) : rank(own, wanted);
 });
 
 const ipmath: Filter = defineFilter(['amount'], (input, [amount]) => {
@@ -144,8 +143,8 @@ const nthHost: Filter = defineFilter(['query'], (input, [query]) => {
 const nthUsable = (direction: 1n | -1n): Filter =>
   defineFilter(['offset'], (input, [offset]) => {
     const network = networkOf(str(required(input)));
-    if (!network) return false;
     const steps = BigInt(integerOption(offset));
+    if (!network) return false;
     if (!network.usable) return null;
     const [first, last] = network.usable;
     const { value } = addressOfNumber(network.address.value + direction * steps);
@@ -227,7 +226,7 @@ const cut: Filter = defineFilter(['amount'], (input, [amount]) => {
 const sixForm: Filter = defineFilter(['format'], (input, [format]) => {
   const { version, value } = addressArgument(input);
   const words = wordsOf(value, 8, 16).map(word => word.toString(16));
-  switch (format) {
+  switch (textOption(format ?? null)) {
     case 'expand':
       return version === 4 ? showAddress({ version, value }) : words.map(word => word.padStart(4, '0')).join(':');
     case 'compress':
@@ -247,7 +246,8 @@ export const ipFilters: Filters = {
   ),
   ipv4: ofVersion(4),
   ipv6: ofVersion(6),
-  ipwrap,
+  // The collection drops positional arguments.
+  ipwrap: (input, _, named, context) => ipwrap(input, [], named, context),
   ipsubnet,
   ipmath,
   nthhost: nthHost,

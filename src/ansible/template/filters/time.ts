@@ -33,14 +33,14 @@ const unitsWith = (named: ReadonlyMap<string, Value>): Readonly<Record<string, n
     return toNumber(value);
   };
   for (const name of named.keys())
-    if (!['unit', 'year', 'month'].includes(name)) throw evaluationError(`to_time_unit() got unknown keyword arguments: ${name}`);
+    if (!['year', 'month'].includes(name)) throw evaluationError(`to_time_unit() got unknown keyword arguments: ${name}`);
   return { ms: 1, s: 1000, m: 60_000, h: HOUR, d: DAY, w: 7 * DAY, mo: days('month', 30) * DAY, y: days('year', 365) * DAY };
 };
 const sizeOf = (unit: string, units: Readonly<Record<string, number>>): number | undefined => units[SHORT[unit.replace(/s+$/, '')] ?? unit];
 
 const converted = (time: string, unit: string, named: ReadonlyMap<string, Value>): Value => {
-  if (time === '0') return 0;
   const units = unitsWith(named);
+  if (time === '0') return 0;
   const size = sizeOf(unit, units);
   if (size === undefined) throw evaluationError(`to_time_unit() can not convert to the following unit: ${unit}`);
   const milliseconds = time
@@ -62,7 +62,12 @@ const to =
 
 /** Times such as `1d 3h`. */
 export const timeFilters: Filters = {
-  to_time_unit: (input, [unit], named) => converted(textArgument(input, 'the time'), str(unit ?? named.get('unit') ?? 'ms'), named),
+  to_time_unit: (input, [unit], named) =>
+    converted(
+      textArgument(input, 'the time'),
+      textArgument([unit, named.get('unit'), 'ms'].find(given => given !== undefined), 'the unit'),
+      new Map([...named].filter(([name]) => name !== 'unit')),
+    ),
   to_milliseconds: to('ms'),
   to_seconds: to('s'),
   to_minutes: to('m'),

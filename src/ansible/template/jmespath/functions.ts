@@ -77,7 +77,7 @@ const numeric = (value: Value): Value => {
   if (isNumber(value)) return typeof value === 'boolean' ? null : value;
   if (!isText(value)) return null;
   const text = textOf(value).trim();
-  if (/^[+-]?\d+$/.test(text)) return integer(BigInt(text.replace(/^\+/, '')));
+  if (/^[+-]?\d+(?:_\d+)*$/.test(text)) return integer(BigInt(text.replace(/^\+|_/g, '')));
   const float = parseFloatText(text);
   return float === undefined ? null : new Float(float);
 };

@@ -67,7 +67,13 @@ const template: Lookup = (terms, named, context) =>
 
 /** Node.js has more wildcards than Python, such as braces. It is given a wider pattern without them, and its matches are filtered. */
 const filesIn = (directory: string, pattern: string, { io }: EvaluationContext): readonly string[] => {
-  const wider = join(directory.replace(/[[\]{}()*\\]/g, '?'), pattern.replace(/\[.*\]/s, '*').replace(/[[\]{}()\\]/g, '?').replace(/\*+/g, '*'));
+  const wider = join(
+    directory.replace(/[[\]{}()*\\]/g, '?'),
+    pattern
+      .replace(/\[.*\]/s, '*')
+      .replace(/[[\]{}()\\]/g, '?')
+      .replace(/\*+/g, '*'),
+  );
   const matches = fnmatch(pattern);
   const isMatch = (path: string): boolean => join(dirname(path), '/') === join(directory, '/') && matches.test(basename(path));
   return io.glob(wider).filter(path => isMatch(path) && io.kind(path, true) === 'file');

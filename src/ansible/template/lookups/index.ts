@@ -16,7 +16,9 @@ import { sequence } from './sequence.ts';
 import { url } from './url.ts';
 import { variableLookups } from './variables.ts';
 
-const lookups: ReadonlyMap<string, Lookup> = new Map(Object.entries({ ...fileLookups, ...listLookups, ...variableLookups, password, sequence, url }));
+const lookups: ReadonlyMap<string, Lookup> = new Map(
+  Object.entries({ ...fileLookups, ...listLookups, ...variableLookups, password, sequence, url }),
+);
 /** One of kplay's own. */
 export const findLookup = (name: string): Lookup | undefined => lookups.get(withoutCollection(name));
 export const lookupNames = (): Iterable<string> => lookups.keys();
@@ -44,7 +46,10 @@ const templated = (terms: readonly Value[], context: EvaluationContext): readonl
 const UNHANDLED = 'An unhandled exception occurred while running the lookup plugin';
 /** An error is wrapped once: each wrapping doubles the message, and lookups may be nested hundreds deep. */
 const isHandled = (error: KplayError): boolean =>
-  error.code !== 'E_TEMPLATE' || error.message.startsWith(UNHANDLED) || isPluginError(error, LOOKUP_ERROR) || isPluginError(error, OPTIONS_ERROR);
+  error.code !== 'E_TEMPLATE' ||
+  error.message.startsWith(UNHANDLED) ||
+  isPluginError(error, LOOKUP_ERROR) ||
+  isPluginError(error, OPTIONS_ERROR);
 const unhandled = (error: KplayError, name: string): string =>
   `${UNHANDLED} '${name}'. Error was a <class '${error instanceof PluginError ? error.classes[0] : ANSIBLE_ERROR}'>, original message: ${error.message}`;
 
@@ -61,7 +66,12 @@ export const lookup = (name: string, terms: readonly Value[], named: NamedArgume
   } catch (error) {
     if (!(error instanceof KplayError)) throw error;
     const message = isHandled(error) ? undefined : unhandled(error, name);
-    if (error.code === 'E_UNDEFINED' || error.code === 'E_ARGS' || isPluginError(error, OPTIONS_ERROR) || (errors !== 'ignore' && errors !== 'warn'))
+    if (
+      error.code === 'E_UNDEFINED' ||
+      error.code === 'E_ARGS' ||
+      isPluginError(error, OPTIONS_ERROR) ||
+      (errors !== 'ignore' && errors !== 'warn')
+    )
       throw message === undefined ? error : extendError(error, { message: `${message}. ${error.message}` });
     if (errors === 'warn') context.onWarning?.(message ?? `Lookup failed but the error is being ignored: ${error.message}`);
     return wantList ? [] : null;

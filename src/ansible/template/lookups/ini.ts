@@ -136,7 +136,7 @@ export const ini: Lookup = (terms, named, context) => {
     const text = str(term);
     if (!text.includes('=') && !text.trim().includes(' ')) return one(text, options, context);
     const { key, options: inner } = inline(text);
-    for (const [name, value] of inner) options.set(name, value);
+    for (const [name, value] of inner) options.set(name, name === 'case_sensitive' ? isYes(value) : value);
     return one(key, options, context);
   });
 };

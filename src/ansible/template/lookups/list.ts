@@ -22,7 +22,9 @@ const unwrapped = (term: Value): Value => (isList(term) && term.length === 1 ? u
 const deeply = (terms: readonly Value[]): Value[] => {
   const items = terms.map(unwrapped);
   const end = items.findIndex(item => isText(item) && ['None', 'null'].includes(str(item)));
-  return items.slice(0, end < 0 ? undefined : end).flatMap(item => (isSequence(item) ? deeply(item) : isText(item) ? listOf(item) : [item]));
+  return items
+    .slice(0, end < 0 ? undefined : end)
+    .flatMap(item => (isSequence(item) ? deeply(item) : isText(item) ? listOf(item) : [item]));
 };
 
 const pairs = (term: Value): Value[] => {

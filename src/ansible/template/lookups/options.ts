@@ -45,7 +45,9 @@ export class LookupOptions {
   choice(name: string, choices: readonly string[]): string | undefined {
     const value = this.text(name);
     if (value === undefined || choices.includes(value)) return value;
-    throw optionsError(`Invalid value "${value}" for configuration option "${this.#entry(name)} ", valid values are: ${choices.join(', ')}`);
+    throw optionsError(
+      `Invalid value "${value}" for configuration option "${this.#entry(name)} ", valid values are: ${choices.join(', ')}`,
+    );
   }
   number(name: string): number | undefined {
     const value = this.raw(name);

@@ -8,7 +8,8 @@ import { expandUser, expandVars } from '../filters/path.ts';
 import type { EvaluationContext } from '../evaluation.ts';
 
 /** The directory that relative paths start from when nothing else applies: the playbook's. */
-export const baseDirectory = (context: EvaluationContext): string => str(context.scope.lookup('playbook_dir') ?? context.searchPath[0] ?? '.');
+export const baseDirectory = (context: EvaluationContext): string =>
+  str(context.scope.lookup('playbook_dir') ?? context.searchPath[0] ?? '.');
 
 /** Directories that lookups search, nearest first: the task's own (`ansible_search_path`), the evaluation's, the playbook's. */
 export const searchDirectories = (context: EvaluationContext): readonly string[] => {

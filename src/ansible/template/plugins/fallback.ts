@@ -10,23 +10,25 @@ const MISSING_LIBRARY = /^(?:You need to install|Failed to import the required P
 
 type Plugin<Result> = (...call: Parameters<Filter>) => Result;
 
-  /**
-   * kplay's version of a collection's filter or test. What it rejects goes to the collection, if that is installed: a newer version may accept
-   * it, and playbooks match the text of its errors.
-   */
-  const withFallback = <Result>(own: Plugin<Result>, find: () => Plugin<Result> | undefined): Plugin<Result> => (...call) => {
+/**
+ * kplay's version of a collection's filter or test. What it rejects goes to the collection, if that is installed: a newer version may accept
+ * it, and playbooks match the text of its errors.
+ */
+const withFallback =
+  <Result>(own: Plugin<Result>, find: () => Plugin<Result> | undefined): Plugin<Result> =>
+  (...call) => {
+    try {
+      return own(...call);
+    } catch (rejection) {
+      const original = rejection instanceof KplayError && rejection.code === 'E_TEMPLATE' ? find() : undefined;
+      if (!original) throw rejection;
       try {
-        return own(...call);
-      } catch (rejection) {
-        const original = rejection instanceof KplayError && rejection.code === 'E_TEMPLATE' ? find() : undefined;
-        if (!original) throw rejection;
-        try {
-          return original(...call);
-        } catch (error) {
-          throw error instanceof PluginError && MISSING_LIBRARY.test(error.message) ? rejection : error;
-        }
+        return original(...call);
+      } catch (error) {
+        throw error instanceof PluginError && MISSING_LIBRARY.test(error.message) ? rejection : error;
       }
-    };
+    }
+  };
 
 export const builtInFilter = (name: string, python: PythonPlugins | undefined): Filter | undefined => {
   const filter = findFilter(name);

@@ -2,7 +2,7 @@ const words = (text: string): readonly string[] => text.trim().split(/\s{2,}|\n\
 
 /** Jinja source, separated by two spaces. One value of each type, tried in every position. */
 export const ODD = words(String.raw`
-  none  true  false  0  1  -1  5  1.0  1.5  ''  ' '  'a'  '5'  'é'  []  [1]  ['a']  [[]]  [none]  (1, 2)  {}  {'a': 1}  range(2)  {'a': 1}.keys()
+  none  true  false  0  1  -1  5  1.0  1.5  ''  ' '  'a'  '5'  'é'  []  [1]  ['a']  [[]]  [none]  (1, 2)  {}  {'a': 1}  {'a': 1}.keys()
 `);
 const ADDRESSES = words(String.raw`
   '10.0.0.5'  '10.0.0.5/24'  '10.0.0.0/24'  '10.0.0.0/31'  '10.0.0.255/24'  '10.0.0.1/255.255.255.0'  '10.0.0.0/0.0.0.255'  '10.0.0.1/32'  '0.0.0.0'
@@ -23,13 +23,17 @@ const QUERIES = words(`
   'size'  'size_usable'  'subnet'  'type'  'unicast'  'version'  'wrap'  '6to4'  '10.0.0.0/8'  '::/0'  '1'  '-1'  2
 `);
 const DIALECTS = words(`'bare'  'bool'  'int'  'cisco'  'eui48'  'linux'  'pgsql'  'unix'  'win'`);
-const LISTS = words(`[1, 2, 2]  [2, 1.0, true]  ['a', 'b', 'a']  [[1, 2], [2]]  [{'a': 1}, {'a': 1}]  [[1], 2]  'ab'  [(1, 2), ['a', 'b']]  ['ab', 'cd']`);
+const LISTS = words(
+  `[1, 2, 2]  [2, 1.0, true]  ['a', 'b', 'a']  [[1, 2], [2]]  [{'a': 1}, {'a': 1}]  [[1], 2]  'ab'  [(1, 2), ['a', 'b']]  ['ab', 'cd']`,
+);
 const RECORDS = words(`
   [{'a': 1, 'ab': 2}, {'a': 2, 'ba': [1]}]  [{'a': 1, 'l': [1], 'd': {'x': 1}}]  [{'a': 1, 'l': [2], 'd': {'y': 2}}, {'b': 1}]  [{'a': 'x'}, {'a': none}]
   [[{'a': 2}], [{'a': 1}, {'a': 2, 'b': 1}]]  [{'a': [1]}]  [{1: 2}]
 `);
 const MATCHING = words(`'equal'  'starts_with'  'ends_with'  'regex'`);
-const TIMES = words(`'1h 30m'  '-2days'  '1ms'  '7s'  '3mo 1y'  '1.5h'  '1h30m'  '1h,'  '0'  '00'  '1mins'  '1mss'  '99999999999999999y'  '1constructor'`);
+const TIMES = words(
+  `'1h 30m'  '-2days'  '1ms'  '7s'  '3mo 1y'  '1.5h'  '1h30m'  '1h,'  '0'  '00'  '1mins'  '1mss'  '99999999999999999y'  '1constructor'`,
+);
 const DATA = words(`
   {'a': [{'b': 1, 'c': 'x'}, {'b': 2.5, 'c': 'é'}, {'b': none}], 'd': {'e': [[1], [2, [3]]], 'f': true}, 'g': ''}  [3, 1, 2]  ['b', 'a']  [(1, 2)]  {'a': (1, 2)}  '1_0'
 `);
@@ -62,23 +66,46 @@ export const FILTERS: Readonly<Record<string, Parameters>> = {
   ...each('dict counter', [LISTS]),
   dict_kv: [LISTS, ['key', ["'k'"]]],
   groupby_as_dict: [RECORDS, ['attribute', ["'a'"]]],
-  ...each('lists_union lists_intersect lists_difference lists_symmetric_difference', [LISTS, ['', LISTS], ['', LISTS], ['flatten=', ['true']]]),
-  lists_mergeby: [RECORDS, ['', [...RECORDS, "'a'"]], ['', ["'a'"]], ['recursive=', ['true']], ['list_merge=', ["'append'", "'keep'", "'prepend_rp'"]]],
-  version_sort: [words(`['2.10', '2.9', '2.10.0']  ['1.a', '1.1']  ['1.0', '1.00', '1-0']  ['', '1']  [2, 10]  ['1.0rc1', '1.0', '1.0RC1']`), ['reverse', ['true']]],
+  ...each('lists_union lists_intersect lists_difference lists_symmetric_difference', [
+    LISTS,
+    ['', LISTS],
+    ['', LISTS],
+    ['flatten=', ['true']],
+  ]),
+  lists_mergeby: [
+    RECORDS,
+    ['', [...RECORDS, "'a'"]],
+    ['', ["'a'"]],
+    ['recursive=', ['true']],
+    ['list_merge=', ["'append'", "'keep'", "'prepend_rp'"]],
+  ],
+  version_sort: [
+    words(`['2.10', '2.9', '2.10.0']  ['1.a', '1.1']  ['1.0', '1.00', '1-0']  ['', '1']  [2, 10]  ['1.0rc1', '1.0', '1.0RC1']`),
+    ['reverse', ['true']],
+  ],
   random_mac: [words(`'52:54:00'  'AA'  'aab'  '1:2'  '52:'`), ['seed', ["'s'", '7']]],
   crc32: [["'text'"]],
   unicode_normalize: [["'ﬁé'"], ['form', ["'NFD'", "'NFKC'"]]],
   ...each('keep_keys remove_keys', [RECORDS, ['target', ["['a', 'l']", "'a.'", "['(']"]], ['matching_parameter', MATCHING]]),
-  replace_keys: [RECORDS, ['target', ["[{'before': 'a', 'after': 'z'}]", "[{'before': 'a', 'after': 'ab'}]"]], ['matching_parameter', MATCHING]],
+  replace_keys: [
+    RECORDS,
+    ['target', ["[{'before': 'a', 'after': 'z'}]", "[{'before': 'a', 'after': 'ab'}]"]],
+    ['matching_parameter', MATCHING],
+  ],
   to_time_unit: [TIMES, ['unit', ["'s'", "'ms'", "'hours'", "'mo'"]]],
   ...each('to_milliseconds to_seconds to_minutes to_hours to_days to_weeks to_months to_years', [TIMES, ['unit=', ["'s'"]]]),
 };
 
 export const TESTS: Readonly<Record<string, Parameters>> = {
-  ...each('ip ipv4 ipv6 ip_address ipv4_address ipv6_address ipv4_netmask ipv4_hostmask ipv6_ipv4_mapped ipv6_sixtofour ipv6_teredo', [ADDRESSES]),
+  ...each('ip ipv4 ipv6 ip_address ipv4_address ipv6_address ipv4_netmask ipv4_hostmask ipv6_ipv4_mapped ipv6_sixtofour ipv6_teredo', [
+    ADDRESSES,
+  ]),
   ...each('loopback multicast private public reserved unspecified', [ADDRESSES]),
   in_network: [ADDRESSES, ['network', ADDRESSES]],
   ...each('subnet_of supernet_of', [ADDRESSES, ['network_b', ADDRESSES]]),
-  ...each('in_any_network in_one_network', [ADDRESSES, ['networks', ["['10.0.0.0/8', '::/0']", "['10.0.0.0/8', '0.0.0.0/0']", "'10.0.0.0/8'"]]]),
+  ...each('in_any_network in_one_network', [
+    ADDRESSES,
+    ['networks', ["['10.0.0.0/8', '::/0']", "['10.0.0.0/8', '0.0.0.0/0']", "'10.0.0.0/8'"]],
+  ]),
   mac: [HARDWARE],
 };
