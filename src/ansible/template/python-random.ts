@@ -2,6 +2,15 @@ import { createHash } from 'node:crypto';
 import { str } from '../value/repr.ts';
 import { Float, type Value } from '../value/value.ts';
 
+const HASH_MODULUS = 2n ** 61n - 1n;
+/** Python's hash of a float, as an unsigned number. Modulo 2**61 - 1, halving is multiplying by 2**60. */
+const floatHash = (value: number): bigint => {
+  let [whole, factor] = [Math.abs(value), 1n];
+  for (; whole % 1 > 0; whole *= 2) factor = (factor << 60n) % HASH_MODULUS;
+  const hash = (BigInt(whole) * factor) % HASH_MODULUS;
+  return BigInt.asUintN(64, value >= 0 ? hash : hash === 1n ? -2n : -hash);
+};
+
 const N = 624;
 const M = 397;
 
@@ -16,8 +25,7 @@ const seedNumber = (seed: Value): bigint => {
     const value = BigInt(seed);
     return value < 0n ? -value : value;
   }
-  // Python hashes a float with its own modulus; a whole one hashes to its value.
-  if (seed instanceof Float) return BigInt(Math.abs(Math.trunc(seed.value)));
+  if (seed instanceof Float) return floatHash(seed.value);
   const bytes = Buffer.from(str(seed));
   return BigInt(`0x${Buffer.concat([bytes, createHash('sha512').update(bytes).digest()]).toString('hex')}`);
 };
