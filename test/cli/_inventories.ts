@@ -132,7 +132,8 @@ export const CONSTRUCTED: Readonly<Record<string, Case>> = {
     files: { 'inv/1': 'a x=1\n', 'inv/2.yaml': 'plugin: ansible.builtin.constructed\ngroups: {g: x}\n' },
   },
   'flags as text, and extra variables': constructed(
-    'strict: "no"\nleading_separator: "no"\nuse_extra_vars: 1\ncompose: {seen: extra | default(0)}\ngroups: {unseen: extra is defined}\nkeyed_groups: [{key: os}]\n',
+    'strict: "no"\nleading_separator: "no"\nuse_extra_vars: 1\n' +
+    'compose: {seen: extra | default(0)}\ngroups: {unseen: extra is defined}\nkeyed_groups: [{key: os}]\n',
   ),
   'group_vars and host_vars of the sources read so far': {
     files: {

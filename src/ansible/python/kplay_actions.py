@@ -4,7 +4,6 @@ kplay sends the task; this side asks for variables, as elsewhere, and for what i
 {"fetch": FILE, "to": FILE} or {"module": {…}, …}. It ends with {"result": TEXT}, the plugin's result as JSON.
 """
 
-import base64
 import json
 import os
 import pickle
@@ -14,10 +13,9 @@ import sys
 import threading
 import traceback
 from contextlib import nullcontext
-from types import MethodType
 
 from ansible import context, template
-from ansible.errors import AnsibleAction, AnsibleActionFail, AnsibleActionSkip, AnsibleConnectionFailure, AnsibleError, AnsibleFileNotFound
+from ansible.errors import AnsibleAction, AnsibleActionFail, AnsibleActionSkip, AnsibleConnectionFailure, AnsibleError
 from ansible.executor import task_executor
 from ansible.inventory.host import Host
 from ansible.module_utils.common.text.converters import to_text
@@ -30,9 +28,11 @@ from ansible.plugins import loader as loaders
 from ansible.plugins.action import ActionBase
 from ansible.utils.context_objects import CLIArgs
 from ansible.utils.unsafe_proxy import wrap_var
+from kplay_channel import KPLAY
+from kplay_connection import wire
 from kplay_inventory import INVENTORY, TaskVariableManager
 from kplay_playbooks import bare_role, default_options
-from kplay_values import KPLAY, held, pack, trust_as_template, unpack
+from kplay_values import held, pack, trust_as_template, unpack
 
 try:
     # From 2.19 on warnings and errors are objects. Playbooks see something else.
@@ -247,46 +247,6 @@ class OurTask(Task):
 
     def get_path(self):
         return self.place
-
-
-def wire(connection):
-    """Puts kplay's own connection in the place of what leads to the host; its options stay those that Ansible would use."""
-    for name, method in vars(Wired).items():
-        if callable(method):
-            setattr(connection, name, MethodType(method, connection))
-    connection.is_wired = connection._connected = True
-    if connection.become:
-        # kplay becomes that user.
-        connection.become.build_become_command = lambda command, shell: command
-
-
-class Wired:
-    """Methods of a connection that ask kplay."""
-
-    def _connect(self):
-        self._connected = True
-        return self
-
-    def exec_command(self, cmd, in_data=None, sudoable=True):
-        question = {'run': to_text(cmd), 'become': bool(sudoable and self.become), 'folder': to_text(cwd) if (cwd := getattr(self, 'cwd', None)) else None}
-        if in_data:
-            question['input'] = base64.b64encode(in_data if isinstance(in_data, bytes) else in_data.encode()).decode()
-        told = KPLAY.ask(question)
-        return told['rc'], base64.b64decode(told['stdout']), base64.b64decode(told['stderr'])
-
-    def put_file(self, in_path, out_path):
-        if not os.path.exists(in_path):
-            raise AnsibleFileNotFound('file or module does not exist: %s' % to_text(in_path))
-        KPLAY.ask({'put': os.path.abspath(to_text(in_path)), 'to': to_text(out_path)})
-
-    def fetch_file(self, in_path, out_path):
-        KPLAY.ask({'fetch': to_text(in_path), 'to': os.path.abspath(to_text(out_path))})
-
-    def reset(self):
-        KPLAY.ask({'reset': True})
-
-    def close(self):
-        self._connected = False
 
 
 def execute_module(self, module_name=None, module_args=None, tmp=None, task_vars=None, persist_files=False, delete_remote_tmp=None, wrap_async=False, **more):

@@ -5,10 +5,8 @@ What Ansible cannot load, such as a task with one of kplay's own modules, gets a
 
 import os
 
-from ansible import constants
 from ansible.errors import AnsibleError
 from ansible.inventory.host import Host
-from ansible.playbook import Playbook
 from ansible.playbook.block import Block
 from ansible.playbook.handler import Handler
 from ansible.playbook.play import Play
@@ -16,6 +14,9 @@ from ansible.playbook.role import Role
 from ansible.playbook.role.metadata import RoleMetadata
 from ansible.playbook.task import Task
 from ansible.playbook.task_include import TaskInclude
+
+from ansible import constants
+from ansible.playbook import Playbook
 
 try:
     # From 2.19 on.

@@ -1,19 +1,17 @@
-"""What kplay and this side tell each other: lines of JSON. Values of types that JSON has not are lists that begin with their type's name."""
+"""Values in the messages between kplay and this side. Those of types that JSON has not are lists that begin with their type's name."""
 
 import base64
 import copy
 import datetime
-import json
-import os
 from collections import deque
 from collections.abc import ItemsView, Iterator, Mapping, MappingView, Set, ValuesView
 
 import yaml
 from ansible import template
-from ansible.errors import AnsibleConnectionFailure, AnsibleError
 from ansible.utils.unsafe_proxy import wrap_var
 from ansible.vars.hostvars import HostVars, HostVarsVars
 from jinja2.runtime import StrictUndefined, Undefined
+from kplay_channel import KPLAY
 
 try:
     from ansible.utils.native_jinja import NativeJinjaText
@@ -23,36 +21,6 @@ except ImportError:
 trust_as_template = getattr(template, 'trust_as_template', None)
 
 SAFE = 2**53
-
-
-class Channel:
-    """The way to kplay and back. `answer` does what kplay asks for while it looks for its own answer."""
-
-    def __init__(self):
-        self.requests = self.answers = self.answer = None
-
-    def send(self, message):
-        self.answers.write(json.dumps(message, separators=(',', ':')) + '\n')
-        self.answers.flush()
-
-    def receive(self):
-        line = self.requests.readline()
-        if not line:
-            # kplay has ended, and nobody waits for what a plugin may still be doing.
-            os._exit(0)
-        return json.loads(line)
-
-    def ask(self, question):
-        """Asks kplay while a plugin runs."""
-        self.send(question)
-        while 'do' in (message := self.receive()):
-            self.send(self.answer(message))
-        if 'error' in message:
-            raise (AnsibleConnectionFailure if message.get('unreachable') else AnsibleError)(message['error'])
-        return message
-
-
-KPLAY = Channel()
 
 
 class Held(dict):
@@ -233,9 +201,7 @@ def decrypted(parts, _):
     plain, ciphertext = parts
     if trust_as_template:
         return VaultedValue(ciphertext=ciphertext).tag(plain)
-    if has_template(plain):
-        return wrap_var(plain)
-    return Decrypted(plain)
+    return wrap_var(plain) if has_template(plain) else Decrypted(plain)
 
 
 if trust_as_template:

@@ -44,8 +44,9 @@ except ImportError as missing:
 
 # No files beside kplay's own.
 sys.dont_write_bytecode, writes = True, sys.dont_write_bytecode
+from kplay_channel import KPLAY  # noqa: E402
 from kplay_inventory import INVENTORY, describe, variables_of  # noqa: E402
-from kplay_values import KPLAY, held, pack, trust_as_template, unpack  # noqa: E402
+from kplay_values import held, pack, trust_as_template, unpack  # noqa: E402
 
 sys.dont_write_bytecode = writes
 READER = DataLoader()

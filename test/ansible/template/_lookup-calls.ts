@@ -185,7 +185,9 @@ const root = process.argv[1];
 const answer = (request, response) => {
   const { authorization = '', 'user-agent': agent, 'x-a': own, 'cache-control': cache } = request.headers;
   const challenge = (scheme, header) =>
-    authorization.startsWith(scheme) ? response.end(scheme === 'Basic' ? authorization : scheme) : response.writeHead(401, { 'www-authenticate': header }).end();
+    authorization.startsWith(scheme)
+      ? response.end(scheme === 'Basic' ? authorization : scheme)
+      : response.writeHead(401, { 'www-authenticate': header }).end();
   switch (request.url) {
     case '/lines': return response.end('one\\ntwo\\r\\n\\nthree\\ffour');
     case '/zipped': return response.setHeader('content-encoding', 'gzip').end(require('node:zlib').gzipSync('unzipped'));

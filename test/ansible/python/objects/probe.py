@@ -26,7 +26,7 @@ def use(subject, name):
 def outcome(function, *args):
     try:
         return function(*args)
-    except Exception as error:
+    except Exception as error:  # noqa: BLE001 - the failure is the result
         return f'error: {error!r}'
 
 

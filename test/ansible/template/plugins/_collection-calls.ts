@@ -13,13 +13,16 @@ const ADDRESSES = words(String.raw`
   4294967296  '1/8'  ['10.0.0.1', 'x', '::1']  ['10.0.0.0/25', '10.0.0.128/25']  ('10.0.0.1',)  '10.0.0.1,10.0.0.2'
 `);
 const HARDWARE = words(String.raw`
-  '1a:2b:3c:4d:5e:6f'  '1A-2B-3C-4D-5E-6F'  '1a2b.3c4d.5e6f'  '1a2b3c4d5e6f'  '1:2:3:4:5:6'  '02:00:00:ff:fe:00:00:01'  '1a:2b-3c:4d:5e:6f'  '1a2b-3c4d-5e6f'
+  '1a:2b:3c:4d:5e:6f'  '1A-2B-3C-4D-5E-6F'  '1a2b.3c4d.5e6f'  '1a2b3c4d5e6f'  '1:2:3:4:5:6'  '02:00:00:ff:fe:00:00:01'
+  '1a:2b-3c:4d:5e:6f'  '1a2b-3c4d-5e6f'
   '1a:2b:3c:4d:5e:6f '  '123456789012'  '1a2b3c-4d5e6f'
 `);
 const NUMBERS = words(`0  1  2  -1  -2  8  24  25  31  32  33  64  128  129  300  '2'  '-1'  ' 2'  2.0`);
 const QUERIES = words(`
-  'address'  'address/prefix'  'bool'  'broadcast'  'cidr'  'first_usable'  'last_usable'  'host'  'hostmask'  'int'  'ip/prefix'  'ip_netmask'  'ipv4'  'ipv6'
-  'link-local'  'lo'  'multicast'  'net'  'netmask'  'network'  'next_usable'  'previous_usable'  'peer'  'prefix'  'private'  'public'  'range_usable'  'revdns'
+  'address'  'address/prefix'  'bool'  'broadcast'  'cidr'  'first_usable'  'last_usable'  'host'  'hostmask'  'int'
+  'ip/prefix'  'ip_netmask'  'ipv4'  'ipv6'
+  'link-local'  'lo'  'multicast'  'net'  'netmask'  'network'  'next_usable'  'previous_usable'  'peer'  'prefix'
+  'private'  'public'  'range_usable'  'revdns'
   'size'  'size_usable'  'subnet'  'type'  'unicast'  'version'  'wrap'  '6to4'  '10.0.0.0/8'  '::/0'  '1'  '-1'  2
 `);
 const DIALECTS = words(`'bare'  'bool'  'int'  'cisco'  'eui48'  'linux'  'pgsql'  'unix'  'win'`);
@@ -38,9 +41,12 @@ const DATA = words(`
   {'a': [{'b': 1, 'c': 'x'}, {'b': 2.5, 'c': 'é'}, {'b': none}], 'd': {'e': [[1], [2, [3]]], 'f': true}, 'g': ''}  [3, 1, 2]  ['b', 'a']  [(1, 2)]  {'a': (1, 2)}  '1_0'
 `);
 const JMESPATH = words(String.raw`
-  '@'  'a'  'a[0]'  'a[*].b'  'a[?b > ${'`1`'}].c'  'a[?c > ${'`1`'}]'  'a[?b]'  'd.*'  'd.e[][]'  '[::-1]'  '[]'  '*'  'length(@)'  'keys(@)'  'values(@)'  'type(@)'  'type(a)'
-  'to_string(@)'  'to_number(@)'  'to_array(@)'  'sort(@)'  'max(@)'  'sum(@)'  'avg(@)'  'reverse(@)'  'join(c, @)'  'sort_by(a[:2], &c)'  'max_by(a, &b)'  'contains(@, ${'`1`'})'
-  'merge(@, d)'  'not_null(g, a)'  '{x: a, y: @}'  '[a, g]'  'g || a'  '!@'  '@ == ${'`1`'}'  'abs(@)'  'ceil(@)'  'map(&b, a)'  '"a" | [-1]'  'a.'  '${'`foo`'}'
+  '@'  'a'  'a[0]'  'a[*].b'  'a[?b > ${'`1`'}].c'  'a[?c > ${'`1`'}]'  'a[?b]'  'd.*'  'd.e[][]'  '[::-1]'  '[]'  '*'
+  'length(@)'  'keys(@)'  'values(@)'  'type(@)'  'type(a)'
+  'to_string(@)'  'to_number(@)'  'to_array(@)'  'sort(@)'  'max(@)'  'sum(@)'  'avg(@)'  'reverse(@)'  'join(c, @)'
+  'sort_by(a[:2], &c)'  'max_by(a, &b)'  'contains(@, ${'`1`'})'
+  'merge(@, d)'  'not_null(g, a)'  '{x: a, y: @}'  '[a, g]'  'g || a'  '!@'  '@ == ${'`1`'}'  'abs(@)'  'ceil(@)'
+  'map(&b, a)'  '"a" | [-1]'  'a.'  '${'`foo`'}'
 `);
 
 type Parameters = readonly [input: readonly string[], ...parameters: (readonly [name: string, values: readonly string[]])[]];

@@ -1,10 +1,11 @@
 import copy
 import json
 
-from ansible import context
 from ansible.parsing.ajson import AnsibleJSONEncoder
 from ansible.plugins.action import ActionBase
 from probe import record
+
+from ansible import context
 
 
 class ActionModule(ActionBase):
