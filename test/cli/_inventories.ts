@@ -133,7 +133,7 @@ export const CONSTRUCTED: Readonly<Record<string, Case>> = {
   },
   'flags as text, and extra variables': constructed(
     'strict: "no"\nleading_separator: "no"\nuse_extra_vars: 1\n' +
-    'compose: {seen: extra | default(0)}\ngroups: {unseen: extra is defined}\nkeyed_groups: [{key: os}]\n',
+      'compose: {seen: extra | default(0)}\ngroups: {unseen: extra is defined}\nkeyed_groups: [{key: os}]\n',
   ),
   'group_vars and host_vars of the sources read so far': {
     files: {

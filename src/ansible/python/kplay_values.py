@@ -163,8 +163,8 @@ class HeldHosts(Held):
         return self
 
     def raw_get(self, host_name):
-        found = self[host_name]
-        return found.copy() if isinstance(found, Held) else found
+        answer = KPLAY.ask({'ask': self._handle, 'key': pack(host_name), 'raw': True})
+        return unpack(answer['value'], answer['tainted']) if answer else self[host_name]
 
     # As in Ansible's workers, no other task sees what these set.
     def set_host_variable(self, host, varname, value):

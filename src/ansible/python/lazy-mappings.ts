@@ -1,11 +1,13 @@
 import type { ObjectMapping } from '../value/kinds.ts';
-import { type Scope, withTaint } from '../value/scope.ts';
+import { type Scope, ScopeDict, withTaint } from '../value/scope.ts';
 import { pack, unpack, type Wire } from './wire.ts';
 
 /** About a mapping that is held here: an item, or all keys. */
 export interface MappingQuery {
   readonly ask: number;
   readonly key?: Wire;
+  /** The item is a host's variables, wanted with their templates unevaluated. */
+  readonly raw?: true;
 }
 
 /** Mappings whose items a running plugin asks for when it needs them, by their numbers. */
@@ -19,9 +21,9 @@ export class LazyMappings {
     this.#held.length = count;
   }
   /** An empty object where there is no such item. */
-  answer({ ask, key }: MappingQuery, scope: Scope): object {
+  answer({ ask, key, raw }: MappingQuery, scope: Scope): object {
     const mapping = this.#held[ask]!;
     const { value, tainted } = withTaint(scope, () => (key === undefined ? [...mapping.keys()] : mapping.item(unpack(key))));
-    return value === undefined ? {} : { value: pack(value, this.hold), tainted };
+    return value === undefined ? {} : { value: pack(raw && value instanceof ScopeDict ? value.asWritten() : value, this.hold), tainted };
   }
 }

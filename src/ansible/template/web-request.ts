@@ -30,7 +30,8 @@ get()
     return { status, reason, location, challenge, body: await textOf(response) };
   })
   .catch(error => ({ error: error.message || String(error.code) }))
-  .then(answer => process.stdout.write(JSON.stringify(answer), () => process.exit()));
+  .then(answer => files.writeFileSync(1, JSON.stringify(answer)))
+  .then(() => process.exit());
 `;
 /** The script's timeout applies to each read, as Ansible's does; this ends a response that never does. */
 const GRACE_MS = 60_000;

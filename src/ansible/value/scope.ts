@@ -5,6 +5,8 @@ export interface NamedValues {
   /** Undefined when there is no such name. */
   lookup(name: string): Value | undefined;
   names(): Iterable<string>;
+  /** The same with no template evaluated, where that is possible. */
+  asWritten?(): NamedValues;
 }
 
 /** The variables that a template sees. To make one from another, use `wrapScope`. */
@@ -77,6 +79,9 @@ export class ScopeDict extends PyObject {
   constructor(scope: NamedValues) {
     super();
     this.#scope = scope;
+  }
+  asWritten(): ScopeDict {
+    return new ScopeDict(this.#scope.asWritten?.() ?? this.#scope);
   }
   override item(key: Value): Value | undefined {
     return typeof key === 'string' ? this.#scope.lookup(key) : undefined;

@@ -118,6 +118,7 @@ class LayeredVariables implements LayeredScope {
   }
   lenient(): Scope {
     return wrapScope(this, {
+      asWritten: () => this.asWritten(),
       lookup: name => {
         const value = this.lookup(name);
         return value instanceof Undefined ? resolveWhereDefined(this.#definition(name)!.value, this, this.#resolve) : value;

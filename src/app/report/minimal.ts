@@ -70,7 +70,10 @@ const lineOf = (outcome: Outcome, verbosity: number, paint: Paint): string => {
       .replaceAll('\n', '\\n')
       .replaceAll('\r', '\\r'),
   );
-  return paint(tone, `${hostLabel(outcome)} | ${word} | rc=${pythonJson(result['rc'] ?? -1)} | (stdout) ${stdout}${stderr ? ` (stderr) ${stderr}` : ''}`);
+  return paint(
+    tone,
+    `${hostLabel(outcome)} | ${word} | rc=${pythonJson(result['rc'] ?? -1)} | (stdout) ${stdout}${stderr ? ` (stderr) ${stderr}` : ''}`,
+  );
 };
 const isCommand = ({ task, status, result }: Outcome): boolean =>
   ['command', 'shell', 'raw'].includes(shortName(task.action)) && status !== 'unreachable' && 'rc' in result;

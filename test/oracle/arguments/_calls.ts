@@ -1,6 +1,6 @@
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { parsePairs } from '../../../src/ansible/playbook/arguments/split-arguments.ts';
+import { parsePairs } from '../../../src/ansible/value/text/split-arguments.ts';
 import { literal } from '../../../src/ansible/playbook/module-choice.ts';
 import { shortName } from '../../../src/ansible/playbook/modules.ts';
 import type { YamlNode } from '../../../src/ansible/yaml/node.ts';

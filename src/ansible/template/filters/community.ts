@@ -95,6 +95,8 @@ const mergeBy: Filter = (input, args, named, context) => {
   if (args.length === 0) throw evaluationError('At least one list and index are needed.');
   const [first, ...rest] = listsOf([requireDefined(input), ...args.slice(0, -1)], true).toReversed();
   if (first === undefined) return [];
+  if (isSequence(first) && first.length > 0 && first.every(isText))
+    throw evaluationError('Elements of list arguments for lists_mergeby must be dictionaries.');
   if (rest.length === 0) return first;
   const index = textArgument(args.at(-1), 'the index');
   const merge = (low: Value, high: Value): Value => dictFilters['combine']?.(low, [high], named, context) ?? high;

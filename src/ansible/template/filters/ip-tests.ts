@@ -42,12 +42,12 @@ const isIn = (inner: Value, outer: Value): boolean => {
   const [small, large] = [networkOf(inner), networkOf(outer)];
   return small !== undefined && large !== undefined && large.contains(small);
 };
+const networksOf = (value: Value): readonly Value[] => {
+  if (value instanceof Map) throw evaluationError('networks must be a list, not a dictionary');
+  return iterate(value);
+};
 const inHowMany = (check: (count: number) => boolean): Test =>
-  defineTest(
-    ['networks'],
-    (value, [outer = null]) => check(iterate(outer).filter(network => isIn(value, network)).length),
-    1,
-  );
+  defineTest(['networks'], (value, [outer = null]) => check(networksOf(outer).filter(network => isIn(value, network)).length), 1);
 /** A mask that is the same when it is made from its length. */
 const mask = (of: (network: Network) => Address): Test =>
   defineTest([], value => {

@@ -235,7 +235,7 @@ const sixForm: Filter = defineFilter(['format'], (input, [format]) => {
       if (version === 6) return words.join(':');
       throw evaluationError('x509 requires an IPv6 address');
     default:
-      return null;
+      throw evaluationError(`value of format must be one of: compress, expand, x509, got: ${str(format ?? null)}`);
   }
 });
 

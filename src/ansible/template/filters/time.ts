@@ -51,6 +51,7 @@ const converted = (time: string, unit: string, named: ReadonlyMap<string, Value>
       const [, count, name = ''] = /^(-?\d+)(\w+)/.exec(part) ?? [];
       const own = sizeOf(name, units);
       if (own === undefined) throw evaluationError(`to_time_unit() can not interpret following string: ${time}`);
+      if (Math.abs(Number(count) * own) > Number.MAX_SAFE_INTEGER) throw evaluationError(`${part} is too long to convert exactly`);
       return Number(count) * own;
     });
   return new Float(roundHalfEven(milliseconds.reduce((sum, part) => sum + part, 0) / size, DECIMALS));
@@ -65,7 +66,10 @@ export const timeFilters: Filters = {
   to_time_unit: (input, [unit], named) =>
     converted(
       textArgument(input, 'the time'),
-      textArgument([unit, named.get('unit'), 'ms'].find(given => given !== undefined), 'the unit'),
+      textArgument(
+        [unit, named.get('unit'), 'ms'].find(given => given !== undefined),
+        'the unit',
+      ),
       new Map([...named].filter(([name]) => name !== 'unit')),
     ),
   to_milliseconds: to('ms'),

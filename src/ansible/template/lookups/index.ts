@@ -65,7 +65,7 @@ export const lookup = (name: string, terms: readonly Value[], named: NamedArgume
     found = lookupList(name, templated(terms, context), rest, context);
   } catch (error) {
     if (!(error instanceof KplayError)) throw error;
-    const message = isHandled(error) ? undefined : unhandled(error, name);
+    const message = isHandled(error) || !context.services.lookup(name) ? undefined : unhandled(error, name);
     if (
       error.code === 'E_UNDEFINED' ||
       error.code === 'E_ARGS' ||

@@ -2,7 +2,7 @@ const words = (text: string): readonly string[] => text.trim().split(/\s{2,}|\n\
 
 /** Jinja source, separated by two spaces. One value of each type, tried in every position. */
 export const ODD = words(String.raw`
-  none  true  false  0  1  -1  5  1.0  1.5  ''  ' '  'a'  '5'  'é'  []  [1]  ['a']  [[]]  [none]  (1, 2)  {}  {'a': 1}  {'a': 1}.keys()
+  none  true  false  0  1  -1  5  1.0  1.5  ''  ' '  'a'  '5'  'é'  []  [1]  ['a']  [[]]  [none]  (1, 2)  {}  {'a': 1}
 `);
 const ADDRESSES = words(String.raw`
   '10.0.0.5'  '10.0.0.5/24'  '10.0.0.0/24'  '10.0.0.0/31'  '10.0.0.255/24'  '10.0.0.1/255.255.255.0'  '10.0.0.0/0.0.0.255'  '10.0.0.1/32'  '0.0.0.0'

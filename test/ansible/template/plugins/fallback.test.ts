@@ -23,7 +23,8 @@ const MIXED_FAMILIES = /ipsubnet.*'[\d.]+\/\d+'.*::|::.*ipsubnet.*'[\d.]+\/\d+'/
 
 /** Where Ansible crashes on mixed sequence types or on numbers, and kplay returns the obvious result. */
 const LENIENT = /lists_(?:union|symmetric_difference)|version_sort/;
-const CRASH = /can only concatenate|unsupported operand|expected string or bytes-like object|'LooseVersion' object has no attribute/;
+const CRASH =
+  /can only concatenate|unsupported operand|as an integer|expected string or bytes-like object|'LooseVersion' object has no attribute/;
 
 const callsOf = (plugin: string, [input, ...parameters]: (typeof FILTERS)[string]): readonly string[] => {
   const value = (plausible: readonly string[]): fc.Arbitrary<string> =>
@@ -60,7 +61,9 @@ test('without the collection, an error has the wording of kplay', () => {
 });
 
 test('mixed sequences and numeric versions are accepted', () => {
-  expect(resultOf(templar(), '[1] | community.general.lists_union((2,)), [10, 2] | community.general.version_sort')).toBe('[[1, 2], [2, 10]]');
+  expect(resultOf(templar(), '[1] | community.general.lists_union((2,)), [10, 2] | community.general.version_sort')).toBe(
+    '[[1, 2], [2, 10]]',
+  );
 });
 
 describe.runIf(oracleBin)('with the collection', () => {

@@ -16,7 +16,7 @@ class ActionModule(ActionBase):
             'keywords': lambda: [task.get_name(), task.get_path(), task.tags, task.when, task.loop, task.notify, task.get_play().name],
             'variables': lambda: [manager.get_vars(host=manager._inventory.get_host('two'))['own'], manager.extra_vars['extra']],
             'inventory': lambda: [host.name for host in manager._inventory.get_hosts('web')],
-            'hostvars': lambda: [hostvars.raw_get('two')['own'], 'nowhere' in hostvars, copy.deepcopy(task_vars)['own']],
+            'hostvars': lambda: [hostvars.raw_get('two')['twice'], 'nowhere' in hostvars, copy.deepcopy(task_vars)['own']],
             'json': lambda: json.loads(json.dumps(hostvars['two'], cls=AnsibleJSONEncoder))['own'],
             'options': lambda: [context.CLIARGS['check'], list(context.CLIARGS['tags'])],
         }
