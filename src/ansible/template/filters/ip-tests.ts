@@ -1,7 +1,7 @@
 import { textArgument } from '../../value/call.ts';
 import { requireDefined, evaluationError } from '../../value/errors.ts';
 import { iterate } from '../../value/iterate.ts';
-import { isText, textOf } from '../../value/kinds.ts';
+import { isList, isText, textOf, typeName } from '../../value/kinds.ts';
 import type { Value } from '../../value/value.ts';
 import { defineTest } from './define.ts';
 import type { Test } from '../evaluation.ts';
@@ -43,7 +43,7 @@ const isIn = (inner: Value, outer: Value): boolean => {
   return small !== undefined && large !== undefined && large.contains(small);
 };
 const networksOf = (value: Value): readonly Value[] => {
-  if (value instanceof Map) throw evaluationError('networks must be a list, not a dictionary');
+  if (!isList(value) && !isText(value)) throw evaluationError(`networks must be a list, not ${typeName(requireDefined(value))}`);
   return iterate(value);
 };
 const inHowMany = (check: (count: number) => boolean): Test =>
