@@ -216,6 +216,9 @@ else:
 
     AnsibleVaultEncryptedUnicode.register(Decrypted)
     HostVars.register(HeldHosts)
+    # Ansible searches every dict that a template reads for unsafe text, which would evaluate all variables of all hosts. Its own hostvars is no dict.
+    has_unsafe = template.AnsibleContext._is_unsafe
+    template.AnsibleContext._is_unsafe = lambda context, value: not isinstance(value, HeldHosts) and has_unsafe(context, value)
     HostVarsVars.register(HeldVariables)
     yaml.representer.SafeRepresenter.add_multi_representer(Decrypted, lambda dumper, value: dumper.represent_str(str(value)))
     yaml.representer.SafeRepresenter.add_multi_representer(Held, lambda dumper, value: dumper.represent_dict(dict(value.items())))
