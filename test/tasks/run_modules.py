@@ -26,7 +26,7 @@ def run_module(step):
             module.main()
         except SystemExit:
             pass
-        except Exception:
+        except Exception:  # noqa: BLE001 (AnsiballZ reports any exception as a failed task)
             print(json.dumps({"failed": True, "msg": traceback.format_exc()}))
         sys.stdout.flush()
         os._exit(0)
