@@ -120,6 +120,7 @@ export const copyResult = ({ params, tree, items }: CopyPlan, outputs: readonly 
     dest: planned.path,
     ...(planned.rewrite || item.copiedNode ? { ...from, md5sum: source.md5 } : { path: planned.path }),
     checksum: source.sha1,
+    ...(!outputs && item.copiedNode && planned.newDirectory && { msg: `dest directory ${planned.newDirectory} would be created` }),
     ...nodeFields(stdout ? printedNode(stdout) : planned.node),
     ...(backup !== undefined && { backup_file: backup }),
   };

@@ -75,6 +75,8 @@ export interface PlacementPlan {
   /** Permissions where nothing is kept or set. */
   readonly bits: number;
   readonly rewrite: boolean;
+  /** Its directory, if that has to be created. */
+  readonly newDirectory?: string | undefined;
   readonly attributes: ResolvedAttributes;
   readonly umask: number;
   readonly changes: Changes;
@@ -110,7 +112,8 @@ export const planPlacement = (
     ...attributeChanges(placement.attributes, attributes, old),
   ];
   const oldFile = placement.copiedNode ? undefined : old;
-  return { path, node: follow ? target : node, oldFile, bits: basis.bits, rewrite, attributes, umask, changes };
+  const newDirectory = at.parent === undefined && placement.directories !== undefined ? posix.dirname(path) : undefined;
+  return { path, node: follow ? target : node, oldFile, bits: basis.bits, rewrite, newDirectory, attributes, umask, changes };
 };
 
 /** The file to write: inside `path` if that is a directory. */

@@ -1,7 +1,7 @@
 import { extname, join, relative, resolve } from 'node:path';
 import * as z from 'zod';
 import { readdirSync } from '../../model/files/reads.ts';
-import { KplayError } from '../../model/errors.ts';
+import { extendError, KplayError } from '../../model/errors.ts';
 import { fileAt, isFolder } from '../../model/files/file-at.ts';
 import { isFields, mergedFields } from '../../model/json.ts';
 import type { ActionContext, Fields } from '../../model/module.ts';
@@ -50,13 +50,9 @@ export const includeVars = defineAction({
         ...((await Promise.all(files.map(isVaultedFile))).includes(true) && { _ansible_no_log: true }),
       };
     } catch (error) {
-      if (!(error instanceof Refused)) throw error;
-      return {
-        failed: true,
-        message: error.message,
-        ansible_facts: !params.name ? {} : { [params.name]: {} },
-        ansible_included_var_files: files,
-      };
+      const fields = { ansible_facts: !params.name ? {} : { [params.name]: {} }, ansible_included_var_files: files };
+      if (error instanceof Refused) return { failed: true, message: error.message, ...fields };
+      throw error instanceof KplayError ? extendError(error, { fields: { ...error.fields, message: error.message, ...fields } }) : error;
     }
   },
 });

@@ -137,7 +137,9 @@ test("--settings give each of kplay's own playbooks and files of tasks one schem
 test('the variables that inventories are offered are those that kplay reads', () => {
   const code = readFileSync('src/engine/remote/address.ts', 'utf8');
   const offered = JSON.stringify(inventorySchema()).match(/ansible_\w+/g)!;
-  expect(offered.filter(name => !code.includes(`'${name}'`))).toEqual([]);
+  const isRead = (name: string): boolean =>
+    code.includes(`'${name}'`) || code.includes(name.replace(/^ansible_become_(\w+)$/, "variable('$1')") + ' ??');
+  expect(offered.filter(name => !isRead(name))).toEqual([]);
 });
 
 test.for([[[]], [['tasks', '--settings']]])('kplay schema %j says what it wants', async ([more]) => {

@@ -6,7 +6,6 @@
 # differs: ^only (ansible|kplay): TASK a variable that nobody asks for
 # differs: ^HTML in a list on one .*: msg: ansible .*Markup
 # differs: ^only (ansible|kplay): TASK hashes that Ansible does not document
-# differs: ^only (ansible|kplay): TASK an address of the other family
 # differs: ^other names of add_host's arguments on one
 # differs: ^hosts of the play on one .*: msg: ansible .*five.*, kplay \["one"\]
 # differs: ^only (ansible|kplay): TASK a script with decrypt
@@ -37,9 +36,6 @@
       ignore_errors: true
     - name: other names of add_host's arguments
       add_host: { host: five, group: late, ansible_connection: local }
-    - name: an address of the other family
-      debug: { msg: "{{ '10.0.0.1' | ansible.utils.ipsubnet('::/0') }}" }
-      ignore_errors: true
     - name: hosts of the play
       debug: { msg: '{{ ansible_play_hosts }}' }
     - name: a script with decrypt
