@@ -143,7 +143,7 @@ describe('templates', () => {
   });
 
   test("what passes one of V8's own limits is a known error", () => {
-    expect(failure(() => rendered("{{ 'x' | center(10 ** 10) }}"))).toEqual({
+    expect(failure(() => rendered("{{ 'x' | indent(10 ** 10) }}"))).toEqual({
       code: 'E_TEMPLATE',
       message: expect.stringContaining('too large'),
     });
