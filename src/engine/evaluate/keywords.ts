@@ -91,7 +91,7 @@ export class Keywords {
     const message = invalidKeywordMessage(task, (keyword, name) => field(name, () => this.of(keyword)));
     if (message !== undefined) throw new KplayError('E_ARGS', message, { at: task.at });
     for (const name of TEXTS) if (task[name]) field(name, () => this.value(name));
-    const asked = this.value('debugger');
+    const asked = task.debugger && this.value('debugger');
     if (asked && !DEBUGGERS.includes(str(asked)))
       throw new KplayError('E_ARGS', `'${str(asked)}' is not a valid value for debugger. Must be one of ${DEBUGGERS.join(', ')}`, {
         at: task.at,
@@ -140,8 +140,9 @@ export class Keywords {
 
   readonly value: Keyword = name => {
     const keyword = this.#task[name] as Located | undefined;
+    if (keyword === undefined) return undefined;
     const inherited = this.#task.outerKeywords[name] as Located | undefined;
-    if (keyword && typeof inherited?.value === 'string' && RESTORED_AS_WRITTEN.includes(name) && this.#isOmitted(keyword)) {
+    if (typeof inherited?.value === 'string' && RESTORED_AS_WRITTEN.includes(name) && this.#isOmitted(keyword)) {
       this.#warnOfText(name, 'counts as true, because omit restores the inherited template as text', 'use default(false)');
       return true;
     }

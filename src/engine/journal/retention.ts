@@ -15,8 +15,12 @@ export const removeOldLogs = (dir: string, keep: Retention, now: Date): void => 
   const logs = readdirSync(dir).filter(name => NAME.test(name));
   // File names do not order two runs that started in the same second.
   const writtenAt = (run: string): number => statSync(join(dir, `${run}.ndjson`), { throwIfNoEntry: false })?.mtimeMs ?? 0;
-  const runs = [...new Set(logs.map(withoutExtension))].toSorted((a, b) => startTimeOf(b) - startTimeOf(a) || writtenAt(b) - writtenAt(a));
-  const old = new Set('runs' in keep ? runs.slice(keep.runs) : runs.filter(run => startTimeOf(run) < now.getTime() - keep.ageMs));
+  const runs = [...new Set(logs.map(withoutExtension))].map(run => ({ run, startedAt: startTimeOf(run) }));
+  const expired =
+    'runs' in keep
+      ? runs.toSorted((a, b) => b.startedAt - a.startedAt || writtenAt(b.run) - writtenAt(a.run)).slice(keep.runs)
+      : runs.filter(({ startedAt }) => startedAt < now.getTime() - keep.ageMs);
+  const old = new Set(expired.map(({ run }) => run));
   for (const name of logs) if (old.has(withoutExtension(name))) rmSync(join(dir, name), { force: true });
 };
 const withoutExtension = (name: string): string => name.replace(/\.\w+$/, '');

@@ -18,6 +18,7 @@ export const TASK_KEYWORD_TYPES = {
   become: 'bool', runOnce: 'bool', ignoreErrors: 'bool', ignoreUnreachable: 'bool', anyErrorsFatal: 'bool', checkMode: 'bool', diff: 'bool',
   noLog: 'bool', delegateFacts: 'bool', port: 'int', throttle: 'int', timeout: 'int', retries: 'int', async: 'int', poll: 'int', delay: 'float',
 } as const satisfies Partial<Record<keyof Task, Type>>; // prettier-ignore
+const TYPED_KEYWORDS = Object.entries(TASK_KEYWORD_TYPES);
 export const PLAY_KEYWORD_TYPES = {
   gatherFacts: 'bool', forceHandlers: 'bool', gatherTimeout: 'int', maxFailPercentage: 'float',
 } as const satisfies Partial<Record<keyof Play, Type>>; // prettier-ignore
@@ -44,7 +45,7 @@ export const invalidKeywordMessage = (
   task: Task,
   evaluate: (keyword: Located, property: string) => Value | undefined,
 ): string | undefined => {
-  for (const [property, type] of Object.entries(TASK_KEYWORD_TYPES)) {
+  for (const [property, type] of TYPED_KEYWORDS) {
     const given = task[property as keyof typeof TASK_KEYWORD_TYPES];
     if (!given || typeof given.value === 'boolean') continue;
     const value = isTemplate(given.value) ? evaluate(given, property) : given.value;
@@ -56,7 +57,7 @@ export const invalidKeywordMessage = (
 
 /** Literal keywords that cannot be what they have to be. */
 export const checkTaskKeywords = (visit: Visit, compilation: Compilation): void => {
-  for (const [property, type] of Object.entries(TASK_KEYWORD_TYPES)) {
+  for (const [property, type] of TYPED_KEYWORDS) {
     const given = visit.task[property as keyof typeof TASK_KEYWORD_TYPES];
     const message = literalMisfit(property, given, type);
     if (given && message !== undefined) report(visit, compilation, 'E_SYNTAX', given.at, message);
