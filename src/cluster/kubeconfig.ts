@@ -2,13 +2,14 @@ import { type Document, isSeq, parseDocument, stringify } from 'yaml';
 import * as z from 'zod';
 import { KplayError } from '../model/errors.ts';
 
-/** The contents of the administrator's kubeconfig. Certificates and the key are base64-encoded PEM. */
-export interface AdminAccess {
+/** The contents of a kubeconfig. Certificates and keys are base64-encoded PEM. */
+export interface ClusterAccess {
   readonly cluster: string;
   readonly server: string;
   readonly ca: string;
-  readonly certificate: string;
-  readonly key: string;
+  readonly user: string;
+  /** The fields of the user's entry. */
+  readonly credentials: Readonly<Record<string, string>>;
 }
 
 const KINDS = ['cluster', 'user', 'context'] as const;
@@ -62,7 +63,7 @@ const fieldsOf = ({ config }: Kubeconfig, kind: Kind, name: unknown): Fields | u
 };
 
 /** Extracts only these fields from a control plane node's admin.conf: an `exec` entry would run a host's command on the controller. */
-export const adminAccessOf = (admin: Kubeconfig): AdminAccess => {
+export const adminAccessOf = (admin: Kubeconfig): ClusterAccess => {
   const context = fieldsOf(admin, 'context', admin.config['current-context']);
   const [cluster, user] = [fieldsOf(admin, 'cluster', context?.['cluster']), fieldsOf(admin, 'user', context?.['user'])];
   const field = (fields: Fields | undefined, name: string): string => {
@@ -74,24 +75,24 @@ export const adminAccessOf = (admin: Kubeconfig): AdminAccess => {
     cluster: field(context, 'cluster'),
     server: field(cluster, 'server'),
     ca: field(cluster, 'certificate-authority-data'),
-    certificate: field(user, 'client-certificate-data'),
-    key: field(user, 'client-key-data'),
+    user: 'kubernetes-admin',
+    credentials: Object.fromEntries(['client-certificate-data', 'client-key-data'].map(name => [name, field(user, name)])),
   };
 };
 
 /** The name of the context and of the user. admin.conf has plain `kubernetes-admin`, which would collide with other clusters. */
-export const contextName = ({ cluster }: AdminAccess): string => `kubernetes-admin@${cluster}`;
+export const contextName = ({ user, cluster }: ClusterAccess): string => `${user}@${cluster}`;
 
-const entriesOf = (access: AdminAccess): Readonly<Record<Kind, { readonly name: string; readonly fields: Fields }>> => {
+const entriesOf = (access: ClusterAccess): Readonly<Record<Kind, { readonly name: string; readonly fields: Fields }>> => {
   const name = contextName(access);
   return {
     cluster: { name: access.cluster, fields: { server: access.server, 'certificate-authority-data': access.ca } },
-    user: { name, fields: { 'client-certificate-data': access.certificate, 'client-key-data': access.key } },
+    user: { name, fields: access.credentials },
     context: { name, fields: { cluster: access.cluster, user: name } },
   };
 };
 
-export const kubeconfigText = (access: AdminAccess): string => {
+export const kubeconfigText = (access: ClusterAccess): string => {
   const entries = entriesOf(access);
   const lists = KINDS.map(kind => [`${kind}s`, [{ name: entries[kind].name, [kind]: entries[kind].fields }]] as const);
   const config = { apiVersion: 'v1', kind: 'Config', ...Object.fromEntries(lists), 'current-context': contextName(access) };
@@ -103,7 +104,7 @@ const certificatesIn = (pem: string): readonly string[] =>
 const decoded = (base64: string): string => Buffer.from(base64, 'base64').toString();
 
 /** E_STATE if entries with these names belong to another cluster. `readCa` reads a `certificate-authority` file; empty if it is missing. */
-export const refuseCollision = (existing: Kubeconfig, access: AdminAccess, readCa: (path: string) => string): void => {
+export const refuseCollision = (existing: Kubeconfig, access: ClusterAccess, readCa: (path: string) => string): void => {
   const name = contextName(access);
   const cluster = fieldsOf(existing, 'cluster', access.cluster);
   if (cluster) {
@@ -126,11 +127,20 @@ export const refuseCollision = (existing: Kubeconfig, access: AdminAccess, readC
     });
 };
 
-/** kubectl refuses an entry that has these beside the embedded data. */
-const SUPERSEDED = new Set(['certificate-authority', 'insecure-skip-tls-verify', 'client-certificate', 'client-key']);
+/** kubectl refuses an entry that has these beside the embedded data, or would use them instead of the new credentials. */
+const SUPERSEDED = new Set([
+  'certificate-authority',
+  'insecure-skip-tls-verify',
+  'client-certificate',
+  'client-key',
+  'client-certificate-data',
+  'client-key-data',
+  'token',
+  'tokenFile',
+]);
 
 /** The file's text with the cluster, user and context added or updated. All else stays, such as comments and a context's namespace. */
-export const mergedKubeconfig = (existing: Kubeconfig, access: AdminAccess, setsCurrent: boolean): string => {
+export const mergedKubeconfig = (existing: Kubeconfig, access: ClusterAccess, setsCurrent: boolean): string => {
   const document = existing.document.clone();
   if (existing.document.toJS() === null) document.contents = document.createNode({ apiVersion: 'v1', kind: 'Config' });
   const entries = entriesOf(access);

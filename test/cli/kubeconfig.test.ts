@@ -151,3 +151,16 @@ test.for([true, false])('--merge follows a symlink (its target exists: %s)', asy
   await kubeconfig('--merge');
   expect([lstatSync(join(dir, 'link')).isSymbolicLink(), parse(read('a/real'))]).toEqual([true, { ...ALONE, 'current-context': CONTEXT }]);
 });
+
+test.for([
+  ['--ttl 8h', '--ttl, --role and --revoke need --user'],
+  ['--user root', 'For the SSH user, use -u'],
+  ['--user a --ttl 9m', 'between 10m and 30d'],
+  ['--user a --ttl 31d', 'between 10m and 30d'],
+  ['--user ../a --ttl 8h', 'cannot be a user name'],
+  ['--user default --revoke', 'cannot be a user name'],
+  ['--user a --revoke --ttl 8h', 'cannot be used with'],
+])('%s is refused, and prints no kubeconfig', async ([args = '', message = '']) => {
+  const { code, stdout, stderr } = await cluster().kubeconfig(...args.split(' '));
+  expect([code === 0, stdout, stderr]).toEqual([false, '', expect.stringContaining(message)]);
+});

@@ -1,4 +1,5 @@
-import { type AdminAccess, adminAccessOf, parseKubeconfig } from '../../cluster/kubeconfig.ts';
+import { type ClusterAccess, adminAccessOf, parseKubeconfig } from '../../cluster/kubeconfig.ts';
+import { Kubernetes } from '../../cluster/kubernetes/client.ts';
 import { KplayError } from '../../model/errors.ts';
 import { sh } from '../../hosts/shell/sh.ts';
 import { str } from '../../ansible/value/repr.ts';
@@ -19,10 +20,16 @@ while [ ! -e "$file" ]; do file=$(dirname "$file"); done
 [ -d "$file" ] && [ -x "$file" ] && exit ${String(MISSING)}
 exit ${String(DENIED)}`;
 
+export interface Admin {
+  readonly access: ClusterAccess;
+  /** Calls the API as the administrator, through the node that has the admin.conf. */
+  withApi<T>(work: (api: Kubernetes) => Promise<T>): Promise<T>;
+}
+
 /**
  * From the first control plane node that has an admin.conf. It is read outside of any play, so the key reaches no journal and no report.
  */
-export const fetchAdminAccess = async (project: Project, settings: Settings, io: Io, cwd: string): Promise<AdminAccess> => {
+export const fetchAdmin = async (project: Project, settings: Settings, io: Io, cwd: string): Promise<Admin> => {
   const hosts = project.inventory.groups.has('masters') ? project.inventory.match('masters', project.limit).hosts : [];
   if (hosts.length === 0)
     throw new KplayError('E_INVENTORY', 'no control plane node is selected: the group masters is empty or excluded by --limit', {
@@ -37,10 +44,18 @@ export const fetchAdminAccess = async (project: Project, settings: Settings, io:
     };
     const path = `${variable('pki_config_dir') ?? variable('kube_dir') ?? '/etc/kubernetes'}/admin.conf`;
     try {
-      const access = adminAccessOf(parseKubeconfig(await readAsRoot(host.name, scope, path, settings, io), path));
+      const { text, login } = await readAsRoot(host.name, scope, path, settings, io);
+      const access = adminAccessOf(parseKubeconfig(text, path));
       for (const failure of failures) io.emit({ type: 'warning', message: `skipped ${failure.host}: ${failure.error.message}` });
-      // The admin.conf of an adopted cluster may name 127.0.0.1.
-      return { ...access, server: variable('kube_server') ?? access.server };
+      return {
+        // The admin.conf of an adopted cluster may name 127.0.0.1.
+        access: { ...access, server: variable('kube_server') ?? access.server },
+        async withApi(work) {
+          await using links = new HostLinks(login, io);
+          using api = await Kubernetes.connect(await links.to(host.name, scope).tunnel(), { kubeconfig: path });
+          return await work(api);
+        },
+      };
     } catch (error) {
       io.signal.throwIfAborted();
       if (!(error instanceof KplayError)) throw error;
@@ -54,15 +69,22 @@ export const fetchAdminAccess = async (project: Project, settings: Settings, io:
   });
 };
 
-/** Becomes root only if the login cannot read the file: root's hosts may have no sudo. */
-const readAsRoot = async (host: string, scope: Scope, path: string, settings: Settings, io: Io): Promise<string> => {
+/** Becomes root only if the login cannot read the file: root's hosts may have no sudo. `login` is the settings that worked. */
+const readAsRoot = async (
+  host: string,
+  scope: Scope,
+  path: string,
+  settings: Settings,
+  io: Io,
+): Promise<{ readonly text: string; readonly login: Settings }> => {
   const read = async (how: Settings) => {
     await using links = new HostLinks(how, io);
     return await links.to(host, scope).run(readScript(path), READ_MS);
   };
   const first = await read(settings);
-  const { rc, stdout, stderr } = first.rc === DENIED ? await read({ ...settings, become: true }) : first;
-  if (rc === 0) return stdout.toString();
+  const login = first.rc === DENIED ? { ...settings, become: true } : settings;
+  const { rc, stdout, stderr } = first.rc === DENIED ? await read(login) : first;
+  if (rc === 0) return { text: stdout.toString(), login };
   if (rc === MISSING) throw new KplayError('E_STATE', `${path} does not exist`, { fields: { missing: true } });
   throw new KplayError('E_PROBE', `${path} cannot be read: ${rc === DENIED ? 'permission denied' : stderr.toString().trim()}`, {
     hint: 'log in as root, or as a user who may use sudo',

@@ -2,7 +2,7 @@ import { chmodSync, lstatSync, readFileSync, readlinkSync, realpathSync, rmSync,
 import { homedir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { makeDirectory } from '../../model/files/make-directory.ts';
-import { type AdminAccess, type Kubeconfig, mergedKubeconfig, parseKubeconfig, refuseCollision } from '../../cluster/kubeconfig.ts';
+import { type ClusterAccess, type Kubeconfig, mergedKubeconfig, parseKubeconfig, refuseCollision } from '../../cluster/kubeconfig.ts';
 import { KplayError } from '../../model/errors.ts';
 import { fileAt } from '../../model/files/file-at.ts';
 import { PRIVATE, replaceFile } from '../../model/files/replace-file.ts';
@@ -12,7 +12,7 @@ const MAX_LINKS = 40;
 
 /** Adds or updates the cluster in the user's kubeconfig, and returns that file and the current context that was set before, if any. */
 export const mergeKubeconfig = (
-  access: AdminAccess,
+  access: ClusterAccess,
   { env, cwd }: Pick<System, 'env' | 'cwd'>,
 ): { readonly file: string; readonly current: string | undefined } => {
   const listed = (env['KUBECONFIG'] ?? '').split(':').filter(path => path !== '');

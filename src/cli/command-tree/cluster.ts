@@ -7,6 +7,13 @@ import { lines, verbose } from '../../app/settings/definitions/output.ts';
 import type { CommandDefinition } from '../command.ts';
 import { HOST_OPTIONS } from './host-options.ts';
 
+/** For a command whose `--user` is a user of the cluster. */
+const { user: sshUser, ...otherConnectionOptions } = connection.options;
+const CONNECTION_WITH_SSH_USER = {
+  ...connection,
+  options: { user: { ...sshUser, flag: '-u, --ssh-user <name>' }, ...otherConnectionOptions },
+};
+
 export const CLUSTER_COMMANDS: readonly CommandDefinition[] = [
   {
     usage: 'init <name> <hosts...>',
@@ -29,10 +36,10 @@ export const CLUSTER_COMMANDS: readonly CommandDefinition[] = [
   },
   {
     usage: 'kubeconfig',
-    summary: "print the cluster's admin kubeconfig",
-    details: 'Reads it over SSH from the first control plane node that has one.',
-    examples: ['kplay kubeconfig -i inventories/prod --merge'],
-    options: [command.kubeconfigOutput, hosts, connection, privilegeEscalation, vaultPasswords],
+    summary: "print a kubeconfig: the administrator's, or a short-lived one for a person",
+    details: 'Connects over SSH to the first control plane node that has an admin kubeconfig.',
+    examples: ['kplay kubeconfig -i inventories/prod --merge', 'kplay kubeconfig -i inventories/prod --user oncall --ttl 8h --role view'],
+    options: [command.kubeconfigOutput, command.personalAccess, hosts, CONNECTION_WITH_SSH_USER, privilegeEscalation, vaultPasswords],
     run: async (system, flags: Options) => (await import('../commands/kubeconfig.ts')).printKubeconfig(flags, system),
   },
   {

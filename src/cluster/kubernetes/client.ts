@@ -218,6 +218,12 @@ export class Kubernetes implements Disposable {
     return (await this.#findOptional(request)) !== undefined;
   }
 
+  /** Creates a subresource, such as a ServiceAccount's `token`. */
+  post(ref: ObjectRef, subresource: string, body: Manifest): Promise<Manifest> {
+    const what = `create a ${subresource} of ${describeObject(ref)}`;
+    return this.#requests.ask({ path: `${objectPath(ref)}/${subresource}`, method: 'POST', body, what });
+  }
+
   /** A stream to a port on a pod's loopback interface, as with `kubectl port-forward`. */
   forward(pod: ObjectRef, port: number): Promise<Duplex> {
     const what = `forward a port of ${describeObject(pod)}`;

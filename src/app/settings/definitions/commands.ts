@@ -18,6 +18,25 @@ export const kubeconfigOutput = group({
   clusterName: { type: type.text, flag: '--name <name>', help: 'name of the cluster in the kubeconfig' },
 });
 
+export const personalAccess = group(
+  {
+    person: {
+      type: type.text,
+      flag: '--user <name>',
+      help: "issue a revocable token for this person instead of the administrator's certificate",
+    },
+    ttlMs: { type: type.duration, flag: '--ttl <time>', help: 'how long the token is valid, such as 8h; at least 10m' },
+    clusterRole: { type: type.text, flag: '--role <name>', help: "the person's ClusterRole (default: the current one, or cluster-admin)" },
+    revoke: {
+      type: type.yesNo,
+      flag: '--revoke',
+      help: "invalidate all of the person's tokens",
+      conflicts: ['ttlMs', 'clusterRole', 'merge'],
+    },
+  },
+  'Personal credentials:',
+);
+
 /** `kplay bundle`. */
 export const bundling = group({
   arch: { type: type.list, flag: '--arch <list>', help: 'CPU architectures of the hosts: amd64 (the default), arm64, or amd64,arm64' },
