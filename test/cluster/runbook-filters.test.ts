@@ -164,3 +164,20 @@ test('running versions', () => {
   const isNext = (wanted: string): Plain => filter('is_next_minor', wanted, ['1.34.4', '1.33.13']);
   expect(['1.33.14', '1.34.4', '1.35.0'].map(isNext)).toEqual([false, true, false]);
 });
+
+describe('etcd_space', () => {
+  const status = (mebibytes: number, used: number, leader: string): string =>
+    `[{"Status":{"header":{"member_id":10276657743932975437},"leader":${leader},"dbSize":${mebibytes * 2 ** 20},"dbSizeInUse":${used * 2 ** 20}}}]`;
+
+  test.for([
+    [200, 100, true],
+    [150, 60, false],
+    [2000, 1100, false],
+  ] as const)('a database of %i MiB that uses %i needs defragmentation: %s', ([size, used, expected]) => {
+    expect(filter('etcd_space', status(size, used, '7'), 50, 100)).toEqual({ needs_defrag: expected, is_leader: false });
+  });
+
+  test('knows the leader', () => {
+    expect(filter('etcd_space', status(1, 1, '10276657743932975437'), 50, 100)).toMatchObject({ is_leader: true });
+  });
+});

@@ -3,6 +3,7 @@ import { adoptedHosts } from '../adopted-hosts.ts';
 import { withFlags } from '../component-flags.ts';
 import { dueCertificates } from '../due-certificates.ts';
 import { type PeerEntry, whyNotResumeBootstrap } from '../etcd/bootstrap.ts';
+import { needsDefrag } from '../etcd/fragmentation.ts';
 import { quorumOf } from '../etcd/quorum.ts';
 import { unlistedMembers } from '../etcd/unlisted-members.ts';
 import { hostsDown, type Readiness, staleNodes, unreadyDaemonSetPods } from '../kubernetes/readiness.ts';
@@ -64,6 +65,27 @@ const bootstrapRefusal = defineFilter(
     );
   },
   3,
+);
+
+/** The input is the output of `etcdctl endpoint status --write-out json` for one member. */
+const etcdSpace = defineFilter(
+  ['percent', 'min_mb'],
+  (input, [percent = 0, minMb = 0]) => {
+    const status = z.object({
+      header: z.object({ member_id: z.number() }),
+      leader: z.number().optional(),
+      dbSize: z.number(),
+      dbSizeInUse: z.number(),
+    });
+    const [member] = checked('etcd endpoints', JSON.parse(textOf(input)), z.object({ Status: status }));
+    if (member === undefined) throw evaluationError('etcdctl reported no endpoint');
+    const { header, leader, dbSize, dbSizeInUse } = member.Status;
+    return fromPlain({
+      needs_defrag: needsDefrag({ bytes: dbSize, usedBytes: dbSizeInUse }, Number(textOf(percent)), Number(textOf(minMb))),
+      is_leader: header.member_id === leader,
+    });
+  },
+  2,
 );
 
 const unlisted = defineFilter(
@@ -140,6 +162,7 @@ export const clusterRunbookFilters: Filters = {
   adopted_hosts: adopted,
   bootstrap_refusal: bootstrapRefusal,
   due_certificates: due,
+  etcd_space: etcdSpace,
   hosts_down: defineFilter(
     ['node_names'],
     (nodes, [names = null]) => [

@@ -137,6 +137,8 @@ export const etcdVariables = (type: VariableTypes): Variables => ({
   etcd_record: variable(type.path, 'The file on the controller with the cluster ID, which `teardown.yaml` checks.', {
     default: '`etcd.cluster_id` in `pki_dir`',
   }),
+  etcd_defrag_percent: variable(type.between(0, 100), '`etcd-defrag.yaml` skips a member whose database has less free space than this.'),
+  etcd_defrag_min_mb: variable(type.count, '`etcd-defrag.yaml` also skips a member that would gain fewer MiB than this.'),
   etcd_shown: variable(type.count, 'How many snapshots of each member `etcd-restore.yaml` lists.'),
 });
 

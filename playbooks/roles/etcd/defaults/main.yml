@@ -41,3 +41,6 @@ etcd_credentials: --cacert {{ etcd_pki }}/ca.crt --cert {{ etcd_pki }}/healthche
 etcdctl: "{{ etcd_programs }}etcdctl --endpoints {{ etcd_scheme }}://127.0.0.1:2379{{ ' ' ~ etcd_credentials if etcd_tls | bool else '' }}"
 # The program for snapshot files, which also works without a running member. etcd 3.6 moved these commands from etcdctl to etcdutl.
 etcd_tool: "{{ etcd_tools }}{{ 'etcdutl' if etcd_wanted | kplay.cluster.supports('etcdutl') else 'etcdctl' }}"
+# etcd-defrag.yaml defragments a member if this much of its database is free space, both in percent and in MiB.
+etcd_defrag_percent: 50
+etcd_defrag_min_mb: 100
