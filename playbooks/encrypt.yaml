@@ -22,14 +22,9 @@
         name: pki
 
     - name: Generate the encryption key on the controller
-      guard: none
-      shell: umask 077 && mkdir -p encryption && cd encryption && head -c 32 /dev/urandom | base64 >new && sync new && mv new key
-      args:
-        chdir: "{{ pki_dir }}"
-        creates: encryption/key
-      delegate_to: localhost
-      become: false
-      run_once: true
+      import_role:
+        name: pki
+        tasks_from: encryption-key
 
 - name: Enable decryption on the API servers
   hosts: masters

@@ -22,6 +22,7 @@ import { certificateInfo } from './certificates/certificate_info.ts';
 import { clusterInspect } from './cluster/cluster_inspect.ts';
 import { clusterApps } from './cluster/cluster_apps.ts';
 import { clusterPreflight } from './cluster/cluster_preflight.ts';
+import { clusterAudit } from './cluster/cluster_audit.ts';
 import { clusterStatus } from './cluster/cluster_status.ts';
 import { clusterProbe, clusterProbePlan } from './cluster/cluster_probe.ts';
 import { command, shell } from './commands/command.ts';
@@ -118,6 +119,7 @@ const modules: readonly (AnyModule | AnyApiModule | Action)[] = [
   clusterInspect,
   clusterApps,
   clusterPreflight,
+  clusterAudit,
   clusterStatus,
   clusterProbe,
   clusterProbePlan,

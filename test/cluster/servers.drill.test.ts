@@ -2,6 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { labFromEnv, stopMirror } from '../../src/lab/index.ts';
+import { audited } from './_audit.ts';
 import { everywhere, type Host, keepEtcdInMemory, LAB, lab, MASTERS, NEW, OLD, on, probe, told, typed, writer } from './_cluster.ts';
 import {
   addressOf,
@@ -82,6 +83,7 @@ describe.runIf(process.env['KPLAY_LAB'])('fresh servers', () => {
     await init([...logins(['h1']), '--vip', VIP], [...(await mirror()), `kube_pattern=${pattern}`]);
     await succeeds('site.yaml');
     await expectWorkingCluster(['h1']);
+    expect((await audited()).fixes).toEqual({});
     if (pattern.endsWith('docker'))
       expect(await on('h1', `docker inspect -f '{{index .HostConfig.LogConfig.Config "max-size"}}' etcd kube-apiserver`)).toBe('50m\n50m');
   });

@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
+import { audited, CLEAN_AUDIT } from './_audit.ts';
 import { changedBy, everywhere, LAB, lab, MASTERS, NEW, on, told, typed, writer } from './_cluster.ts';
 import {
   addressOf,
@@ -50,6 +51,60 @@ describe.runIf(process.env['KPLAY_LAB'])('fresh Debian 13 servers, with etcd on 
     expect(stdout).toContain(`server: https://${VIP}:8443`);
     writeFileSync(join(LAB, 'hosts/h2/root/root/prod.conf'), stdout);
     expect(await on('h2', 'kubectl --kubeconfig prod.conf get node h4 -o name')).toBe('node/h4');
+  });
+
+  test('are hardened', async () => {
+    expect(await audited()).toEqual(CLEAN_AUDIT);
+    const statuses = await on(
+      'h4',
+      `for path in readyz version api; do curl -sk -o /dev/null -w '%{http_code} ' https://${VIP}:8443/$path; done`,
+    );
+    expect(statuses).toBe('200 401 401');
+    await expect(kubectl('run rootkit --image=any --privileged')).rejects.toThrow('violates PodSecurity "baseline');
+    expect(await kubectl('exec -n kplay-smoke deployment/web -- grep Seccomp: /proc/1/status')).toMatch(/\s2$/);
+
+    await kubectl('create secret generic password --from-literal=text=correct-horse');
+    const stored = await on('h1', 'cat /var/etcd/data/member/wal/*.wal | grep -a -o -e correct-horse -e k8s:enc:secretbox | sort -u');
+    expect(stored).toBe('k8s:enc:secretbox');
+    const logged = (await everywhere(MASTERS, `grep '"name":"password"' /var/log/kubernetes/audit.log || true`)).join('').trim();
+    expect(JSON.parse(logged)).toMatchObject({ verb: 'create', level: 'Metadata', user: { username: 'kubernetes-admin' } });
+  });
+
+  test('give people tokens that expire and can be revoked', async () => {
+    const forPerson = (...args: readonly string[]) => typed('kubeconfig', '-i', INVENTORY, '--user', 'oncall', ...args);
+    const save = async (file: string, ...args: readonly string[]): Promise<string> => {
+      const { rc, stdout, stderr } = await forPerson('--ttl', '8h', ...args);
+      expect([rc, stdout.includes('client-key')], stderr).toEqual([0, false]);
+      writeFileSync(join(LAB, 'hosts/h2/root/root', file), stdout);
+      return stderr;
+    };
+    const can = (file: string, action: string): Promise<string> =>
+      on('h2', `kubectl --kubeconfig ${file} auth can-i ${action} 2>&1 || true`);
+    const eventually = (file: string, action: string, answer: RegExp): Promise<void> =>
+      vi.waitFor(async () => expect(await can(file, action)).toMatch(answer), { timeout: MINUTES, interval: 1000 });
+
+    const [, expires = ''] = /ClusterRole cluster-admin\. The token expires at (\S+)\./.exec(await save('first.conf')) ?? [];
+    expect((Date.parse(expires) - Date.now()) / 3_600_000).toBeCloseTo(8, 0);
+    await eventually('first.conf', 'delete pods', /^yes$/);
+
+    expect((await forPerson('--ttl', '8h', '--role', 'veiw')).stderr).toContain('the cluster has no ClusterRole veiw');
+    await save('second.conf', '--role', 'view');
+    expect(await save('second.conf')).toContain('ClusterRole view.');
+    await eventually('first.conf', 'delete pods', /^no$/);
+
+    expect((await forPerson('--revoke')).rc).toBe(0);
+    expect((await forPerson('--revoke')).stderr).toContain('the cluster has no user oncall');
+    await save('third.conf');
+    await eventually('second.conf', 'list pods', /Unauthorized|must be logged in/);
+    await eventually('third.conf', 'list pods', /^yes$/);
+  });
+
+  test('have etcd defragmented only where it pays, the leader last, with no lost write', async () => {
+    expect(changedBy(await succeeds('etcd-defrag.yaml'))).toEqual([]);
+    const written = writer();
+    const changes = changedBy(await succeeds('etcd-defrag.yaml', '-e', 'etcd_defrag_percent=0 etcd_defrag_min_mb=0'));
+    expect((await written()).lost).toEqual([]);
+    expect(changes.map(change => change.split(' ').at(-1))).toEqual(['follower', 'follower', 'leader']);
   });
 
   test('are restored from a snapshot, which is kept beside the inventory', { timeout: 20 * MINUTES }, async () => {

@@ -40,6 +40,8 @@ test.for([
   ['encrypt.yaml', 'lab-cluster'],
   ['platform.yaml', 'lab-cluster'],
   ['deploy.yaml', 'lab-cluster'],
+  ['audit.yaml', 'lab-cluster'],
+  ['etcd-defrag.yaml', 'lab-cluster'],
   ['status-apps.yaml', 'lab-cluster'],
 ])('%s has no mistake that can be known, with inventories/%s', async ([playbook = '', inventory = '']) => {
   const { code, stderr } = await kplay(folder({}), ['run', '-i', join(HOME, 'inventories', inventory), playbook, '--syntax-check']);

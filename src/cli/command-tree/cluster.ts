@@ -35,6 +35,14 @@ export const CLUSTER_COMMANDS: readonly CommandDefinition[] = [
     run: async (system, flags: Options) => (await import('../commands/status.ts')).printStatus(flags, system),
   },
   {
+    usage: 'audit',
+    summary: 'check the cluster against the CIS Kubernetes Benchmark',
+    details: 'Reports each control with its evidence and its fix. Changes nothing on the hosts. Exits with 2 if a control fails.',
+    examples: ['kplay audit -i inventories/prod'],
+    options: HOST_OPTIONS,
+    run: async (system, flags: Options) => (await import('../commands/audit.ts')).printAudit(flags, system),
+  },
+  {
     usage: 'kubeconfig',
     summary: "print a kubeconfig: the administrator's, or a short-lived one for a person",
     details: 'Connects over SSH to the first control plane node that has an admin kubeconfig.',

@@ -1,5 +1,6 @@
 import { type Filters, withCollection } from '../../ansible/template/filters/define.ts';
 import { firewallCommandsFilter } from './firewall.ts';
+import { hardeningFilters } from './hardening.ts';
 import { platformFilters } from './platform.ts';
 import { clusterRunbookFilters } from './runbooks.ts';
 import { versionFilters } from './versions.ts';
@@ -7,6 +8,7 @@ import { versionFilters } from './versions.ts';
 /** How the runbooks call the decisions in src/cluster, as `kplay.cluster.NAME`. */
 export const clusterFilters: Filters = withCollection('kplay.cluster', {
   ...clusterRunbookFilters,
+  ...hardeningFilters,
   ...platformFilters,
   ...versionFilters,
   firewall_commands: firewallCommandsFilter,

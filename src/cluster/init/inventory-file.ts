@@ -78,6 +78,7 @@ export const inventoryText = (name: string, layout: Layout, connection: Variable
       etcd_version: DEFAULT_VERSIONS.etcd,
     }),
     ...commented('etcd accepts only clients with a certificate.', { etcd_tls: String(layout.etcdTls) }),
+    ...commented('Encrypted Secrets, an audit log, Pod Security and more. To check them: kplay audit', { kube_hardening: 'true' }),
     ...commented('The virtual IP (VIP) of the Kubernetes API. It moves between the control plane nodes.', {
       kube_vip: layout.vip || undefined,
     }),

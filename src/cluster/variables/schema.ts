@@ -4,6 +4,7 @@ import { clusterVariables, etcdVariables, networkVariables, nodeVariables, pkiVa
 import { logsVariables, metricsVariables } from './observability.ts';
 import { backupVariables, checkVariables, maintenanceVariables, runbookArguments } from './operations.ts';
 import { addonVariables, ingressVariables, platformVariables, registryVariables, storageVariables } from './platform.ts';
+import { securityVariables } from './security.ts';
 import { type Variable, type Variables, variableTypes } from './types.ts';
 
 export type VariableSchema = ReadonlyMap<string, Variable>;
@@ -35,6 +36,7 @@ export const variableSections = (): Readonly<Record<string, Variables>> => {
     Artifacts: artifactVariables(types),
     Images: imageVariables(types),
     etcd: etcdVariables(types),
+    Security: securityVariables(types),
     Certificates: pkiVariables(types),
     'Preflight, smoke test and status': checkVariables(types),
     'Upgrades and drains': maintenanceVariables(types),

@@ -27,6 +27,8 @@ kube_pattern: "{{ 'static-pods' if kube_defaults | int >= 2 else 'docker' }}"
 kube_layers: [loadbalancer, proxy, network, dns]
 # Flags to add or override, by component: {kube-apiserver: {audit-log-maxage: 30}}. null removes a flag.
 kube_flags: {}
+# The secure settings of docs/guides/hardening.md. `kplay init` turns them on.
+kube_hardening: false
 # With kube_defaults 1, the one image that contains all Kubernetes components.
 kube_image: "{{ registry }}/root/hyperkube:v{{ kube_version }}"
 flannel_image: "{{ kube_upstream_images.flannel if kube_upstream else registry ~ '/root/flannel:0.26.7' }}"

@@ -1,4 +1,7 @@
 kube_upstream: "{{ kube_defaults | int >= 2 }}"
+kube_is_hardened: "{{ kube_hardening | bool }}"
+# The mode of the control plane's manifests and of the kubelet's configuration.
+kube_file_mode: "{{ '0600' if kube_is_hardened else '0644' }}"
 kube_chosen_versions: >-
   {{ artifact_versions | combine({'kubernetes': kube_release} if kube_version is defined else {},
   {'etcd': hostvars[kube_etcd_host].etcd_version | regex_replace('-[0-9]+$')} if hostvars[kube_etcd_host].etcd_version is defined else {}) }}
@@ -47,6 +50,9 @@ kube_api_is_anonymous: "{{ (kube_flags['kube-apiserver'] | default({}))['anonymo
 kube_api_cert: "{{ omit if kube_api_is_anonymous else kube_pki ~ '/apiserver-kubelet-client.crt' }}"
 kube_api_key: "{{ omit if kube_api_is_anonymous else kube_pki ~ '/apiserver-kubelet-client.key' }}"
 kube_api_curl_options: "{{ '' if kube_api_is_anonymous else ' --cert ' ~ kube_api_cert ~ ' --key ' ~ kube_api_key }}"
+
+# The hardened settings (src/cluster/hardening/settings.ts): flags by component, and the kubelet's configuration.
+kube_hardened: "{{ kube_is_hardened | kplay.cluster.hardening }}"
 
 # The names and addresses of all control plane nodes, as NAME,ADDRESS,NAME,ADDRESS,…
 kube_master_names: >-

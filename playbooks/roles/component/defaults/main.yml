@@ -21,6 +21,10 @@ component_before_api: false
 component_stop_seconds: 10
 # Additional unit directives in the `systemd` mode: User=, MemoryMax=.
 component_directives: []
+# Further fields of the container if the component runs as a pod: resources, probes.
+component_container_fields: {}
+# The mode of its manifest or unit.
+component_file_mode: '0644'
 # How many hosts pull at a time; 0 is as many as there are forks.
 component_pulls_at_once: 0
 # Text that represents the files that the component reads at startup. The component is restarted when the text changes.

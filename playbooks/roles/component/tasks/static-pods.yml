@@ -20,7 +20,7 @@
   copy:
     content: "{{ component_manifest | to_nice_yaml(indent=2) }}"
     dest: "{{ kube_dir }}/manifests/{{ component_name }}.yaml"
-    mode: '0644'
+    mode: "{{ component_file_mode }}"
   register: component_run
 
 # The previous pod stops first. A kubelet that has just started, as in an upgrade, may spend two minutes looking for that pod's volumes.

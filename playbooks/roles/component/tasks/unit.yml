@@ -13,7 +13,7 @@
   template:
     src: unit.j2
     dest: /etc/systemd/system/{{ component_name }}.service
-    mode: '0644'
+    mode: "{{ component_file_mode }}"
   register: component_unit
 
 # Each start records a hash of its configuration, so the next run detects a restart that an interrupted run has missed.

@@ -41,7 +41,7 @@ component_is_up_to_date: >-
   | rejectattr('metadata.deletionTimestamp', 'defined') | map(attribute='metadata.labels') | map('dict2items') | flatten
   | selectattr('key', 'eq', 'kplay.dev/config') | selectattr('value', 'eq', component_uid) | list | length > 0 }}
 component_checkpoint_file: "{{ kube_dir }}/{{ component_name }}.checkpoint.yaml"
-component_checkpoint: { content: "{{ component_manifest | to_nice_yaml(indent=2) }}", dest: "{{ component_checkpoint_file }}", mode: '0644' }
+component_checkpoint: { content: "{{ component_manifest | to_nice_yaml(indent=2) }}", dest: "{{ component_checkpoint_file }}", mode: "{{ component_file_mode }}" }
 
 # The `adopted` mode: the original pod, with the desired version and flags.
 component_original_pod: "{{ lookup('file', adopted_dir ~ '/' ~ inventory_hostname ~ '/' ~ component_name ~ '.yaml') | from_yaml }}"

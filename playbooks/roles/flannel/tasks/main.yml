@@ -64,7 +64,7 @@
           template:
             src: conflist.j2
             dest: /etc/cni/net.d/10-flannel.conflist
-            mode: '0644'
+            mode: "{{ kube_file_mode }}"
 
 - name: Wait until the restarted node components are healthy
   include_role:

@@ -18,7 +18,9 @@
         component_name: kube-controller-manager
         component_image: "{{ kube_images['kube-controller-manager'] }}"
         component_reads: "{{ [kube_dir] + kube_storage_reads }}"
-        component_command: "{{ lookup('template', 'controller-manager.j2').split() + masters_port_sharing_flags }}"
+        component_command: "{{ lookup('template', 'controller-manager.j2').split() + kube_hardened.controller_flags + masters_port_sharing_flags }}"
+        component_container_fields: "{{ kube_hardened.controller_manager }}"
+        component_file_mode: "{{ kube_file_mode }}"
 
     - name: Run the scheduler
       include_role:
@@ -27,4 +29,6 @@
         component_name: kube-scheduler
         component_image: "{{ kube_images['kube-scheduler'] }}"
         component_reads: ["{{ kube_dir }}"]
-        component_command: "{{ [kube_programs['kube-scheduler'], '--kubeconfig=' ~ kube_dir ~ '/scheduler.conf', '--leader-elect'] + masters_port_sharing_flags }}"
+        component_command: "{{ [kube_programs['kube-scheduler'], '--kubeconfig=' ~ kube_dir ~ '/scheduler.conf', '--leader-elect'] + kube_hardened.controller_flags + masters_port_sharing_flags }}"
+        component_container_fields: "{{ kube_hardened.scheduler }}"
+        component_file_mode: "{{ kube_file_mode }}"

@@ -2,8 +2,8 @@
   uri:
     url: https://{{ node_address }}:{{ kube_api_port }}/version
     use_proxy: false
-    client_cert: "{{ kube_api_cert }}"
-    client_key: "{{ kube_api_key }}"
+    client_cert: "{{ kube_pki ~ '/apiserver-kubelet-client.crt' if kube_is_hardened else kube_api_cert }}"
+    client_key: "{{ kube_pki ~ '/apiserver-kubelet-client.key' if kube_is_hardened else kube_api_key }}"
     ca_path: "{{ kube_pki }}/ca.crt"
     return_content: true
   register: masters_version

@@ -24,3 +24,4 @@
       - --hostname-override={{ node_name }}
       - --node-ip={{ node_address }}
     component_config: "{{ lookup('template', 'kubelet.yaml.j2') }}"
+    component_file_mode: "{{ kube_file_mode }}"

@@ -23,7 +23,7 @@
       template:
         src: kubelet.yaml.j2
         dest: "{{ kube_dir }}/kubelet.yaml"
-        mode: '0644'
+        mode: "{{ kube_file_mode }}"
 
 # A new node may get pods before CephFS is mounted.
 - name: Create the CephFS mount point

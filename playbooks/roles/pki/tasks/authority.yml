@@ -17,6 +17,19 @@
         - "{{ pki_dir }}"
         - "{{ pki_dir }}/etcd"
 
+    # No API server runs before the CA exists, so the two rounds of encrypt.yaml are not needed.
+    - name: Encrypt the Secrets of a new cluster from the start
+      when: kube_is_hardened and cluster_bootstrap_name is not defined and (pki_dir ~ '/ca.crt') is not file and not ansible_check_mode
+      block:
+        - name: Generate the encryption key on the controller
+          import_tasks: encryption-key.yml
+
+        - name: Record that all API servers can decrypt Secrets
+          copy:
+            content: ''
+            dest: "{{ pki_dir }}/encryption/read-by-all"
+            mode: '0600'
+
     - name: Create or renew the CAs
       certificate:
         ca: true
