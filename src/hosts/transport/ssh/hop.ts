@@ -132,7 +132,8 @@ const authMethodsOf = (config: HostConfig): readonly AuthMethod[] =>
   );
 
 const opensshSettingsOf = (config: HostConfig, needs: readonly OpensshNeed[], path: (text: string) => string): OpensshSettings => ({
-  needs: isIP(config.get('bindaddress')?.[0] ?? '0.0.0.0') === 0 ? [...needs, { reason: 'BindAddress is a name', isRequired: true }] : needs,
+  needs:
+    isIP(config.get('bindaddress')?.[0] ?? '0.0.0.0') === 0 ? [...needs, { reason: 'BindAddress is a name', isRequired: true }] : needs,
   certificateFiles: (config.get('certificatefile') ?? []).map(path),
   hasGssapi: isOn(config, 'gssapiauthentication'),
   hasControlPath: !isNone(config.get('controlpath') ?? ['none']),
