@@ -17,7 +17,8 @@
       check_mode: true
       diff: true
       register: patched
-    - debug: {var: patched.diff}
+    # The diff also has managedFields if the clock's second has changed since the object was created.
+    - debug: {msg: ['{{ patched.diff.before.data }}', '{{ patched.diff.after.data }}']}
     - {name: patch, kubernetes.core.k8s: {kind: ConfigMap, name: plain, definition: {data: {a: '3', b: null}}}}
     - {name: replace, kubernetes.core.k8s: {definition: '{{ map }}', force: true, hidden_fields: [metadata.managedFields]}}
     - {name: patch what is missing, kubernetes.core.k8s: {kind: ConfigMap, name: missing, state: patched}}
