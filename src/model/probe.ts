@@ -44,8 +44,14 @@ export type ProbeTree = Probe | undefined | readonly ProbeTree[] | { readonly [n
 export const isProbe = (tree: object): tree is Probe => 'kind' in tree && 'subject' in tree;
 
 export const probesIn = (tree: ProbeTree): readonly Probe[] => {
-  if (tree === undefined) return [];
-  return isProbe(tree) ? [tree] : Object.values(tree).flatMap(probesIn);
+  const probes: Probe[] = [];
+  const collect = (branch: ProbeTree): void => {
+    if (branch === undefined) return;
+    if (isProbe(branch)) probes.push(branch);
+    else Object.values(branch).forEach(collect);
+  };
+  collect(tree);
+  return probes;
 };
 
 /** The same shape, with each probe replaced by what `see` returns for it. */
@@ -53,7 +59,9 @@ export const mapProbes = (tree: ProbeTree, see: (probe: Probe) => unknown): unkn
   if (tree === undefined) return undefined;
   if (isProbe(tree)) return see(tree);
   if (Array.isArray(tree)) return tree.map(branch => mapProbes(branch as ProbeTree, see));
-  return Object.fromEntries(Object.entries(tree).map(([name, branch]) => [name, mapProbes(branch as ProbeTree, see)]));
+  const seen: Record<string, unknown> = { ...tree };
+  for (const name in seen) seen[name] = mapProbes(seen[name] as ProbeTree, see);
+  return seen;
 };
 
 /** The name of the kind that `uri` and `get_url` define, for plans, which do not import modules. */

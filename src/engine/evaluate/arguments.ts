@@ -69,8 +69,8 @@ const defaultsOf = (
 
 export type Arguments = Record<string, unknown>;
 
-/** Enough for a loop. Arguments that differ from host to host must not fill the memory. */
-const MAX_CHECKED = 64;
+/** Enough for the items of a loop that are prefetched together. Arguments that differ from host to host must not fill the memory. */
+const MAX_CHECKED = 256;
 const MAX_KEY_CHARS = 4096;
 
 /** Validated arguments by task. Most hosts have the same ones, and each set is needed for prefetching and for running. */

@@ -50,6 +50,7 @@ export class Variables {
   readonly #tainted = new TaintTracker();
   /** Layers that were scanned for reserved names and secrets. Values that tasks store are scanned when they are stored. */
   readonly #scanned = new WeakSet<Vars>();
+  readonly #readLiterals = new Map<string, Set<Value>>();
 
   constructor(context: RunContext, play: Play) {
     this.#context = context;
@@ -181,9 +182,18 @@ export class Variables {
     return (written, scope, name) => {
       const value = templar.variable(written, scope);
       // What look-ahead reads is read again, and scanned, when the task runs.
-      if (name !== undefined && templar === this.#context.templating) registerVariableSecrets(this.#context.secrets, reader(), name, value);
+      if (name !== undefined && templar === this.#context.templating && !this.#wasRead(name, written, value))
+        registerVariableSecrets(this.#context.secrets, reader(), name, value);
       return value;
     };
+  }
+  /** Every task reads the connection variables. Their literal values are scanned only once. */
+  #wasRead(name: string, written: Value, value: Value): boolean {
+    if (value !== written || typeof value === 'object' || !name.startsWith('ansible_')) return false;
+    const known = this.#readLiterals.get(name) ?? new Set();
+    if (known.has(value)) return true;
+    this.#readLiterals.set(name, known.add(value));
+    return false;
   }
 
   #ofHost(state: HostState, task?: Task): VariableSources {
