@@ -54,6 +54,7 @@ test('the usual inventory has only what is needed, and appended lines are variab
   expect(host('h2')).toEqual({ ansible_host: '10.0.0.12' });
   expect(vars).toEqual({
     kube_defaults: 2,
+    kube_hardening: 'true',
     kube_version: DEFAULT_VERSIONS.kubernetes,
     etcd_version: DEFAULT_VERSIONS.etcd,
     etcd_tls: 'true',
