@@ -85,6 +85,17 @@
   roles:
     - coredns
 
+- name: Install the network policies and MetalLB
+  hosts: masters:nodes
+  gather_facts: false
+  roles:
+    - role: policies
+      tags: policies
+    - role: tenants
+      tags: tenants
+    - role: metallb
+      tags: metallb
+
 - name: Run the smoke test
   hosts: masters:nodes
   gather_facts: false

@@ -115,6 +115,8 @@
       when: scale_node
     - role: flannel
       when: scale_node
+    - role: tenants
+      when: scale_node
     - role: smoke
       when: scale_node
   tasks:

@@ -21,6 +21,7 @@ import { certificate } from './certificates/certificate.ts';
 import { certificateInfo } from './certificates/certificate_info.ts';
 import { clusterInspect } from './cluster/cluster_inspect.ts';
 import { clusterApps } from './cluster/cluster_apps.ts';
+import { clusterTenants } from './cluster/cluster_tenants.ts';
 import { clusterPreflight } from './cluster/cluster_preflight.ts';
 import { clusterAudit } from './cluster/cluster_audit.ts';
 import { clusterStatus } from './cluster/cluster_status.ts';
@@ -118,6 +119,7 @@ const modules: readonly (AnyModule | AnyApiModule | Action)[] = [
   certificateInfo,
   clusterInspect,
   clusterApps,
+  clusterTenants,
   clusterPreflight,
   clusterAudit,
   clusterStatus,

@@ -16,6 +16,7 @@ const CLUSTER: ClusterNetwork = {
   vipPort: '8443',
   kubeletPort: '10250',
   vxlanPort: '8472',
+  hasMetallb: false,
   nodePorts: '30000-32767',
   podCidr: '10.244.0.0/16',
   serviceCidr: '10.96.0.0/16',

@@ -1,7 +1,7 @@
 import { KplayError } from '../../model/errors.ts';
 import { basicAuthorization, type Downloader, readDocument, type Response } from './download.ts';
 import { type Lock, lockedDigest } from './lock.ts';
-import type { ImageReference } from './reference.ts';
+import { digestOf, type ImageReference } from './reference.ts';
 import { Repository } from './registry.ts';
 import { fileUrl, loginFor } from './sources.ts';
 import { type Architecture, ARCHITECTURES, type FileName, type ReleaseFile, releaseFileOf } from './table.ts';
@@ -46,8 +46,9 @@ const ABSENT: ReadonlySet<number> = new Set([403, 404]);
 
 /** Undefined for a file that is not published and not required. */
 export const publishedChecksum = async (downloader: Downloader, file: ReleaseFile, isRequired: boolean): Promise<string | undefined> => {
-  using response = await requestFile(downloader, file.checksumUrl);
+  using response = await requestFile(downloader, file.checksumUrl ?? file.url);
   if (!isRequired && ABSENT.has(response.status)) return undefined;
+  if (file.checksumUrl === undefined) return digestOf(await readDocument(response));
   const name = file.url.slice(file.url.lastIndexOf('/') + 1);
   const digest = checksumIn((await readDocument(response)).toString(), name);
   if (digest === undefined && isRequired)

@@ -1,6 +1,6 @@
 import { KplayError } from '../../model/errors.ts';
 import { DOCKER_HUB, isRegistry, parseReference } from './reference.ts';
-import { DEFAULT_VERSIONS, FILE_NAMES, fileVersionOf, IMAGE_NAMES, imageOf, releaseFileOf } from './table.ts';
+import { DEFAULT_VERSIONS, FILE_NAMES, fileVersionOf, IMAGE_NAMES, imageOf, isOptional, releaseFileOf } from './table.ts';
 
 export interface Login {
   readonly username: string;
@@ -24,7 +24,7 @@ export interface Sources {
 const DOCKER_HUB_API = 'registry-1.docker.io';
 
 export const upstreamRegistries = (): readonly string[] => [
-  ...new Set(IMAGE_NAMES.map(name => parseReference(imageOf(name, DEFAULT_VERSIONS)).registry)),
+  ...new Set(IMAGE_NAMES.filter(name => !isOptional(name)).map(name => parseReference(imageOf(name, DEFAULT_VERSIONS)).registry)),
 ];
 export const upstreamFileHosts = (): readonly string[] => [
   ...new Set(FILE_NAMES.map(name => new URL(releaseFileOf(name, fileVersionOf(name, DEFAULT_VERSIONS), 'amd64').url).host)),

@@ -21,6 +21,8 @@ export const DEFAULT_VERSIONS = {
   pause: '3.10.2',
   coredns: '1.14.6',
   flannel: '0.28.10',
+  'kube-network-policies': '1.1.1',
+  metallb: '0.16.2',
   haproxy: '3.2',
   agnhost: '2.66.1',
 } as const;
@@ -53,6 +55,13 @@ const IMAGES = {
   pause: { project: 'pause', repository: 'registry.k8s.io/pause', tagPrefix: '' },
   coredns: { project: 'coredns', repository: 'registry.k8s.io/coredns/coredns', tagPrefix: 'v' },
   flannel: { project: 'flannel', repository: 'ghcr.io/flannel-io/flannel', tagPrefix: 'v' },
+  'kube-network-policies': {
+    project: 'kube-network-policies',
+    repository: 'registry.k8s.io/networking/kube-network-policies',
+    tagPrefix: 'v',
+  },
+  'metallb-controller': { project: 'metallb', repository: 'quay.io/metallb/controller', tagPrefix: 'v' },
+  'metallb-speaker': { project: 'metallb', repository: 'quay.io/metallb/speaker', tagPrefix: 'v' },
   haproxy: { project: 'haproxy', repository: 'docker.io/library/haproxy', tagPrefix: '' },
   agnhost: { project: 'agnhost', repository: 'registry.k8s.io/e2e-test-images/agnhost', tagPrefix: '' },
 } as const satisfies Readonly<Record<string, ImageSource>>;
@@ -62,8 +71,11 @@ export const IMAGE_NAMES = Object.keys(IMAGES) as readonly ImageName[];
 /** A file of an upstream release, for one version and architecture. */
 export interface ReleaseFile {
   readonly url: string;
-  /** Its published SHA-256: the bare digest, or `sha256sum` lines, which may be for several files and PGP-signed. */
-  readonly checksumUrl: string;
+  /**
+   * Its published SHA-256: the bare digest, or `sha256sum` lines, which may be for several files and PGP-signed. A file without one is
+   * locked at the digest of its first download.
+   */
+  readonly checksumUrl?: string;
   /** For a tar.gz archive, the directory in it that has the programs. Otherwise the file is the program. */
   readonly archiveDirectory?: string;
 }
@@ -112,9 +124,16 @@ const FILES = {
       return { url, checksumUrl: `${url}.sha256`, archiveDirectory: '.' };
     },
   },
+  'metallb-manifest': {
+    project: 'metallb',
+    file: version => ({ url: `https://raw.githubusercontent.com/metallb/metallb/v${version}/config/manifests/metallb-native.yaml` }),
+  },
 } as const satisfies Readonly<Record<string, FileSource>>;
 export type FileName = keyof typeof FILES;
 export const FILE_NAMES = Object.keys(FILES) as readonly FileName[];
+
+/** Few clusters have it. Its registry is popular with workloads, so `artifact_mirror` must not cover that of every cluster. */
+export const isOptional = (name: ImageName | FileName): boolean => name.startsWith('metallb-');
 
 const isProject = (name: string): name is Project => Object.hasOwn(DEFAULT_VERSIONS, name);
 

@@ -2,7 +2,7 @@ import { firewallCommands } from '../firewall/commands.ts';
 import type { ClusterNetwork } from '../firewall/ports.ts';
 import { getItem } from '../../ansible/value/access.ts';
 import { evaluationError, requireDefined } from '../../ansible/value/errors.ts';
-import { isDict, typeName } from '../../ansible/value/kinds.ts';
+import { isDict, isTruthy, typeName } from '../../ansible/value/kinds.ts';
 import { str } from '../../ansible/value/repr.ts';
 import type { Value } from '../../ansible/value/value.ts';
 import { defineFilter } from '../../ansible/template/filters/define.ts';
@@ -27,6 +27,7 @@ const networkOf = (input: Value): ClusterNetwork => {
     vipPort: text('vipPort'),
     kubeletPort: text('kubeletPort'),
     vxlanPort: text('vxlanPort'),
+    hasMetallb: isTruthy(field('hasMetallb')),
     nodePorts: text('nodePorts'),
     podCidr: text('podCidr'),
     serviceCidr: text('serviceCidr'),

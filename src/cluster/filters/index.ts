@@ -1,6 +1,7 @@
 import { type Filters, withCollection } from '../../ansible/template/filters/define.ts';
 import { firewallCommandsFilter } from './firewall.ts';
 import { hardeningFilters } from './hardening.ts';
+import { networkFilters } from './network.ts';
 import { platformFilters } from './platform.ts';
 import { clusterRunbookFilters } from './runbooks.ts';
 import { versionFilters } from './versions.ts';
@@ -9,6 +10,7 @@ import { versionFilters } from './versions.ts';
 export const clusterFilters: Filters = withCollection('kplay.cluster', {
   ...clusterRunbookFilters,
   ...hardeningFilters,
+  ...networkFilters,
   ...platformFilters,
   ...versionFilters,
   firewall_commands: firewallCommandsFilter,

@@ -6,7 +6,7 @@ import { type PeerEntry, whyNotResumeBootstrap } from '../etcd/bootstrap.ts';
 import { needsDefrag } from '../etcd/fragmentation.ts';
 import { quorumOf } from '../etcd/quorum.ts';
 import { unlistedMembers } from '../etcd/unlisted-members.ts';
-import { hostsDown, type Readiness, staleNodes, unreadyDaemonSetPods } from '../kubernetes/readiness.ts';
+import { hostsDown, type Readiness, readyNodes, staleNodes, unreadyDaemonSetPods } from '../kubernetes/readiness.ts';
 import { removedApis, unavailableWebhooks } from '../preflight/upgrade-checks.ts';
 import { resolverOf } from '../resolver.ts';
 import { evaluationError, requireDefined } from '../../ansible/value/errors.ts';
@@ -157,10 +157,18 @@ const due = defineFilter(
   3,
 );
 
+/** Empty text: the cluster has none. */
+const defaultStorageClass = defineFilter([], input => {
+  const metadata = z.object({ name: z.string(), annotations: z.record(z.string(), z.string()).default({}) });
+  const classes = listOf('StorageClasses', input, z.object({ metadata })).map(one => one.metadata);
+  return classes.find(({ annotations }) => annotations['storageclass.kubernetes.io/is-default-class'] === 'true')?.name ?? '';
+});
+
 /** The decisions of the cluster's roles, as `kplay.cluster.NAME`. Each filter converts module results for one function in src/cluster. */
 export const clusterRunbookFilters: Filters = {
   adopted_hosts: adopted,
   bootstrap_refusal: bootstrapRefusal,
+  default_storage_class: defaultStorageClass,
   due_certificates: due,
   etcd_space: etcdSpace,
   hosts_down: defineFilter(
@@ -171,6 +179,7 @@ export const clusterRunbookFilters: Filters = {
     1,
   ),
   quorum: defineFilter([], voters => quorumOf(votersOf(voters))),
+  ready_nodes: defineFilter([], nodes => [...readyNodes(readinessOf(nodes))]),
   removed_apis: defineFilter(['version'], (samples, [version = '']) => [...removedApis(textsOf(samples), textOf(version))], 1),
   resolver: defineFilter([], input => {
     const { path, nameservers } = resolverOf(textsOf(input));

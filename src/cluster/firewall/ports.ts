@@ -13,6 +13,7 @@ export interface ClusterNetwork {
   readonly vipPort: string;
   readonly kubeletPort: string;
   readonly vxlanPort: string;
+  readonly hasMetallb: boolean;
   /** `30000-32767`. */
   readonly nodePorts: string;
   readonly podCidr: string;
@@ -27,6 +28,9 @@ export interface Opening {
   /** The addresses that may send it; undefined: any. */
   readonly peers?: readonly number[];
 }
+
+/** Where MetalLB's speakers detect that a node is down. */
+const MEMBERLIST_PORT = '7946';
 
 const addressOf = (host: string, { addresses }: ClusterNetwork): number => {
   const address = addresses[host] ?? host;
@@ -65,6 +69,11 @@ export const openingsOf = (host: string, cluster: ClusterNetwork): readonly Open
       { protocol: 'udp', ports: cluster.nodePorts },
     );
     if (layers.includes('network')) openings.push({ protocol: 'udp', ports: cluster.vxlanPort, peers: kubelets });
+    if (cluster.hasMetallb)
+      openings.push(
+        { protocol: 'tcp', ports: MEMBERLIST_PORT, peers: kubelets },
+        { protocol: 'udp', ports: MEMBERLIST_PORT, peers: kubelets },
+      );
   }
   return openings;
 };

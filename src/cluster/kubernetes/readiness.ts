@@ -18,3 +18,6 @@ export const staleNodes = (nodes: readonly Readiness[], knownNames: readonly str
 
 export const unreadyDaemonSetPods = (pods: readonly Readiness[]): readonly string[] =>
   pods.filter(({ ready, ownerKinds }) => ready !== 'True' && ownerKinds.includes('DaemonSet')).map(({ name }) => name);
+
+export const readyNodes = (nodes: readonly Readiness[]): readonly string[] =>
+  nodes.filter(({ ready }) => ready === 'True').map(({ name }) => name);

@@ -15,6 +15,8 @@ export interface InventoryHost {
 export interface HostSettings {
   readonly nodeInterface: string;
   readonly etcdInterface: string;
+  /** Empty if not set. */
+  readonly addressIpv6: string;
   readonly turnsSwapOff: boolean;
   readonly makesSelinuxPermissive: boolean;
   readonly opensFirewall: boolean;
@@ -67,6 +69,14 @@ export interface Cluster {
   /** The prefix length of each node's part of the pod CIDR. */
   readonly nodePrefix: number;
   readonly serviceCidr: string;
+  /** Empty without dual stack. */
+  readonly podCidrIpv6: string;
+  readonly serviceCidrIpv6: string;
+  /** `kube_network`. */
+  readonly network: string;
+  readonly hasTenants: boolean;
+  /** `metallb_addresses`. */
+  readonly loadBalancerPool: readonly string[];
   readonly etcdTls: boolean;
   /** Empty if not set. */
   readonly registry: string;

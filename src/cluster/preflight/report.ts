@@ -41,6 +41,10 @@ export interface HostReport {
   readonly interfaces: readonly string[];
   /** IPv4, without loopback addresses. */
   readonly addresses: readonly HostAddress[];
+  /** Of global scope. */
+  readonly ipv6Addresses: readonly Omit<HostAddress, 'network'>[];
+  /** Those that flannel is configured with. */
+  readonly podCidrs: readonly string[];
   /** The main table, lowest metric first. */
   readonly routes: readonly Route[];
   readonly listeningPorts: readonly number[];
@@ -96,6 +100,10 @@ export const parseReport = (output: string): HostReport => {
     hasIpCommand: programs.includes('ip'),
     interfaces: all('interface'),
     addresses: all('address').flatMap(addressOf),
+    ipv6Addresses: all('ipv6')
+      .map(line => line.split(' '))
+      .map(([address = '', device = '']) => ({ address, device })),
+    podCidrs: all('pod-cidr'),
     routes: all('route').flatMap(routeOf),
     listeningPorts: all('listening').map(hex => Number.parseInt(hex, 16)),
     hasEtcdData: lines.has('etcd-data'),

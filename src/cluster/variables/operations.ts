@@ -12,6 +12,13 @@ export const checkVariables = (type: VariableTypes): Variables => ({
   smoke_replicas: variable(type.positive, 'The number of pods in the smoke test.'),
   smoke_address: variable(type.host, "The address of the smoke test's Service.", { default: 'the 80th address of `kube_service_cidr`' }),
   smoke_external_name: variable(type.orEmpty(type.host), 'An external name that CoreDNS must resolve in the smoke test, if the host does.'),
+  verify_nodes: variable(type.positive, 'How many nodes, chosen at random, get a pod of `verify.yaml`.'),
+  verify_external_name: variable(type.orEmpty(type.host), 'An external name that pods must resolve in `verify.yaml`, if the host does.', {
+    default: '`smoke_external_name`',
+  }),
+  verify_storage_class: variable(type.orEmpty(type.text), 'The StorageClass that `verify.yaml` tests. Empty: the default class.'),
+  verify_kubectl: variable(type.text, 'The command line that runs kubectl on a control plane node.', { default: '`kubectl`' }),
+  verify_image: variable(type.image, "The image of `verify.yaml`: a copy of Kubernetes' agnhost.", { default: "upstream's agnhost" }),
   status_certificate_days: variable(type.count, '`kplay status` reports certificates that expire in fewer than this many days.'),
   status_disk_percent: variable(
     type.between(0, 100),

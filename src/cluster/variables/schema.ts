@@ -1,6 +1,7 @@
 import { convergeVariables, deliveryVariables, platformArguments, testClusterVariables, trafficVariables } from './applications.ts';
 import { artifactVariables, hostVariables, imageVariables } from './hosts.ts';
 import { clusterVariables, etcdVariables, networkVariables, nodeVariables, pkiVariables } from './kubernetes.ts';
+import { podNetworkVariables } from './networks.ts';
 import { logsVariables, metricsVariables } from './observability.ts';
 import { backupVariables, checkVariables, maintenanceVariables, runbookArguments } from './operations.ts';
 import { addonVariables, ingressVariables, platformVariables, registryVariables, storageVariables } from './platform.ts';
@@ -31,6 +32,7 @@ export const variableSections = (): Readonly<Record<string, Variables>> => {
   return {
     Cluster: clusterVariables(types),
     Network: networkVariables(types),
+    'Pod network, tenants and load balancers': podNetworkVariables(types),
     Nodes: nodeVariables(types),
     'Operating system and container runtime': hostVariables(types),
     Artifacts: artifactVariables(types),

@@ -20,6 +20,10 @@ export interface GoPrograms {
   readonly directives?: readonly string[];
   /** Package of each program, by the program's name; `.` is `main`. */
   readonly packages: Readonly<Record<string, string>>;
+  /** Packages whose tests are compiled into a program, by the program's name. */
+  readonly tests?: Readonly<Record<string, string>>;
+  /** Replacements in the module's source, for what the lab's kernel lacks. */
+  readonly patches?: readonly Patch[];
   /** Texts of the module that go beside the programs, by the name of the file that has them one after another. */
   readonly texts?: Readonly<Record<string, readonly string[]>>;
   /** Source file in the module of each program that is written in C, by the program's name. */
@@ -36,6 +40,13 @@ export interface GoPrograms {
   readonly libraries?: readonly string[];
 }
 
+export interface Patch {
+  readonly path: string;
+  /** Every occurrence is replaced. */
+  readonly from: string;
+  readonly to: string;
+}
+
 /** What `go mod edit -json` tells of a module's go.mod, as far as it matters here. */
 export interface GoMod {
   readonly Go: string;
@@ -46,18 +57,21 @@ export interface GoMod {
 export const goPrograms = (lab: Lab, programs: GoPrograms, progress: (line: string) => void): Promise<string> => {
   const cache = join(lab.cacheDir, 'go');
   return cached(join(cache, `programs-${keyOf(programs)}`), async (directory, scratch) => {
-    const { module, version, packages, texts = {}, cSources, main, cgo } = programs;
+    const { module, version, packages, tests = {}, patches, texts = {}, cSources, main, cgo } = programs;
     if (cgo || cSources) await requirePrerequisites(['gcc']);
     for (const library of programs.libraries ?? []) await requireLibrary(library);
     const compiler = await goCompiler(lab);
-    progress(`compiling ${Object.keys(packages).join(', ')} from ${module} ${version} (once, some minutes)`);
+    progress(`compiling ${Object.keys({ ...packages, ...tests }).join(', ')} from ${module} ${version} (once, some minutes)`);
     const variables = { ...variablesIn(cache), CGO_ENABLED: cgo ? '1' : '0' };
     const go = (...args: readonly string[]): Promise<string> => run(compiler, args, scratch, variables);
     const source = JSON.parse(await go('mod', 'download', '-json', `${module}@${version}`)) as { GoMod: string; Dir: string };
     const published = JSON.parse(await go('mod', 'edit', '-json', source.GoMod)) as GoMod;
     await writeFile(join(scratch, 'go.mod'), goModOf(programs, published));
+    if (patches) await go('mod', 'edit', `-replace=${module}=${await patchedCopy(source.Dir, join(scratch, 'patched'), patches)}`);
     if (main !== undefined) await writeFile(join(scratch, 'main.go'), main);
     for (const [name, path] of Object.entries(packages)) await go('build', ...flagsOf(programs), '-o', join(directory, name), path);
+    for (const [name, path] of Object.entries(tests))
+      await go('test', '-c', '-vet=off', ...flagsOf(programs), '-o', join(directory, name), path);
     for (const [name, path] of Object.entries(cSources ?? {}))
       await run('gcc', ['-Os', '-static', '-s', '-o', join(directory, name), join(source.Dir, path)]);
     for (const [name, paths] of Object.entries(texts)) {
@@ -65,6 +79,17 @@ export const goPrograms = (lab: Lab, programs: GoPrograms, progress: (line: stri
       await writeFile(join(directory, name), parts.join('---\n'));
     }
   });
+};
+
+/** Go refuses to overlay files in its module cache. */
+const patchedCopy = async (source: string, copy: string, patches: readonly Patch[]): Promise<string> => {
+  await run('cp', ['--recursive', '--no-preserve=mode', source, copy]);
+  for (const { path, from, to } of patches) {
+    const text = await readFile(join(copy, path), 'utf8');
+    if (!text.includes(from)) throw new KplayError('E_LAB', `cannot patch ${join(source, path)}: it does not contain ${from}`);
+    await writeFile(join(copy, path), text.replaceAll(from, to));
+  }
+  return copy;
 };
 
 const requireLibrary = async (name: string): Promise<void> => {

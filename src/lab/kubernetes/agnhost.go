@@ -1,4 +1,4 @@
-// agnhost with only the subcommands that smoke tests use. The others would pull in most of Kubernetes.
+// agnhost with only the subcommands that the runbooks use. The others would pull in most of Kubernetes.
 package main
 
 import (
@@ -9,11 +9,12 @@ import (
 	"k8s.io/kubernetes/test/images/agnhost/netexec"
 	"k8s.io/kubernetes/test/images/agnhost/pause"
 	servehostname "k8s.io/kubernetes/test/images/agnhost/serve-hostname"
+	"k8s.io/kubernetes/test/images/agnhost/webhook"
 )
 
 func main() {
 	root := &cobra.Command{Use: "agnhost"}
-	root.AddCommand(connect.CmdConnect, netexec.CmdNetexec, pause.CmdPause, servehostname.CmdServeHostname)
+	root.AddCommand(connect.CmdConnect, netexec.CmdNetexec, pause.CmdPause, servehostname.CmdServeHostname, webhook.CmdWebhook)
 	if root.Execute() != nil {
 		os.Exit(1)
 	}

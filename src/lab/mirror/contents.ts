@@ -1,5 +1,13 @@
 import type { FileName, ImageName, Versions } from '../../cluster/artifacts/table.ts';
-import { DEFAULT_VERSIONS, FILE_NAMES, IMAGE_NAMES, fileVersionOf, imageOf, versionsWith } from '../../cluster/artifacts/table.ts';
+import {
+  DEFAULT_VERSIONS,
+  FILE_NAMES,
+  IMAGE_NAMES,
+  fileVersionOf,
+  imageOf,
+  isOptional,
+  versionsWith,
+} from '../../cluster/artifacts/table.ts';
 import { KplayError } from '../../model/errors.ts';
 import { ETCD } from '../kubernetes/programs.ts';
 import { isPrebuilt } from './programs.ts';
@@ -10,8 +18,13 @@ export interface Contents {
   readonly files: readonly { readonly name: FileName; readonly version: string }[];
 }
 
-/** Everything in the table of artifacts, for these versions of Kubernetes or the default one. Fails with E_USAGE. */
-export const contentsFor = (requested: readonly string[]): Contents => {
+/** It takes minutes to compile and few clusters have it, so it is served on request. */
+const METALLB = 'metallb';
+
+/** The table of artifacts, for the versions of Kubernetes among `words` or the default one. Fails with E_USAGE. */
+export const contentsFor = (words: readonly string[]): Contents => {
+  const requested = words.filter(word => word !== METALLB);
+  const isServed = (name: ImageName | FileName): boolean => words.includes(METALLB) || !isOptional(name);
   const wrong = requested.find(version => !/^v?1\.\d+\.\d+$/.test(version));
   if (wrong !== undefined)
     throw new KplayError('E_USAGE', `${wrong} is not a Kubernetes version`, {
@@ -21,8 +34,12 @@ export const contentsFor = (requested: readonly string[]): Contents => {
   // The default etcd takes minutes to compile, which a mirror of prebuilt versions is meant to avoid.
   const etcd = kubernetes.every(isPrebuilt) ? ETCD : [...ETCD, DEFAULT_VERSIONS.etcd];
   const combinations = kubernetes.flatMap(one => etcd.map(other => versionsWith({ kubernetes: one, etcd: other })));
-  const images = combinations.flatMap(versions => IMAGE_NAMES.map(name => ({ reference: imageOf(name, versions), name, versions })));
-  const files = combinations.flatMap(versions => FILE_NAMES.map(name => ({ name, version: fileVersionOf(name, versions) })));
+  const images = combinations.flatMap(versions =>
+    IMAGE_NAMES.filter(isServed).map(name => ({ reference: imageOf(name, versions), name, versions })),
+  );
+  const files = combinations.flatMap(versions =>
+    FILE_NAMES.filter(isServed).map(name => ({ name, version: fileVersionOf(name, versions) })),
+  );
   return { images: distinct(images, ({ reference }) => reference), files: distinct(files, ({ name, version }) => `${name} ${version}`) };
 };
 

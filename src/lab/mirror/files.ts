@@ -9,7 +9,7 @@ import type { Lab } from '../lab.ts';
 import { run } from '../run.ts';
 import { isNative } from './architecture.ts';
 import type { Program } from './programs.ts';
-import { cniPlugins, containerd, crictl, kubernetesProgram, pathOf, programsIn, runc } from './programs.ts';
+import { cniPlugins, containerd, crictl, kubernetesProgram, metallb, pathOf, programsIn, runc } from './programs.ts';
 
 /** A file's name in its release, and its SHA-256. */
 export interface Checksum {
@@ -22,7 +22,7 @@ interface FileRecipe {
   programs(version: string): readonly Program[];
   /** For an archive: the directory that has the programs, what tar is asked to pack, and files that are not programs. */
   readonly archive?: { readonly directory: string; readonly member: string; readonly documents?: readonly string[] };
-  checksumText(own: Checksum, all: readonly Checksum[]): string;
+  checksumText?(own: Checksum, all: readonly Checksum[]): string;
 }
 
 const sha256sumLine = ({ name, sha256 }: Checksum): string => `${sha256}  ${name}\n`;
@@ -49,13 +49,14 @@ const RECIPES: Readonly<Record<FileName, FileRecipe>> = {
     archive: { directory: '.', member: '.', documents: ['LICENSE', 'README.md'] },
     checksumText: sha256sumLine,
   },
+  'metallb-manifest': { programs: version => [{ name: 'metallb-native.yaml', go: metallb(version) }] },
 };
 
 /** A release file in the cache, and what its checksum file contains. */
 export interface BuiltFile {
   readonly url: string;
   readonly path: string;
-  readonly checksumUrl: string;
+  readonly checksumUrl: string | undefined;
   readonly checksumText: string;
 }
 
@@ -68,14 +69,15 @@ export const buildFiles = async (
 ): Promise<readonly BuiltFile[]> => {
   const recipe = RECIPES[name];
   const built = [];
-  for (const architecture of ARCHITECTURES) {
+  const isPortable = new Set(ARCHITECTURES.map(architecture => releaseFileOf(name, version, architecture).url)).size === 1;
+  for (const architecture of isPortable ? ARCHITECTURES.filter(isNative) : ARCHITECTURES) {
     const { url, checksumUrl } = releaseFileOf(name, version, architecture);
     const directory = await pack(lab, recipe, version, architecture, progress);
     const sha256 = await readFile(join(directory, 'sha256'), 'utf8');
     built.push({ url, checksumUrl, path: join(directory, 'file'), checksum: { name: basename(url), sha256 } });
   }
   const all = built.map(({ checksum }) => checksum);
-  return built.map(({ checksum, ...file }) => ({ ...file, checksumText: recipe.checksumText(checksum, all) }));
+  return built.map(({ checksum, ...file }) => ({ ...file, checksumText: recipe.checksumText?.(checksum, all) ?? '' }));
 };
 
 const pack = (
@@ -115,5 +117,5 @@ export const publishFile = async (root: string, { url, path, checksumUrl, checks
     await rename(`${target}.new`, target);
   };
   await publish(url, unfinished => symlink(path, unfinished));
-  await publish(checksumUrl, unfinished => writeFile(unfinished, checksumText));
+  if (checksumUrl !== undefined) await publish(checksumUrl, unfinished => writeFile(unfinished, checksumText));
 };

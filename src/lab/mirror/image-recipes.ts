@@ -1,7 +1,7 @@
 import type { ImageName, Versions } from '../../cluster/artifacts/table.ts';
 import { FLANNEL_PROGRAMS, corednsPrograms, etcdPrograms } from '../kubernetes/programs.ts';
 import type { KubernetesProgram, Program } from './programs.ts';
-import { isPrebuilt, kubernetesProgram, programsIn, utilities } from './programs.ts';
+import { isPrebuilt, kubernetesProgram, metallb, NETWORK_POLICIES, programsIn, utilities } from './programs.ts';
 
 /** An image's bottom layer. Without packages it has no executable at all. */
 export interface Base {
@@ -37,7 +37,7 @@ export interface ImageRecipe {
 }
 
 const ROOT = { name: 'root', id: 0, home: '/root' };
-const DISTROLESS: Base = { users: [ROOT, { name: 'nonroot', id: 65532, home: '/home/nonroot' }] };
+export const DISTROLESS: Base = { users: [ROOT, { name: 'nonroot', id: 65532, home: '/home/nonroot' }] };
 
 // Upstream has a wrapper that picks the backend which the host uses. Every lab host uses nft.
 const IPTABLES_LINKS = Object.fromEntries(
@@ -61,6 +61,12 @@ const kubernetesImage = async (name: KubernetesProgram, version: string): Promis
   base: isPrebuilt(version) ? { ...DISTROLESS, packages: ['libc6'] } : DISTROLESS,
   programs: { '/go-runner': { name: 'go-runner', go: await utilities() }, [`/usr/local/bin/${name}`]: kubernetesProgram(name, version) },
   config: { Entrypoint: ['/go-runner'], User: '0', WorkingDir: '/' },
+});
+
+const metallbImage = (name: string, versions: Versions): ImageRecipe => ({
+  base: DISTROLESS,
+  programs: { [`/${name}`]: { name, go: metallb(versions.metallb) } },
+  config: { Entrypoint: [`/${name}`] },
 });
 
 const HAPROXY_ENTRYPOINT = `#!/bin/sh
@@ -106,6 +112,13 @@ const RECIPES: Readonly<Record<ImageName, (versions: Versions) => Promise<ImageR
     programs: { '/opt/bin/flanneld': { name: 'flanneld', go: FLANNEL_PROGRAMS } },
     config: { Entrypoint: ['/opt/bin/flanneld'] },
   }),
+  'kube-network-policies': async () => ({
+    base: DISTROLESS,
+    programs: { '/bin/netpol': { name: 'netpol', go: NETWORK_POLICIES } },
+    config: { Cmd: ['/bin/netpol'] },
+  }),
+  'metallb-controller': async versions => metallbImage('controller', versions),
+  'metallb-speaker': async versions => metallbImage('speaker', versions),
   haproxy: async () => ({
     base: {
       users: [ROOT, { name: 'haproxy', id: 99, home: '/var/lib/haproxy' }],

@@ -40,7 +40,7 @@ export const kubernetesProgram = (name: KubernetesProgram, version: string): Pro
   return { name, go: { ...kubernetesModule(version), packages, variables: Object.fromEntries(variables) } };
 };
 
-const kubernetesModule = (version: string): Omit<GoPrograms, 'packages'> => ({
+export const kubernetesModule = (version: string): Omit<GoPrograms, 'packages'> => ({
   module: 'k8s.io/kubernetes',
   version: `v${version}`,
   stagingVersion: version.replace(/^1/, 'v0'),
@@ -88,6 +88,40 @@ export const cniPlugins = (version: string): GoPrograms => ({
     'main/loopback',
     'ipam/host-local',
     'meta/portmap',
+    'meta/bandwidth',
   ]),
   variables: { 'github.com/containernetworking/plugins/pkg/utils/buildversion.BuildVersion': `v${version}` },
+});
+
+const QUEUE_STATEMENT = `queue := &expr.Queue{Num: uint16(c.config.QueueID)}
+	if c.config.FailOpen {
+		queue.Flag = expr.QueueFlagBypass
+	}`;
+// struct xt_NFQ_info_v3: the queue's number, the number of queues, and the flag `bypass`.
+const NFQUEUE_TARGET = `info := xt.Unknown{byte(c.config.QueueID), byte(c.config.QueueID >> 8), 1, 0, 0, 0, 0, 0}
+	if c.config.FailOpen {
+		info[4] = 1
+	}
+	queue := &expr.Target{Name: "NFQUEUE", Rev: 3, Info: &info}`;
+const EXPR_IMPORT = '"github.com/google/nftables/expr"';
+
+/**
+ * The newest version that the Go module proxy serves. Kernels of sandboxes lack nftables' `queue` statement, so it queues packets with
+ * the NFQUEUE target of iptables, which does the same.
+ */
+export const NETWORK_POLICIES: GoPrograms = {
+  module: 'sigs.k8s.io/kube-network-policies',
+  version: 'v0.8.0',
+  packages: { netpol: 'sigs.k8s.io/kube-network-policies/cmd' },
+  patches: [
+    { path: 'pkg/networkpolicy/controller.go', from: QUEUE_STATEMENT, to: NFQUEUE_TARGET },
+    { path: 'pkg/networkpolicy/controller.go', from: EXPR_IMPORT, to: `${EXPR_IMPORT}\n"github.com/google/nftables/xt"` },
+  ],
+};
+
+export const metallb = (version: string): GoPrograms => ({
+  module: 'go.universe.tf/metallb',
+  version: `v${version}`,
+  packages: packagesIn('go.universe.tf/metallb', ['controller', 'speaker']),
+  texts: { 'metallb-native.yaml': ['config/manifests/metallb-native.yaml'] },
 });

@@ -116,7 +116,7 @@ export class Mirror {
 
   /** Publishes a release whose program prints its name, version and architecture. Returns the file's path. */
   addFile(name: FileName, version: string, architecture: Architecture): string {
-    const { url, checksumUrl, archiveDirectory } = releaseFileOf(name, version, architecture);
+    const { url, checksumUrl = 'unpublished', archiveDirectory } = releaseFileOf(name, version, architecture);
     let bytes = Buffer.from(`#!/bin/sh\necho ${name} ${version} ${architecture}\n`);
     if (archiveDirectory !== undefined) {
       const directory = folder({ [join(archiveDirectory, name)]: bytes.toString(), [join(archiveDirectory, 'LICENSE')]: 'text' });

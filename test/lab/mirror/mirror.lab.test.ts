@@ -9,7 +9,7 @@ import { buffer } from 'node:stream/consumers';
 import { Parser } from 'tar';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { Architecture, FileName, ImageName } from '../../../src/cluster/artifacts/table.ts';
-import { IMAGE_NAMES, fileVersionOf, imageOf, releaseFileOf, versionsWith } from '../../../src/cluster/artifacts/table.ts';
+import { IMAGE_NAMES, fileVersionOf, imageOf, isOptional, releaseFileOf, versionsWith } from '../../../src/cluster/artifacts/table.ts';
 import { condaPrograms } from '../../../src/lab/images/conda.ts';
 import { labFromEnv, mirror, mirrorCaOf, mirrorUrlOf, sshCommand, stopMirror } from '../../../src/lab/index.ts';
 import { KUBERNETES } from '../../../src/lab/kubernetes/programs.ts';
@@ -70,7 +70,7 @@ describe('release files', () => {
     ['cni-plugins', /^DIGEST {2}cni-plugins-linux-a\w+64-v[\d.]+\.tgz\n$/],
     ['runc', /^-----BEGIN PGP SIGNED MESSAGE-----\n[^]*\nDIGEST {2}runc\.a\w+64\n[^]*-----END PGP SIGNATURE-----\n$/],
   ] as const)("%s has a checksum file in upstream's format", async ([name, format]) => {
-    for (const { url, checksumUrl } of [fileOf(name), fileOf(name, 'arm64')]) {
+    for (const { url, checksumUrl = '' } of [fileOf(name), fileOf(name, 'arm64')]) {
       const digest = createHash('sha256').update(await download(url));
       expect(String(await download(checksumUrl)).replace(digest.digest('hex'), 'DIGEST')).toMatch(format);
     }
@@ -104,7 +104,7 @@ describe('images', () => {
     await onHost(String(sh`mkdir -p ${certificates} && echo ${await readFile(mirrorCaOf(lab), 'utf8')} >${certificates}/ca.crt`));
   });
   afterAll(async () => {
-    await onHost(String(sh`rm -r ${certificates} && docker rmi --force ${IMAGE_NAMES.map(mirrored)}`));
+    await onHost(String(sh`rm -r ${certificates} && docker rmi --force ${IMAGE_NAMES.filter(name => !isOptional(name)).map(mirrored)}`));
   });
 
   test('are indexes of both architectures, and cannot be deleted', async () => {

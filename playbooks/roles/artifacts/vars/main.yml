@@ -1,6 +1,6 @@
 artifacts_sources:
   mirror: "{{ artifact_mirror }}"
-  mirrors: "{{ artifact_mirrors }}"
+  mirrors: "{{ artifacts_optional_mirrors | combine(artifact_mirrors) }}"
   ca: "{{ artifact_ca }}"
   logins: "{{ artifact_logins }}"
   proxy: "{{ artifact_proxy }}"
@@ -11,9 +11,12 @@ artifacts_sources:
 # Never reached through the proxy. Other workers are left out: each new one would restart containerd on all hosts.
 artifacts_direct:
   - localhost,127.0.0.0/8,::1,.svc
-  - ".{{ kube_domain }},{{ kube_pod_cidr }},{{ kube_service_cidr }}"
+  - ".{{ kube_domain }},{{ kube_pod_cidrs }},{{ kube_service_cidrs }}"
   - "{{ node_address }},{{ kube_vip }},{{ kube_master_names }},{{ registry_address }}"
 
 # Registries whose hosts.toml the roles runtime and registry write.
 artifacts_other_registries: >-
   {{ [(registry | default('')).split('/') | first] + ([registry_endpoint] + registry_mirrors | default({}) | list if platform_secret | default('') != '' else []) }}
+
+# artifact_mirror covers MetalLB's registry only in a cluster that has MetalLB.
+artifacts_optional_mirrors: "{{ {'quay.io': artifact_mirror | regex_replace('/*$', '/quay.io', count=1)} if artifact_mirror and kube_has_metallb else {} }}"

@@ -24,7 +24,9 @@ artifact_lock: "{{ inventory_dir ~ '/.' ~ inventory_file | basename ~ '.lock.jso
 # installer set them up: adopt.yaml).
 kube_pattern: "{{ 'static-pods' if kube_defaults | int >= 2 else 'docker' }}"
 # The layers that kplay manages. Leave one out to bring your own load balancer, proxy, CNI or DNS.
-kube_layers: [loadbalancer, proxy, network, dns]
+kube_layers: "{{ ['loadbalancer', 'proxy', 'dns'] if kube_network == 'none' else ['loadbalancer', 'proxy', 'network', 'dns'] }}"
+# The pod network: `flannel` with NetworkPolicies and bandwidth limits, or `none`. Empty: flannel alone. `kplay init` writes `flannel`.
+kube_network: ''
 # Flags to add or override, by component: {kube-apiserver: {audit-log-maxage: 30}}. null removes a flag.
 kube_flags: {}
 # The secure settings of docs/guides/hardening.md. `kplay init` turns them on.
@@ -33,6 +35,9 @@ kube_hardening: false
 kube_image: "{{ registry }}/root/hyperkube:v{{ kube_version }}"
 flannel_image: "{{ kube_upstream_images.flannel if kube_upstream else registry ~ '/root/flannel:0.26.7' }}"
 coredns_image: "{{ kube_upstream_images.coredns if kube_upstream else registry ~ '/root/coredns:1.14.7' }}"
+policies_image: "{{ kube_upstream_images['kube-network-policies'] }}"
+metallb_controller_image: "{{ kube_upstream_images['metallb-controller'] }}"
+metallb_speaker_image: "{{ kube_upstream_images['metallb-speaker'] }}"
 runtime_pause_image: "{{ kube_upstream_images.pause if kube_upstream else registry ~ '/root/pause:3.10' }}"
 loadbalancer_haproxy_image: "{{ kube_upstream_images.haproxy if kube_upstream else registry ~ '/root/haproxy:2.6.12' }}"
 # Empty: the distribution's package. keepalived has no official image.
@@ -61,7 +66,16 @@ kube_domain: cluster.local
 kube_pod_cidr: 10.244.0.0/16
 # Must be written with the network address. The first address is the Service `kubernetes`, the tenth the DNS Service.
 kube_service_cidr: 10.96.0.0/16
+# Dual stack is on if both are set. Each node then needs node_address_ipv6.
+kube_pod_cidr_ipv6: ''
+kube_service_cidr_ipv6: ''
+node_address_ipv6: ''
 kube_dns_address: "{{ kube_service_start }}{{ kube_service_offset | int + 10 }}"
+
+# Namespaces that are isolated from one another (docs/guides/tenants.md).
+kube_tenants: {}
+# The addresses of LoadBalancer Services. MetalLB is installed if there are any.
+metallb_addresses: []
 
 # The configuration directory of application load balancers (role traffic), which may share a host with the API's load balancer.
 traffic_dir: /etc/kplay-traffic

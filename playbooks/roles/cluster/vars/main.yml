@@ -18,7 +18,9 @@ kube_images: >-
 kube_needed_images: >-
   {{ [hostvars[kube_etcd_host].etcd_image | default(kube_upstream_images.etcd), runtime_pause_image, kube_web_image]
   + ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'] | map('extract', kube_images) | list
-  + kube_layers | select('in', kube_layer_images) | map('extract', kube_layer_images) | list }}
+  + kube_layers | select('in', kube_layer_images) | map('extract', kube_layer_images) | list + kube_addon_images }}
+kube_addon_images: >-
+  {{ ([policies_image] if kube_has_policies else []) + ([metallb_controller_image, metallb_speaker_image] if kube_has_metallb else []) }}
 kube_layer_images:
   loadbalancer: "{{ loadbalancer_haproxy_image }}"
   proxy: "{{ kube_images['kube-proxy'] }}"
@@ -42,6 +44,13 @@ runtime_has_docker: "{{ not kube_upstream or kube_pattern in ['docker', 'systemd
 kube_resolver_probe: grep -s nameserver /etc/resolv.conf /run/systemd/resolve/resolv.conf /run/NetworkManager/no-stub-resolv.conf || true
 # Marks a host that has kube_defaults 2.
 kube_defaults_file: /etc/kubernetes/kplay-defaults
+
+kube_has_policies: "{{ kube_network == 'flannel' and 'network' in kube_layers }}"
+kube_has_metallb: "{{ metallb_addresses | length > 0 }}"
+kube_is_dual_stack: "{{ kube_pod_cidr_ipv6 | default('', true) != '' }}"
+# As Kubernetes' flags take them: IPv4 first.
+kube_pod_cidrs: "{{ [kube_pod_cidr, kube_pod_cidr_ipv6] | select | join(',') }}"
+kube_service_cidrs: "{{ [kube_service_cidr, kube_service_cidr_ipv6] | select | join(',') }}"
 
 # A single control plane node serves the API on its own address, which keepalived must not manage: it removes its addresses when it starts.
 kube_has_vip: "{{ kube_vip not in kube_master_names.split(',') }}"

@@ -11,7 +11,7 @@
     - name: Write flannel's network configuration
       copy:
         dest: /etc/kube-flannel/net-conf.json
-        content: "{{ {'Network': kube_pod_cidr, 'Backend': {'Type': 'vxlan', 'Port': flannel_port}} | to_json }}\n"
+        content: "{{ flannel_config | to_json }}\n"
         mode: '0644'
 
     - name: Apply flannel's RBAC rules
@@ -40,12 +40,7 @@
             component_env: "{{ kube_client_env | combine({'NODE_NAME': component_node}) }}"
             component_reads: [/etc/kube-flannel, "{{ kube_dir }}"]
             component_writes: [/run/flannel]
-            component_command:
-              - "{{ kube_programs.flanneld }}"
-              - --kube-subnet-mgr
-              - --kubeconfig-file={{ kube_dir }}/flannel.conf
-              - --ip-masq
-              - --iface={{ component_address if component_pattern == 'self-hosted' or kube_upstream else node_interface }}
+            component_command: "{{ flannel_command + flannel_ipv6_flags }}"
             component_config: "{{ kube_pod_cidr }} {{ flannel_port }}"
 
         # The controller manager assigns the pod subnet a few seconds after the node has registered.
@@ -59,6 +54,13 @@
           slurp:
             src: /run/flannel/subnet.env
           register: flannel_env
+
+        - name: Install the CNI plugin for bandwidth limits
+          copy:
+            src: kplay-bandwidth.sh
+            dest: "{{ runtime_cni_dir | default('/opt/cni/bin') }}/kplay-bandwidth"
+            mode: '0755'
+          when: kube_has_policies
 
         - name: Write the CNI configuration
           template:

@@ -42,7 +42,9 @@ host_modules:
   br_netfilter: test -e /proc/sys/net/bridge/bridge-nf-call-iptables
   nf_conntrack: test -e /proc/sys/net/netfilter/nf_conntrack_max
 # All of them are set to 1.
-host_sysctls: [net.ipv4.ip_forward, net.bridge.bridge-nf-call-iptables]
+host_sysctls: >-
+  {{ ['net.ipv4.ip_forward', 'net.bridge.bridge-nf-call-iptables']
+  + (['net.ipv6.conf.all.forwarding', 'net.bridge.bridge-nf-call-ip6tables'] if kube_is_dual_stack else []) }}
 # A line that sets one of them to 0, in any spelling. conf.all.forwarding is another name of ip_forward.
 host_sysctl_conflict: >-
   ^([[:space:]]*-?net[./](ipv4[./](ip_forward|conf[./]all[./]forwarding)|bridge[./]bridge-nf-call-iptables)[[:space:]]*=[[:space:]]*)0
@@ -68,6 +70,7 @@ host_cluster_network:
   vipPort: "{{ kube_vip_port }}"
   kubeletPort: "{{ (node_kubelet_config | default({})).port | default(10250) }}"
   vxlanPort: "{{ flannel_port | default(8472) }}"
+  hasMetallb: "{{ kube_has_metallb }}"
   nodePorts: "{{ (kube_flags['kube-apiserver'] | default({}))['service-node-port-range'] | default('30000-32767', true) }}"
   podCidr: "{{ kube_pod_cidr }}"
   serviceCidr: "{{ kube_service_cidr }}"

@@ -22,6 +22,6 @@
       - --config={{ kube_dir }}/kubelet.yaml
       - --kubeconfig={{ kube_dir }}/kubelet.conf
       - --hostname-override={{ node_name }}
-      - --node-ip={{ node_address }}
+      - --node-ip={{ node_address }}{{ ',' ~ node_address_ipv6 if kube_is_dual_stack else '' }}
     component_config: "{{ lookup('template', 'kubelet.yaml.j2') }}"
     component_file_mode: "{{ kube_file_mode }}"

@@ -85,7 +85,7 @@
   include_role:
     name: artifacts
     tasks_from: image
-  loop: "{{ [runtime_pause_image, kube_web_image] + ([coredns_image] if 'dns' in kube_layers else []) }}"
+  loop: "{{ [runtime_pause_image, kube_web_image] + ([coredns_image] if 'dns' in kube_layers else []) + kube_addon_images }}"
   loop_control:
     loop_var: artifacts_image
   vars:

@@ -81,11 +81,16 @@ if [ -d "$data/member" ]; then
   fi
 fi
 
-for name in cni0 flannel.1; do
+for name in cni0 flannel.1 flannel-v6.1; do
   [ -e "/sys/class/net/$name" ] || continue
   echo "interface $name"
   if wiping; then ip link del "$name"; fi
 done
+
+if nft list table inet kube-network-policies >/dev/null 2>&1; then
+  echo 'rules nftables'
+  if wiping; then nft delete table inet kube-network-policies; fi
+fi
 
 ours='KUBE-|FLANNEL-|CNI-|flanneld '
 for tables in iptables ip6tables; do

@@ -10,6 +10,7 @@ export const rendering = group({
 /** `kplay status`. */
 export const statusView = group({
   apps: { type: type.yesNo, flag: '--apps', help: 'show applications instead: versions, replicas, nodes, and who deployed them' },
+  tenants: { type: type.yesNo, flag: '--tenants', help: 'show tenants instead: which namespace reaches which' },
 });
 
 /** `kplay kubeconfig`. */
