@@ -43,6 +43,8 @@ test.for([
   ['audit.yaml', 'lab-cluster'],
   ['etcd-defrag.yaml', 'lab-cluster'],
   ['status-apps.yaml', 'lab-cluster'],
+  ['status-tenants.yaml', 'lab-cluster'],
+  ['verify.yaml', 'lab-cluster'],
 ])('%s has no mistake that can be known, with inventories/%s', async ([playbook = '', inventory = '']) => {
   const { code, stderr } = await kplay(folder({}), ['run', '-i', join(HOME, 'inventories', inventory), playbook, '--syntax-check']);
   expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
@@ -59,6 +61,7 @@ test('a cluster is built in layers, each with a tag', async () => {
     'masters: masters',
     'masters:nodes: nodes',
     'masters: dns',
+    'masters:nodes: ',
     'masters:nodes: smoke',
   ]);
 });

@@ -4,6 +4,11 @@ export const securityVariables = (type: VariableTypes): Variables => ({
   kube_hardening: variable(type.boolean, 'Apply the [hardened settings](../guides/hardening.md). `kplay init` writes `true`.', {
     isAlwaysStrict: true,
   }),
+  kube_csr_signing: variable(
+    type.boolean,
+    'Sign approved [CertificateSigningRequests](../guides/certificates.md#sign-certificate-signing-requests) for client certificates.',
+    { isAlwaysStrict: true, default: '`kube_hardening`' },
+  ),
   kube_pod_security: variable(
     type.choice('baseline', 'restricted', 'privileged'),
     'With `kube_hardening`, the Pod Security level of namespaces that have no label.',

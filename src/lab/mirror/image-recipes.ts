@@ -26,6 +26,8 @@ export interface ImageRecipe {
   readonly directories?: readonly string[];
   /** The program that has the file capability to bind ports below 1024. */
   readonly bindsLowPorts?: string;
+  /** The program that has the set-user-ID bit. */
+  readonly setuid?: string;
   /** Fields of the OCI image configuration. */
   readonly config: {
     readonly Entrypoint?: readonly string[];

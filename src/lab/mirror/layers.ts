@@ -99,11 +99,12 @@ const keepOnly = async (tools: readonly string[], root: string): Promise<void> =
 };
 
 const layOutTop = async (lab: Lab, recipe: ImageRecipe, root: string, progress: (line: string) => void): Promise<void> => {
-  const { programs = {}, scripts = {}, directories = [], bindsLowPorts } = recipe;
+  const { programs = {}, scripts = {}, directories = [], bindsLowPorts, setuid } = recipe;
   for (const [path, program] of Object.entries(programs))
     await copyFile(await pathOf(lab, program, progress), await withParent(root, path));
   for (const [path, text] of Object.entries(scripts)) await writeFile(await withParent(root, path), text, { mode: 0o755 });
   for (const path of directories) makeDirectory(join(root, path));
+  if (setuid !== undefined) await chmod(join(root, setuid), 0o4755);
   if (bindsLowPorts !== undefined) await run('setcap', ['cap_net_bind_service=+ep', join(root, bindsLowPorts)]);
 };
 

@@ -140,6 +140,17 @@ describe.runIf(process.env['KPLAY_LAB'])('a dual-stack cluster of the newest ver
     expect(failures).toContain('These checks failed: pod to pod');
   });
 
+  test('signs an approved request for a client certificate, which the API accepts', LONG, async () => {
+    const request = `openssl req -new -newkey rsa:2048 -nodes -keyout /tmp/key -subj /CN=requester 2>/dev/null | base64 -w 0`;
+    const spec = { request: await on('h1', request), signerName: 'kubernetes.io/kube-apiserver-client', usages: ['client auth'] };
+    await apply({ apiVersion: 'certificates.k8s.io/v1', kind: 'CertificateSigningRequest', metadata: { name: 'requester' }, spec });
+    await kubectl('certificate approve requester');
+    await kubectl(`wait csr/requester --for jsonpath='{.status.certificate}'`);
+    await kubectl(`get csr requester -o jsonpath='{.status.certificate}' | base64 -d >/tmp/crt`);
+    expect(await on('h1', 'curl -sk --cert /tmp/crt --key /tmp/key https://127.0.0.1:6443/api/v1/secrets')).toContain('requester');
+    expect(await on('h1', 'cd /etc/kubernetes/pki && ls *ca.key')).toBe('csr-ca.key');
+  });
+
   test('isolates tenants, joins and separates two, and makes one public', LONG, async () => {
     await declare({ blue: {}, green: {}, red: {} });
     await startServers(NAMESPACES);

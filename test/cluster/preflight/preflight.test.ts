@@ -26,6 +26,18 @@ type Case = readonly [what: string, host: HostChanges, cluster: Partial<Cluster>
 const CASES: readonly Case[] = [
   ['fresh hosts', {}, {}],
   ['fresh hosts with defaults 1', {}, OLD],
+  ['tenants with enforced policies', {}, { network: 'flannel', hasTenants: true }],
+  ['tenants with another CNI plugin', {}, { network: 'none', hasTenants: true, layers: ['loadbalancer'] }],
+  ['tenants without enforced policies', {}, { hasTenants: true }, 'error network'],
+  ['no network, but its layer', {}, { network: 'none' }, 'error network'],
+  ['enforced policies with defaults 1', {}, { ...OLD, network: 'flannel' }, 'error network'],
+  ['a pool of unused addresses', {}, { loadBalancerPool: ['10.0.0.200-10.0.0.220', 'fd00::/120'] }],
+  ['a pool with the VIP', {}, { loadBalancerPool: ['10.0.0.96/28'] }, 'error metallb'],
+  ['a pool with a host', {}, { loadBalancerPool: [addressOf(4)] }, 'error metallb'],
+  ['only an IPv6 Service CIDR', {}, { serviceCidrIpv6: 'fd00:96::/112' }, 'error dual-stack'],
+  ['a pod CIDR that grows', { report: { ...MEMBER, podCidrs: ['10.244.0.0/17'] } }, {}],
+  ['another pod CIDR', { report: { ...MEMBER, podCidrs: ['10.200.0.0/16'] } }, {}, 'error cidr-change'],
+  ['the removal of dual stack', { report: { ...MEMBER, podCidrs: ['10.244.0.0/16', 'fd00::/56'] } }, {}, 'error cidr-change'],
   ['no root', { report: { isRoot: false } }, {}, 'error root'],
   ['no systemd', { report: { hasSystemd: false } }, {}, 'error os'],
   ['no package manager', { report: { packageManager: undefined } }, {}, 'error os'],
@@ -211,4 +223,14 @@ test('a slow host is not a wrong clock, and a wrong clock is seen to within the 
 test('docs/getting-started/requirements.md has a row for each check', () => {
   const [, section = ''] = readFileSync('docs/getting-started/requirements.md', 'utf8').split('## Preflight checks');
   expect([...section.matchAll(/^\| `([a-z-]+)` \|/gm)].map(([, name]) => name).toSorted()).toEqual(CHECKS.toSorted());
+});
+
+test.for([
+  ['fd00:0:0::11', 'ipv6 fd00::11 eno1', []],
+  ['', 'ipv6 fd00::11 eno1', ['error dual-stack']],
+  ['fd00::11', 'ipv6 fd00::11 eno2', ['error dual-stack']],
+  ['fd00::11', 'ipv6 fd00::11 eno1\nfirewall ufw', ['warning dual-stack']],
+] as const)('dual stack with node_address_ipv6=%s on a host with %s', ([addressIpv6, network, expected]) => {
+  const cluster = { podCidrIpv6: 'fd00:244::/56', serviceCidrIpv6: 'fd00:96::/112' };
+  expect(found(clusterOf([hostOf(1, { network, settings: { addressIpv6 } })], cluster))).toEqual(expected);
 });

@@ -31,6 +31,8 @@ kube_network: ''
 kube_flags: {}
 # The secure settings of docs/guides/hardening.md. `kplay init` turns them on.
 kube_hardening: false
+# Sign approved CertificateSigningRequests for client certificates, with a CA of their own whose key is on the control plane nodes.
+kube_csr_signing: "{{ kube_hardening }}"
 # With kube_defaults 1, the one image that contains all Kubernetes components.
 kube_image: "{{ registry }}/root/hyperkube:v{{ kube_version }}"
 flannel_image: "{{ kube_upstream_images.flannel if kube_upstream else registry ~ '/root/flannel:0.26.7' }}"

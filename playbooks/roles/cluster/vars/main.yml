@@ -1,5 +1,6 @@
 kube_upstream: "{{ kube_defaults | int >= 2 }}"
 kube_is_hardened: "{{ kube_hardening | bool }}"
+kube_signs_csrs: "{{ kube_csr_signing | bool and kube_pattern != 'adopted' }}"
 # The mode of the control plane's manifests and of the kubelet's configuration.
 kube_file_mode: "{{ '0600' if kube_is_hardened else '0644' }}"
 kube_chosen_versions: >-

@@ -5,6 +5,9 @@
   register: masters_encryption
   when: kube_pattern != 'adopted'
 
+- name: Look for the CA for certificate signing requests
+  import_tasks: csr-ca.yml
+
 - name: Create the API server's directories
   file:
     path: "{{ item }}"

@@ -11,6 +11,9 @@
       include_tasks: kubectl.yml
       when: kube_upstream
 
+    - name: Look for the CA for certificate signing requests
+      import_tasks: csr-ca.yml
+
     - name: Run the controller manager
       include_role:
         name: component

@@ -1,5 +1,6 @@
 # Whether this host bootstraps a self-hosted control plane.
 masters_is_bootstrap_host: "{{ cluster_running | length == 0 and inventory_hostname == groups['masters'][0] }}"
+masters_signs_csrs: "{{ masters_client_ca.stat.exists | default(false) }}"
 # A checkpoint and the pod that replaces it briefly run side by side.
 masters_port_sharing_flags: "{{ ['--permit-port-sharing'] if kube_pattern == 'self-hosted' else [] }}"
 # The API server's configuration files by name, the flags that go with them, and the further fields of its container.

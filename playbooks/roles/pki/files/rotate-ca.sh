@@ -36,6 +36,8 @@ case $step in
   sign)
     [ -d next ] || exit 0
     for name; do take "$name.key" "$name.crt"; done
+    # The next run of role pki creates a new CA for signing requests.
+    for file in csr-ca.crt csr-ca.key; do [ ! -e "$file" ] || mv "$file" "$old/$file"; done
     rm -r next
     echo "The new CAs sign certificates. The previous CAs are in $old"
     ;;

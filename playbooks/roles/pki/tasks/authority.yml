@@ -42,6 +42,16 @@
       loop_control:
         label: "{{ item.common_name }}"
 
+    - name: Create or renew the CA for certificate signing requests
+      certificate:
+        ca: true
+        path: "{{ pki_dir }}/csr-ca.crt"
+        key_path: "{{ pki_dir }}/csr-ca.key"
+        common_name: csr-ca
+        days: "{{ pki_ca_days }}"
+        renew_days: "{{ pki_ca_renew_days }}"
+      when: kube_signs_csrs
+
     - name: Create the service account signing key
       key_pair:
         path: "{{ pki_dir }}/sa.key"

@@ -67,6 +67,26 @@
       when: not ansible_check_mode or (pki_dir ~ '/' ~ item.file) is file
       diff: false
 
+    # client-ca.crt comes last: the components get their flags once it exists.
+    - name: Install the CA for certificate signing requests
+      when: kube_signs_csrs and (pki_dir ~ '/csr-ca.crt') is file
+      block:
+        - name: Install the certificate and key of the CA for signing requests
+          copy:
+            src: "{{ pki_dir }}/{{ item.file }}"
+            dest: "{{ pki_hosts_dir }}/{{ item.file }}"
+            mode: "{{ item.mode }}"
+          loop: [{ file: csr-ca.key, mode: '0600' }, { file: csr-ca.crt, mode: '0644' }]
+          loop_control:
+            label: "{{ item.file }}"
+          diff: false
+
+        - name: Write the bundle of CAs that the API server trusts for clients
+          copy:
+            content: "{{ lookup('file', pki_trusted ~ '/ca.crt') }}\n{{ lookup('file', pki_dir ~ '/csr-ca.crt') }}\n"
+            dest: "{{ pki_hosts_dir }}/client-ca.crt"
+            mode: '0644'
+
     # This is the only kubeconfig that can be copied elsewhere, because it embeds its certificate and key.
     - name: Write the admin kubeconfig
       template:
