@@ -72,7 +72,8 @@ const measure = async (directory: string): Promise<{ readonly seconds: number; r
   const writes = client<{ acknowledged: number; lost: unknown[] }>(
     'etcd/load.ts',
     MASTERS.map((_, i) => `https://${flags.network}.${11 + i}:2379`),
-    { LOAD_TLS: join(flags.dir, 'hosts/h3/root/etc/kubernetes/pki/etcd') },
+    // At its usual rate the client takes a third of a core from the hosts.
+    { LOAD_TICK_MS: '500', LOAD_TLS: join(flags.dir, 'hosts/h3/root/etc/kubernetes/pki/etcd') },
   );
   const [upgrade] = await Promise.allSettled([play('upgrade.yaml', ...TARGET)]);
   const [{ asked, failed }, { acknowledged, lost }] = [await requests(), await writes()];

@@ -11,7 +11,7 @@ import { request as requestPlain } from 'node:http';
 import { request as requestSecure } from 'node:https';
 import { join } from 'node:path';
 
-const TICK_MS = 100;
+const TICK_MS = Number(process.env['LOAD_TICK_MS'] ?? 100);
 const members = process.argv.slice(2);
 const prefix = `load/${process.pid}/`;
 
