@@ -16,6 +16,7 @@
   rolling:
     canary: 1
     batch: "{{ upgrade_batch | default(1) }}"
+    partitions: "{{ hostvars.values() | selectattr('node_partitions', 'defined') | map(attribute='node_partitions') | first | default([]) }}"
     unavailable: "{{ hostvars.values() | selectattr('nodes_down', 'defined') | map(attribute='nodes_down') | flatten | unique }}"
     gate:
       - name: Check that the node is healthy

@@ -40,8 +40,10 @@ export const rollingOf = (play: Fields, context: TaskContext): Rolling | undefin
   if (fields.has('soak') && gate.length === 0)
     diagnostics.error('E_SYNTAX', fields.keyAt('soak'), "'soak' requires 'gate', which is checked again after the soak time");
   const unavailable = listOf(fields, context.compilation);
+  const partitions = fields.located('partitions');
   return {
     at: node.at,
+    ...(partitions && { partitions }),
     ...valuesOf(fields, context.compilation),
     ...(unavailable && { unavailable }),
     gate,

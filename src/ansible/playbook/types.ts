@@ -169,6 +169,8 @@ export interface Rolling {
   /** A number of hosts, or a percentage of the play's, as all sizes are. */
   readonly canary?: Located;
   readonly batch?: Located;
+  /** Lists of host names. A batch takes its hosts from one of them. */
+  readonly partitions?: Located;
   readonly maxUnavailable?: Located;
   /** Names of hosts that are down already. */
   readonly unavailable?: Located;

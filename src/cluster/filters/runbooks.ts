@@ -6,6 +6,9 @@ import { type PeerEntry, whyNotResumeBootstrap } from '../etcd/bootstrap.ts';
 import { needsDefrag } from '../etcd/fragmentation.ts';
 import { quorumOf } from '../etcd/quorum.ts';
 import { unlistedMembers } from '../etcd/unlisted-members.ts';
+import type { Manifest } from '../kubernetes/manifest.ts';
+import { drainPartitions } from '../kubernetes/partitions.ts';
+import { budgetUses, parsePod } from '../kubernetes/pods.ts';
 import { hostsDown, type Readiness, readyNodes, staleNodes, unreadyDaemonSetPods } from '../kubernetes/readiness.ts';
 import { removedApis, unavailableWebhooks } from '../preflight/upgrade-checks.ts';
 import { resolverOf } from '../resolver.ts';
@@ -157,6 +160,23 @@ const due = defineFilter(
   3,
 );
 
+/** The input is the Node name of each host. An empty name means the host's own. */
+const partitions = defineFilter(
+  ['masters', 'nodes', 'pods', 'budgets'],
+  (input, [masters = null, nodes = null, pods = null, budgets = null]) => {
+    const metadata = z.object({ name: z.string(), labels: z.record(z.string(), z.string()).default({}) });
+    const labels = new Map(listOf('Nodes', nodes, z.object({ metadata })).map(node => [node.metadata.name, node.metadata.labels]));
+    const controlPlane = new Set(textsOf(masters));
+    const placed = entriesOf('node_names', input).map(([host, given]) => {
+      const name = textOf(given) || host;
+      return { host, name, zone: labels.get(name)?.['topology.kubernetes.io/zone'] ?? '', isControlPlane: controlPlane.has(host) };
+    });
+    const objects = (what: string, list: Value): readonly Manifest[] => listOf(what, list, z.custom<Manifest>());
+    return fromPlain(drainPartitions(placed, budgetUses(objects('Pods', pods).map(parsePod), objects('PodDisruptionBudgets', budgets))));
+  },
+  4,
+);
+
 /** Empty text: the cluster has none. */
 const defaultStorageClass = defineFilter([], input => {
   const metadata = z.object({ name: z.string(), annotations: z.record(z.string(), z.string()).default({}) });
@@ -169,6 +189,7 @@ export const clusterRunbookFilters: Filters = {
   adopted_hosts: adopted,
   bootstrap_refusal: bootstrapRefusal,
   default_storage_class: defaultStorageClass,
+  drain_partitions: partitions,
   due_certificates: due,
   etcd_space: etcdSpace,
   hosts_down: defineFilter(

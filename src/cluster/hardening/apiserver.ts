@@ -84,6 +84,8 @@ const hardenedFlags = ({ auditDirectory }: ApiServerSettings): readonly string[]
   '--audit-log-maxage=30',
   '--audit-log-maxbackup=10',
   '--audit-log-maxsize=100',
+  // Without it, open watches keep a stopping API server alive until it is killed.
+  '--shutdown-watch-termination-grace-period=2s',
   '--service-account-extend-token-expiration=false',
   `--tls-cipher-suites=${CIPHER_SUITES.join(',')}`,
 ];

@@ -111,3 +111,22 @@ const blocksEviction = ({ metadata, spec, status }: Budget, each: Pod): boolean 
   const isEnough = status.currentHealthy >= status.desiredHealthy && status.desiredHealthy > 0;
   return !(spec.unhealthyPodEvictionPolicy === 'AlwaysAllow' || isEnough);
 };
+
+/** A disruption budget, and the Node of each of its pods that a drain would evict. */
+export interface BudgetUse {
+  readonly allowed: number;
+  readonly nodes: readonly string[];
+}
+
+export const budgetUses = (pods: readonly Pod[], budgets: readonly Manifest[]): readonly BudgetUse[] => {
+  const evictable = Map.groupBy(
+    pods.filter(each => controllerOf(each) !== 'DaemonSet'),
+    ({ metadata }) => metadata.namespace,
+  );
+  return budgets
+    .map(each => budget.parse(each))
+    .map(one => ({
+      allowed: one.status.disruptionsAllowed,
+      nodes: (evictable.get(one.metadata.namespace) ?? []).filter(each => blocksEviction(one, each)).flatMap(({ spec }) => spec.nodeName ?? []),
+    }));
+};

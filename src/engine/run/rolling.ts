@@ -14,16 +14,30 @@ type HostFailures = ReadonlyMap<string, HostFailure>;
  * Runs each batch through the play, the gate, the soak period and the gate again (docs/guides/rolling-updates.md). If a host fails, rolls
  * its batch back and throws E_ROLLING.
  */
-export const runRolling = async (playRun: PlayRun, rolling: Rolling, hosts: readonly HostState[]): Promise<void> => {
-  const sizes = sizesOf(playRun, rolling, hosts.length);
+export const runRolling = async (playRun: PlayRun, rolling: Rolling, playHosts: readonly HostState[]): Promise<void> => {
+  const sizes = sizesOf(playRun, rolling, playHosts.length);
+  const partitionOf = partitioner(playRun, rolling.partitions);
+  const hosts = playHosts.toSorted((one, other) => partitionOf(one) - partitionOf(other));
   for (let done = 0; done < hosts.length;) {
     const [before, left] = [hosts.slice(0, done), hosts.slice(done)];
-    const size = done === 0 && sizes.canary > 0 ? sizes.canary : sizes.batch;
+    const wanted = left.slice(0, done === 0 && sizes.canary > 0 ? sizes.canary : sizes.batch);
+    const size = wanted.filter(host => partitionOf(host) === partitionOf(left[0]!)).length;
     const batch = nextBatch(playRun, rolling, { before, left, size, mayBeDown: sizes.mayBeDown });
     done += batch.length;
     const end = await rollBatch(playRun, rolling, { before, batch, after: hosts.slice(done), soakMs: sizes.soakMs });
     if (end === 'play') return;
   }
+};
+
+const isNames = (value: unknown): value is readonly string[] => Array.isArray(value) && value.every(name => typeof name === 'string');
+
+/** The number of each host's partition. Hosts that are in none share the last. */
+const partitioner = ({ context, variables }: PlayRun, given: Located | undefined): ((host: HostState) => number) => {
+  const lists = given ? toPlain(context.templating.resolve(given.value, variables.playScope())) : [];
+  if (!Array.isArray(lists) || !lists.every(isNames))
+    throw new KplayError('E_ARGS', 'partitions: must be a list of lists of host names', { at: given!.at });
+  const numbers = new Map(lists.flatMap((names: readonly string[], number) => names.map(name => [name, number] as const)));
+  return ({ name }) => numbers.get(name) ?? lists.length;
 };
 
 interface Sizes {
@@ -64,7 +78,7 @@ const unavailable = ({ context, variables }: PlayRun, given: Located | undefined
   if (!given) return [];
   try {
     const names = toPlain(context.templating.resolve(given.value, variables.playScope()));
-    if (Array.isArray(names) && names.every(name => typeof name === 'string')) return [...new Set(names)];
+    if (isNames(names)) return [...new Set(names)];
     throw new KplayError('E_ARGS', `expected a list of host names, got ${JSON.stringify(names)}`);
   } catch (error) {
     throw error instanceof KplayError ? invalidUnavailableError(given.at, others, error) : error;

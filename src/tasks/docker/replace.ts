@@ -37,7 +37,7 @@ id_of() {
  * policy keeps up must be running.
  */
 const SETTLED = `settled() {
-  left=$((settle * 5))
+  left=$settle
   while :; do
     state=$(docker container inspect --format '{{.State.Running}} {{.State.Restarting}} {{.RestartCount}} {{.State.ExitCode}} {{.HostConfig.RestartPolicy.Name}}' -- "$new" 2>/dev/null) ||
       { [ -n "$auto" ]; return; }
@@ -47,7 +47,7 @@ const SETTLED = `settled() {
       *) return 1 ;;
     esac
     [ "$left" -gt 0 ] || return 0
-    left=$((left - 1)); sleep 0.2 2>/dev/null || { sleep 1; left=$((left - 4)); }
+    left=$((left - 1)); sleep 1
   done
 }`;
 

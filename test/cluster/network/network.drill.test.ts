@@ -252,7 +252,7 @@ describe.runIf(process.env['KPLAY_LAB'])('a cluster without kube_network', () =>
       `curl -sf -m 1 -o /dev/null http://web.${namespace}:8080 && echo ${namespace} >>/dev/shm/reached &`;
     await inPod(client, `setsid bash -c 'while sleep 0.5; do ${request('red')} ${request('blue')} done' >/dev/null 2>&1 </dev/null &`);
     set(`kube_version=${NEW}`, 'etcd_version=3.6.16');
-    await succeeds('upgrade.yaml', '-e', 'upgrade_soak=0', '--override', 'etcd_quorum@h1');
+    await succeeds('upgrade.yaml', '-e', 'upgrade_soak=0', '-e', 'upgrade_batch=2', '--override', 'etcd_quorum@h1');
     await succeeds('reboot.yaml', '-e', 'node=h3');
     await expectReady(HOSTS);
     await expectReach();

@@ -52,6 +52,16 @@ test.for<[rolling: object, sizes: number[]]>([
   expect(roundsOf(ran).flatMap(round => (round.startsWith('set x') ? [round.split(' ').length - 2] : []))).toEqual(sizes);
 });
 
+test('a batch stays within one partition, and hosts of none come last', async () => {
+  const ran = await rolled({ canary: 1, batch: 2, partitions: [['h2', 'h4', 'h6'], ['h3', 'elsewhere']] }, { tasks: [setCell('x')] });
+  expect(roundsOf(ran).slice(0, -1)).toEqual(['set x: h2', 'set x: h4 h6', 'set x: h3', 'set x: h1 h5']);
+});
+
+test('partitions that are not lists of hosts stop the play before any change', async () => {
+  const ran = await rolled({ partitions: ['h1'] }, { tasks: [setCell('x')] });
+  expect([stopOf(ran)?.message, acted(ran.world, 'x')]).toEqual(['partitions: must be a list of lists of host names', []]);
+});
+
 test('limit and order hold', async () => {
   const ran = await rolled({ batch: 2 }, { order: 'reverse_inventory', tasks: [setCell('x')] }, { limit: ['h1', 'h2', 'h3'] });
   expect(roundsOf(ran).slice(0, 2)).toEqual(['set x: h3 h2', 'set x: h1']);

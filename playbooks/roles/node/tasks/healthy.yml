@@ -52,7 +52,7 @@
         name: kplay-canary-{{ node_name }}
         namespace: kube-system
         state: absent
-        wait: true
-        wait_sleep: 1
+        # The object is then gone at once, and the next check need not wait for the kubelet to confirm it.
+        delete_options: { gracePeriodSeconds: 0 }
       delegate_to: "{{ cluster_master }}"
       changed_when: false

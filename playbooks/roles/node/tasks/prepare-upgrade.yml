@@ -11,10 +11,10 @@
   set_fact:
     node_version_before: "{{ node_running_version or kube_version }}"
     nodes_down: "{{ node_objects.resources | kplay.cluster.hosts_down(node_names_by_host) }}"
-  vars:
-    node_hosts: "{{ groups['masters'] + groups['nodes'] | default([]) }}"
-    # An empty name means the host's own.
-    node_names_by_host: "{{ dict(node_hosts | zip(node_hosts | map('extract', hostvars, 'node_name') | map('default', ''))) }}"
+
+- name: Plan the batches of nodes
+  include_tasks: plan-batches.yml
+  when: upgrade_batch | default(1) | string != '1'
 
 - name: Lock the artifacts of the new version
   include_role:

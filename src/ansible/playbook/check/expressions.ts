@@ -40,8 +40,8 @@ export const inspectExpressions = (visit: Visit, compilation: Compilation): read
 
 /** Templates of `rolling:` that do not parse: some are evaluated only when half of the fleet is done. */
 export const checkRolling = ({ rolling }: Play, compilation: Compilation): void => {
-  const { canary, batch, maxUnavailable, unavailable, soak } = rolling ?? {};
-  for (const { value, at } of [canary, batch, maxUnavailable, unavailable, soak].filter(each => each !== undefined)) {
+  const { canary, batch, partitions, maxUnavailable, unavailable, soak } = rolling ?? {};
+  for (const { value, at } of [canary, batch, partitions, maxUnavailable, unavailable, soak].filter(each => each !== undefined)) {
     const text = isTemplate(value) ? asText(value) : undefined;
     const found = text === undefined ? undefined : inspect(text, 'text', compilation);
     if (text !== undefined && found instanceof KplayError)

@@ -72,6 +72,7 @@ const DESCRIPTIONS: Readonly<Record<Keyword, readonly [meaning: string, value?: 
   no_log: ['Keep arguments and results out of all output.', BOOLEAN],
   notify: ['Handlers to run if this task changes something.'],
   order: ['The order of the hosts.', orText({ enum: ['inventory', 'reverse_inventory', 'sorted', 'reverse_sorted', 'shuffle'] })],
+  partitions: ['Lists of hosts, such as racks. A batch takes its hosts from one list.', orText({ type: 'array' })],
   pause: ['Seconds between items.', NUMBER],
   poll: ['Seconds between polls of an `async` task; 0 does not wait for it.', NUMBER],
   port: ['The port to connect to.', NUMBER],
