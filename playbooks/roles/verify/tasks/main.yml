@@ -4,7 +4,9 @@
     tasks_from: api
 
 - name: Verify the cluster from a control plane node
-  when: inventory_hostname == (cluster_master if cluster_master in ansible_play_hosts else ansible_play_hosts[0]) and not ansible_check_mode
+  delegate_to: "{{ cluster_master }}"
+  run_once: true
+  when: not ansible_check_mode
   guard: none
   block:
     - name: Remove what an interrupted verification left
