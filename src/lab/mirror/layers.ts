@@ -66,7 +66,10 @@ const layOutBase = async (lab: Lab, base: Base, root: string, progress: (line: s
     await keepOnly(tools, root);
   }
   for (const [from, to] of Object.entries(moves)) await rename(join(root, from), await withParent(root, to));
-  for (const [path, target] of Object.entries(links)) await symlink(target, await withParent(root, path));
+  for (const [path, target] of Object.entries(links)) {
+    await rm(join(root, path), { force: true });
+    await symlink(target, await withParent(root, path));
+  }
   for (const path of ['etc', 'run', 'tmp', 'var']) makeDirectory(join(root, path));
   await chmod(join(root, 'tmp'), 0o1777);
   await symlink('/run', join(root, 'var/run'));

@@ -15,17 +15,17 @@ const BASE: ImageRecipe['base'] = {
     { name: 'user-defined-in-image', id: 1000, home: '/home/user-defined-in-image' },
     { name: 'nobody', id: 65534, home: '/home/nobody' },
   ],
-  packages: ['busybox', 'bash', 'curl', 'bind9-dnsutils', 'netcat-openbsd', 'iproute2', 'libc-bin'],
+  packages: ['busybox-static', 'bash', 'curl', 'bind9-dnsutils', 'netcat-openbsd', 'iproute2', 'libc-bin'],
   tools: ['busybox', 'bash', 'curl', 'dig', 'nslookup', 'nc.openbsd', 'ip', 'ss', 'getent'],
+  // The shell of Debian's static busybox prefers its own applets, and drops variables that have a dash in their names.
+  links: { '/usr/bin/sh': 'bash', '/usr/bin/nc': 'nc.openbsd', '/agnhost-2': 'agnhost' },
 };
-/** Earlier in PATH than busybox's applet. */
-const NETCAT = { '/usr/local/bin/nc': '#!/bin/sh\nexec nc.openbsd "$@"\n' };
 const GROUPS = 'root:x:0:\nuser-defined-in-image:x:1000:\ngroup-defined-in-image:x:50000:user-defined-in-image\n';
 
 const AGNHOST: ImageRecipe = {
   base: BASE,
   programs: { '/agnhost': file('agnhost'), '/localhost.crt': file('localhost.crt'), '/localhost.key': file('localhost.key') },
-  scripts: { ...NETCAT, '/agnhost-2': '#!/bin/bash\nexec -a /agnhost-2 /agnhost "$@"\n', '/etc/group': GROUPS },
+  scripts: { '/etc/group': GROUPS },
   directories: ['/uploads'],
   config: { Entrypoint: ['/agnhost'], Cmd: ['pause'] },
 };
