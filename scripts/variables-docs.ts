@@ -15,10 +15,10 @@ import { Project } from '../src/app/project/project.ts';
 import { shippedDirectory } from '../src/app/variables/shipped.ts';
 
 /** The roles whose variables the schema covers. */
-const CLUSTER_ROLES: readonly string[] =
-  'cluster runtime host artifacts preflight pki etcd masters node flannel loadbalancer coredns smoke backup cordon adopt wipe status'.split(
-    ' ',
-  );
+const CLUSTER_ROLES: readonly string[] = [
+  ...'cluster runtime host artifacts preflight pki etcd masters node flannel loadbalancer coredns tenants metallb'.split(' '),
+  ...'smoke verify backup cordon adopt wipe status'.split(' '),
+];
 const PLATFORM_ROLES: readonly string[] =
   'platform ceph storage registry images ingress addons metrics logs app build deploy delivery traffic testcluster converge'.split(' ');
 
@@ -50,7 +50,7 @@ ERROR! Invalid cluster variables: kube_pod_cdir, drain_timeout
   inventories/prod:14: unknown variable kube_pod_cdir (did you mean "kube_pod_cidr"?)
 \`\`\`
 
-- With \`kube_defaults=2\` an invalid variable stops the run with exit code 4. With 1 it is a warning, except for \`kube_defaults\` and \`kube_pattern\`.
+- With \`kube_defaults=2\` an invalid variable stops the run with exit code 4. With 1 it is a warning, except for those with which no cluster works, such as \`kube_pattern\`.
 - kplay validates \`-e\` and the variables of the hosts in \`etcds\`, \`masters\` and \`nodes\`. It skips templates and \`!vault\` strings, and
   never prints a value.
 - The platform's roles validate their essential settings again after templating. That check fails the run with either set of defaults.

@@ -36,7 +36,7 @@ export const podNetworkVariables = (type: VariableTypes): Variables => ({
     type.orEmpty(type.choice('flannel', 'none')),
     'The [pod network](../guides/pod-network.md): `flannel` with enforced NetworkPolicies, which `kplay init` writes, or `none` for your own. ' +
       'Empty: flannel without NetworkPolicies.',
-    { isAlwaysStrict: true },
+    { isAlwaysStrict: true, default: 'empty' },
   ),
   // Each node gets a /64, and the controller manager allocates at most 65,536 of them.
   kube_pod_cidr_ipv6: variable(type.orEmpty(ipv6Network('fd00:10:244::/56', 48, 62)), 'The IPv6 pod CIDR. It turns dual stack on.', {

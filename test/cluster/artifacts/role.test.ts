@@ -3,9 +3,12 @@ import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from '
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { digestOf } from '../../../src/cluster/artifacts/reference.ts';
-import { DEFAULT_VERSIONS, FILE_NAMES, fileVersionOf, IMAGE_NAMES, releaseFileOf } from '../../../src/cluster/artifacts/table.ts';
+import { DEFAULT_VERSIONS, FILE_NAMES, fileVersionOf, IMAGE_NAMES, isOptional, releaseFileOf } from '../../../src/cluster/artifacts/table.ts';
 import { KUBERNETES, OTHER, OWN, PAUSE, Project, role } from './_project.ts';
 import { LOGIN, startProxy } from './_servers.ts';
+
+/** The cluster needs every artifact of the table. */
+const EVERYTHING = { kube_network: 'flannel', metallb_addresses: ['10.0.0.200'] };
 
 describe('the lock file', () => {
   test('records each artifact once for all hosts, and a moved tag does not change it', async () => {
@@ -17,16 +20,18 @@ describe('the lock file', () => {
     expect((await project.run([role('lock')], {}, '--check')).stdout).toMatch(/a +: ok=\d+ +changed=1/);
     expect(existsSync(project.lockPath)).toBe(false);
     mirror.front.requests.length = 0;
-    expect(await project.run([role('lock')])).toMatchObject({ code: 0, stderr: '' });
+    expect(await project.run([role('lock')], EVERYTHING)).toMatchObject({ code: 0, stderr: '' });
     const { lock } = project;
-    expect([Object.keys(lock.images).length, Object.keys(lock.files).length]).toEqual([IMAGE_NAMES.length, FILE_NAMES.length * 2]);
+    const manifest = releaseFileOf('metallb-manifest', DEFAULT_VERSIONS.metallb, OWN).url;
+    expect(lock.files[manifest]).toBe(digestOf(mirror.content.get(manifest.replace('https:/', '/cache'))!));
+    expect([Object.keys(lock.images).length, Object.keys(lock.files).length]).toEqual([IMAGE_NAMES.length, FILE_NAMES.length * 2 - 1]);
     expect(lock.images[PAUSE]).toBe(digest);
     expect(lock.files[releaseFileOf('kubelet', KUBERNETES, OTHER).url]).toBe(digestOf(kubelet));
     expect(mirror.front.requests.filter(({ url }) => url?.startsWith('/token'))).toHaveLength(IMAGE_NAMES.length);
 
     mirror.addImage(PAUSE);
     mirror.front.requests.length = 0;
-    const again = await project.run([role('lock')]);
+    const again = await project.run([role('lock')], EVERYTHING);
     expect(again.stdout).toMatch(/a +: ok=\d+ +changed=0/);
     expect([again.stderr, mirror.front.requests, project.lock]).toEqual(['', [], lock]);
 
@@ -38,7 +43,7 @@ describe('the lock file', () => {
   test('needs only the architectures of the hosts', async () => {
     const project = await Project.start([OWN]);
     expect((await project.run([role('lock')])).code).toBe(0);
-    expect(Object.keys(project.lock.files)).toHaveLength(FILE_NAMES.length);
+    expect(Object.keys(project.lock.files)).toHaveLength(FILE_NAMES.filter(name => !isOptional(name)).length);
     project.mirror.front.requests.length = 0;
     expect((await project.run([role('lock')])).code).toBe(0);
     expect(project.mirror.front.requests).toEqual([]);
@@ -81,7 +86,7 @@ describe('release files', () => {
 
   test('are unpacked into a directory of programs, once, and the login does not follow the redirect', async () => {
     const project = await Project.start();
-    const releases = FILE_NAMES.map(name => [name, fileVersionOf(name, DEFAULT_VERSIONS)] as const);
+    const releases = FILE_NAMES.filter(name => !isOptional(name)).map(name => [name, fileVersionOf(name, DEFAULT_VERSIONS)] as const);
     const tasks = [role('lock'), ...releases.map(([name, version]) => install(project, name, version))];
     expect((await project.run(tasks, {}, '--check')).code).toBe(0);
     expect(existsSync(join(project.directory, 'opt'))).toBe(false);

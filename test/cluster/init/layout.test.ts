@@ -55,6 +55,7 @@ test('the usual inventory has only what is needed, and appended lines are variab
   expect(vars).toEqual({
     kube_defaults: 2,
     kube_hardening: 'true',
+    kube_network: 'flannel',
     kube_version: DEFAULT_VERSIONS.kubernetes,
     etcd_version: DEFAULT_VERSIONS.etcd,
     etcd_tls: 'true',

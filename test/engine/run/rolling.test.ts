@@ -58,8 +58,9 @@ test('a batch stays within one partition, and hosts of none come last', async ()
 });
 
 test('partitions that are not lists of hosts stop the play before any change', async () => {
-  const ran = await rolled({ partitions: ['h1'] }, { tasks: [setCell('x')] });
-  expect([stopOf(ran)?.message, acted(ran.world, 'x')]).toEqual(['partitions: must be a list of lists of host names', []]);
+  const world = new World(1);
+  await expect(rolled({ partitions: ['h1'] }, { tasks: [setCell('x')] }, {}, world)).rejects.toThrow('must be a list of lists of host names');
+  expect(acted(world, 'x')).toEqual([]);
 });
 
 test('limit and order hold', async () => {
