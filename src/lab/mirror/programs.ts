@@ -31,13 +31,18 @@ export const isPrebuilt = (version: string): boolean => KUBERNETES.some(release 
 export const kubernetesProgram = (name: KubernetesProgram, version: string): Program => {
   const release = KUBERNETES.find(one => one.version === version);
   if (release) return { name, conda: release[CONDA_PACKAGES[name]] };
+  const packages = packagesIn('k8s.io/kubernetes/cmd', Object.keys(CONDA_PACKAGES));
+  return { name, go: { ...kubernetesModule(version), packages, variables: versionStamps(version) } };
+};
+
+/** The variables from which Kubernetes' programs know their version. */
+export const versionStamps = (version: string): Readonly<Record<string, string>> => {
   const [gitMajor = '', gitMinor = ''] = version.split('.');
   const stamps = Object.entries({ gitVersion: `v${version}`, gitMajor, gitMinor, gitTreeState: 'clean' });
   const variables = ['k8s.io/component-base/version', 'k8s.io/client-go/pkg/version'].flatMap(path =>
     stamps.map(([variable, value]) => [`${path}.${variable}`, value] as const),
   );
-  const packages = packagesIn('k8s.io/kubernetes/cmd', Object.keys(CONDA_PACKAGES));
-  return { name, go: { ...kubernetesModule(version), packages, variables: Object.fromEntries(variables) } };
+  return Object.fromEntries(variables);
 };
 
 export const kubernetesModule = (version: string): Omit<GoPrograms, 'packages'> => ({

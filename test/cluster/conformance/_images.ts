@@ -8,7 +8,7 @@ import { IMAGE_CONTENTS } from './_programs.ts';
 
 const file = (name: string): Program => ({ name, go: IMAGE_CONTENTS });
 
-/** All images share it, so that a node unpacks it once. */
+/** Most images share it, so that a node unpacks it once. */
 const BASE: ImageRecipe['base'] = {
   users: [
     { name: 'root', id: 0, home: '/root' },
@@ -17,7 +17,7 @@ const BASE: ImageRecipe['base'] = {
   ],
   packages: ['busybox-static', 'bash', 'curl', 'bind9-dnsutils', 'netcat-openbsd', 'iproute2', 'libc-bin'],
   tools: ['busybox', 'bash', 'curl', 'dig', 'nslookup', 'nc.openbsd', 'ip', 'ss', 'getent'],
-  // The shell of Debian's static busybox prefers its own applets, and drops variables that have a dash in their names.
+  // The shell of Debian's static busybox prefers its own applets to these tools.
   links: { '/usr/bin/sh': 'bash', '/usr/bin/nc': 'nc.openbsd', '/agnhost-2': 'agnhost' },
 };
 const GROUPS = 'root:x:0:\nuser-defined-in-image:x:1000:\ngroup-defined-in-image:x:50000:user-defined-in-image\n';
@@ -29,7 +29,12 @@ const AGNHOST: ImageRecipe = {
   directories: ['/uploads'],
   config: { Entrypoint: ['/agnhost'], Cmd: ['pause'] },
 };
-const SHELL: ImageRecipe = { base: BASE, directories: ['/home'], config: { Cmd: ['sh'] } };
+/** Tests compare the messages of busybox's own shell. */
+const BUSYBOX: ImageRecipe = {
+  base: { users: [{ name: 'root', id: 0, home: '/root' }], packages: ['busybox-static'], tools: ['busybox'] },
+  directories: ['/home'],
+  config: { Cmd: ['sh'] },
+};
 
 const webServer = (page: string, contents: Pick<ImageRecipe, 'programs' | 'scripts'>): ImageRecipe => ({
   base: BASE,
@@ -38,14 +43,16 @@ const webServer = (page: string, contents: Pick<ImageRecipe, 'programs' | 'scrip
 });
 const nginx = (version: string): ImageRecipe =>
   webServer('/usr/share/nginx/html', { scripts: { '/usr/share/nginx/html/index.html': `<h1>Welcome to nginx!</h1>${version}\n` } });
-const updateDemo = (name: string): ImageRecipe => webServer('/html', { programs: { '/html/data.json': file(`${name}.json`) } });
+/** The test of image volumes reads both files. */
+const updateDemo = (name: string): ImageRecipe =>
+  webServer('/', { programs: { '/data.json': file(`${name}.json`) }, scripts: { '/etc/os-release': 'NAME="Stand-in for Alpine Linux"\n' } });
 
 /** Stand-ins for the images that the conformance tests name in test/utils/image/manifest.go, by their reference in registry.k8s.io. */
 const standIns = async (): Promise<Readonly<Record<string, ImageRecipe>>> => ({
   [`e2e-test-images/agnhost:${DEFAULT_VERSIONS.agnhost}`]: AGNHOST,
   'e2e-test-images/agnhost:2.55': { ...AGNHOST, config: { ...AGNHOST.config, WorkingDir: '/' } },
-  'e2e-test-images/busybox:1.37.0-2': SHELL,
-  'e2e-test-images/glibc-dns-testing:2.1.1': { ...SHELL, config: { Cmd: ['bash'] } },
+  'e2e-test-images/busybox:1.37.0-2': BUSYBOX,
+  'e2e-test-images/glibc-dns-testing:2.1.1': { base: BASE, directories: ['/home'], config: { Cmd: ['bash'] } },
   'e2e-test-images/nginx:1.27.0-2': nginx('1.27'),
   'e2e-test-images/nginx:1.28.0-2': nginx('1.28'),
   'e2e-test-images/nautilus:1.8': updateDemo('nautilus'),

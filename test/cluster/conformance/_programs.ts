@@ -1,6 +1,6 @@
 import { DEFAULT_VERSIONS } from '../../../src/cluster/artifacts/table.ts';
 import type { GoPrograms } from '../../../src/lab/images/go.ts';
-import { kubernetesModule } from '../../../src/lab/mirror/programs.ts';
+import { kubernetesModule, versionStamps } from '../../../src/lab/mirror/programs.ts';
 
 const MODULE = kubernetesModule(DEFAULT_VERSIONS.kubernetes);
 const IMAGES = 'k8s.io/kubernetes/test/images';
@@ -10,6 +10,7 @@ export const SUITE: GoPrograms = {
   ...MODULE,
   packages: { ginkgo: 'github.com/onsi/ginkgo/v2/ginkgo' },
   tests: { 'e2e.test': 'k8s.io/kubernetes/test/e2e' },
+  variables: versionStamps(DEFAULT_VERSIONS.kubernetes),
 };
 
 /** The programs and files of the suite's images. */
