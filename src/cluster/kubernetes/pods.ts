@@ -127,6 +127,8 @@ export const budgetUses = (pods: readonly Pod[], budgets: readonly Manifest[]): 
     .map(each => budget.parse(each))
     .map(one => ({
       allowed: one.status.disruptionsAllowed,
-      nodes: (evictable.get(one.metadata.namespace) ?? []).filter(each => blocksEviction(one, each)).flatMap(({ spec }) => spec.nodeName ?? []),
+      nodes: (evictable.get(one.metadata.namespace) ?? [])
+        .filter(each => blocksEviction(one, each))
+        .flatMap(({ spec }) => spec.nodeName ?? []),
     }));
 };

@@ -3,7 +3,14 @@ import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from '
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { digestOf } from '../../../src/cluster/artifacts/reference.ts';
-import { DEFAULT_VERSIONS, FILE_NAMES, fileVersionOf, IMAGE_NAMES, isOptional, releaseFileOf } from '../../../src/cluster/artifacts/table.ts';
+import {
+  DEFAULT_VERSIONS,
+  FILE_NAMES,
+  fileVersionOf,
+  IMAGE_NAMES,
+  isOptional,
+  releaseFileOf,
+} from '../../../src/cluster/artifacts/table.ts';
 import { KUBERNETES, OTHER, OWN, PAUSE, Project, role } from './_project.ts';
 import { LOGIN, startProxy } from './_servers.ts';
 

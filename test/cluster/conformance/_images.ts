@@ -29,9 +29,14 @@ const AGNHOST: ImageRecipe = {
   directories: ['/uploads'],
   config: { Entrypoint: ['/agnhost'], Cmd: ['pause'] },
 };
-/** Tests compare the messages of busybox's own shell. */
+/** One test compares a message of /bin/sh with busybox's. Two need `sh` to keep variables with a dash in their names, which Debian's busybox drops. */
 const BUSYBOX: ImageRecipe = {
-  base: { users: [{ name: 'root', id: 0, home: '/root' }], packages: ['busybox-static'], tools: ['busybox'] },
+  base: {
+    users: [{ name: 'root', id: 0, home: '/root' }],
+    packages: ['busybox-static', 'bash'],
+    tools: ['busybox', 'bash'],
+    links: { '/usr/local/bin/sh': '/usr/bin/bash' },
+  },
   directories: ['/home'],
   config: { Cmd: ['sh'] },
 };
@@ -45,7 +50,10 @@ const nginx = (version: string): ImageRecipe =>
   webServer('/usr/share/nginx/html', { scripts: { '/usr/share/nginx/html/index.html': `<h1>Welcome to nginx!</h1>${version}\n` } });
 /** The test of image volumes reads both files. */
 const updateDemo = (name: string): ImageRecipe =>
-  webServer('/', { programs: { '/data.json': file(`${name}.json`) }, scripts: { '/etc/os-release': 'NAME="Stand-in for Alpine Linux"\n' } });
+  webServer('/', {
+    programs: { '/data.json': file(`${name}.json`) },
+    scripts: { '/etc/os-release': 'NAME="Stand-in for Alpine Linux"\n' },
+  });
 
 /** Stand-ins for the images that the conformance tests name in test/utils/image/manifest.go, by their reference in registry.k8s.io. */
 const standIns = async (): Promise<Readonly<Record<string, ImageRecipe>>> => ({

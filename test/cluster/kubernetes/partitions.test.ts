@@ -36,7 +36,16 @@ test("a budget counts its namespace's selected pods, except those of DaemonSets"
       spec: { nodeName },
       status: { phase: 'Running', conditions: [{ type: 'Ready', status: 'True' }] },
     });
-  const pods = [pod('n1', 'a', 'web', 'ReplicaSet'), pod('n2', 'b', 'web', 'ReplicaSet'), pod('n3', 'a', 'db', 'ReplicaSet'), pod('n4', 'a', 'web', 'DaemonSet')];
-  const budget = { metadata: { name: 'web', namespace: 'a' }, spec: { selector: { matchLabels: { app: 'web' } } }, status: { disruptionsAllowed: 1 } };
+  const pods = [
+    pod('n1', 'a', 'web', 'ReplicaSet'),
+    pod('n2', 'b', 'web', 'ReplicaSet'),
+    pod('n3', 'a', 'db', 'ReplicaSet'),
+    pod('n4', 'a', 'web', 'DaemonSet'),
+  ];
+  const budget = {
+    metadata: { name: 'web', namespace: 'a' },
+    spec: { selector: { matchLabels: { app: 'web' } } },
+    status: { disruptionsAllowed: 1 },
+  };
   expect(budgetUses(pods, [budget])).toEqual([{ allowed: 1, nodes: ['n1'] }]);
 });

@@ -11,7 +11,9 @@ const passedOn = (runtimeConfig: object): unknown => {
   const script = readFileSync('playbooks/roles/flannel/files/kplay-bandwidth.sh', 'utf8');
   const directory = folder({ 'kplay-bandwidth': script, bandwidth: '#!/bin/sh\nexec cat\n' });
   chmodSync(join(directory, 'bandwidth'), 0o755);
-  return JSON.parse(execFileSync('sh', [join(directory, 'kplay-bandwidth')], { input: JSON.stringify({ runtimeConfig }), encoding: 'utf8' }));
+  return JSON.parse(
+    execFileSync('sh', [join(directory, 'kplay-bandwidth')], { input: JSON.stringify({ runtimeConfig }), encoding: 'utf8' }),
+  );
 };
 
 test.for([

@@ -15,7 +15,10 @@ const EVENTUALLY = { timeout: 2 * MINUTES, interval: 1000 };
 /** One control plane node and two workers, so that pods of different nodes meet. */
 const create = async (versions: readonly string[], args: readonly string[], lines: readonly string[]): Promise<void> => {
   await lab('up', '3', '--kind', 'debian13');
-  await init([...HOSTS.map(host => `root@${addressOf(host)}`), '--control-planes', '1', ...args], [...(await mirror(...versions)), ...lines]);
+  await init(
+    [...HOSTS.map(host => `root@${addressOf(host)}`), '--control-planes', '1', ...args],
+    [...(await mirror(...versions)), ...lines],
+  );
 };
 const declare = async (tenants: Readonly<Record<string, object>>): Promise<void> => {
   set(`kube_tenants=${JSON.stringify(tenants).replaceAll('true', 'True')}`);

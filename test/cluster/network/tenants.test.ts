@@ -3,7 +3,12 @@ import { describe, expect, test } from 'vitest';
 import { tenantLines, tenantReport } from '../../../src/cluster/network/tenant-report.ts';
 import { type Tenant, type TenantCluster, tenantPolicies } from '../../../src/cluster/network/tenants.ts';
 
-const CLUSTER: TenantCluster = { trusted: ['kube-system'], podCidrs: ['10.244.0.0/16'], nodeCidrs: ['10.244.1.0/24'], kubeVersion: '1.37.3' };
+const CLUSTER: TenantCluster = {
+  trusted: ['kube-system'],
+  podCidrs: ['10.244.0.0/16'],
+  nodeCidrs: ['10.244.1.0/24'],
+  kubeVersion: '1.37.3',
+};
 const READY = [{ status: { desiredNumberScheduled: 3, numberReady: 3 } }];
 
 const policiesOf = (tenants: Readonly<Record<string, Partial<Tenant>>>, cluster: Partial<TenantCluster> = {}) =>

@@ -122,7 +122,12 @@ test('a letter that is dropped, doubled or swapped with the next is recognised i
     ]).flat(),
   );
   // An appended digit counts as deliberate, as in registry2.
-  expect(typos.filter(typo => !schema.has(typo) && intendedName(typo, schema) === undefined)).toEqual(['kube_pod_cidr_ipv66', 'kube_service_cidr_ipv66', 'node_address_ipv66', 'registry_s33']);
+  expect(typos.filter(typo => !schema.has(typo) && intendedName(typo, schema) === undefined)).toEqual([
+    'kube_pod_cidr_ipv66',
+    'kube_service_cidr_ipv66',
+    'node_address_ipv66',
+    'registry_s33',
+  ]);
   expect(intendedName('kube_pod_cdir', schema)).toBe('kube_pod_cidr');
 });
 

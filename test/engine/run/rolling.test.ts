@@ -53,13 +53,25 @@ test.for<[rolling: object, sizes: number[]]>([
 });
 
 test('a batch stays within one partition, and hosts of none come last', async () => {
-  const ran = await rolled({ canary: 1, batch: 2, partitions: [['h2', 'h4', 'h6'], ['h3', 'elsewhere']] }, { tasks: [setCell('x')] });
+  const ran = await rolled(
+    {
+      canary: 1,
+      batch: 2,
+      partitions: [
+        ['h2', 'h4', 'h6'],
+        ['h3', 'elsewhere'],
+      ],
+    },
+    { tasks: [setCell('x')] },
+  );
   expect(roundsOf(ran).slice(0, -1)).toEqual(['set x: h2', 'set x: h4 h6', 'set x: h3', 'set x: h1 h5']);
 });
 
 test('partitions that are not lists of hosts stop the play before any change', async () => {
   const world = new World(1);
-  await expect(rolled({ partitions: ['h1'] }, { tasks: [setCell('x')] }, {}, world)).rejects.toThrow('must be a list of lists of host names');
+  await expect(rolled({ partitions: ['h1'] }, { tasks: [setCell('x')] }, {}, world)).rejects.toThrow(
+    'must be a list of lists of host names',
+  );
   expect(acted(world, 'x')).toEqual([]);
 });
 
