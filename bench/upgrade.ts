@@ -2,7 +2,7 @@
 import { spawn } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { cpus, tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { sh } from '../src/hosts/shell/sh.ts';
 import type { Event } from '../src/model/event.ts';
@@ -65,7 +65,7 @@ const playSeconds = (stdout: string): string => {
 const measure = async (directory: string): Promise<{ readonly seconds: number; readonly row: string }> => {
   const own = ['-e', `pki_dir=${join(scratch, 'pki')}`, '-e', `etcd_backup_to=${scratch}`];
   const play = (...args: readonly string[]): Promise<Ran> =>
-    timed({ argv: [join(directory, 'bin/kplay'), 'run', '--json', '-i', inventory, ...own, ...args], env });
+    timed({ argv: [join(directory, 'bin/kplay'), 'run', '--json', '-i', inventory, ...own, ...args], env, cwd: directory });
   await freshHosts();
   const install = await play('site.yaml');
   const requests = client<{ asked: number; failed: string[] }>('probe.ts', [`https://${flags.network}.100:8443/readyz`]);
@@ -118,7 +118,7 @@ const lines = [
 try {
   const text = readFileSync(join(home, 'inventories/lab-cluster'), 'utf8');
   writeFileSync(inventory, text.replaceAll('10.89.0', flags.network).replaceAll('/var/lib/kplay-lab', flags.dir));
-  const other = flags.other === undefined ? undefined : await measure(flags.other);
+  const other = flags.other === undefined ? undefined : await measure(resolve(flags.other));
   const own = await measure(home);
   lines.push(...(other ? [other.row] : []), own.row, '');
   if (other) lines.push(`- the upgrade takes **${(own.seconds / other.seconds).toFixed(2)} ×** the other kplay's time`);
