@@ -1,31 +1,29 @@
 import * as z from 'zod';
 import { type Filters, defineFilter } from '../../ansible/template/filters/define.ts';
-import { evaluationError, requireDefined } from '../../ansible/value/errors.ts';
+import { requireDefined } from '../../ansible/value/errors.ts';
 import { isTruthy } from '../../ansible/value/kinds.ts';
-import { toPlain } from '../../ansible/value/plain.ts';
 import { fromPlain, type Value } from '../../ansible/value/value.ts';
 import { type Fields, isFields, type Plain } from '../../model/json.ts';
 import { apiServerConfig, type ApiServerSettings } from '../hardening/apiserver.ts';
 import { hardening } from '../hardening/settings.ts';
+import { parsed } from './arguments.ts';
 
 const settingsOf = (input: Value): ApiServerSettings => {
   const text = z.coerce.string();
   const fields = z.custom<Fields>(value => isFields(value as Plain), 'expected a dictionary');
-  const { data, error } = z
-    .object({
-      version: text,
-      is_adopted: z.boolean(),
-      is_hardened: z.boolean(),
-      user_flags: fields,
-      directory: text,
-      port: z.coerce.number(),
-      pod_security: text,
-      audit_directory: text,
-      audit_policy: fields,
-      oidc: z.object({ issuer_url: text, client_id: text, username_claim: text, groups_claim: text, prefix: text, ca: text }),
-    })
-    .safeParse(toPlain(requireDefined(input)));
-  if (error !== undefined) throw evaluationError(`invalid settings of the API server: ${z.prettifyError(error)}`);
+  const schema = z.object({
+    version: text,
+    is_adopted: z.boolean(),
+    is_hardened: z.boolean(),
+    user_flags: fields,
+    directory: text,
+    port: z.coerce.number(),
+    pod_security: text,
+    audit_directory: text,
+    audit_policy: fields,
+    oidc: z.object({ issuer_url: text, client_id: text, username_claim: text, groups_claim: text, prefix: text, ca: text }),
+  });
+  const data = parsed('settings of the API server', input, schema);
   const { issuer_url: issuerUrl, client_id: clientId, username_claim: usernameClaim, groups_claim: groupsClaim, prefix, ca } = data.oidc;
   return {
     version: data.version,

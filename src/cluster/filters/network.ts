@@ -1,19 +1,11 @@
 import * as z from 'zod';
 import { type Filters, defineFilter } from '../../ansible/template/filters/define.ts';
-import { evaluationError, requireDefined } from '../../ansible/value/errors.ts';
-import { toPlain } from '../../ansible/value/plain.ts';
-import { fromPlain, type Value } from '../../ansible/value/value.ts';
+import { fromPlain } from '../../ansible/value/value.ts';
 import { type Fields, isFields, type Plain } from '../../model/json.ts';
 import { metallbObjects, poolOf } from '../network/metallb.ts';
 import { tenantPolicies } from '../network/tenants.ts';
 import { tenantsSchema } from '../variables/networks.ts';
-import { textOf, textsOf } from './arguments.ts';
-
-const parsed = <T>(what: string, input: Value, schema: z.ZodType<T>): T => {
-  const { data, error } = schema.safeParse(toPlain(requireDefined(input)));
-  if (error !== undefined) throw evaluationError(`invalid ${what}: ${z.prettifyError(error)}`);
-  return data;
-};
+import { parsed, textOf, textsOf } from './arguments.ts';
 
 const policies = defineFilter(
   ['cluster'],

@@ -20,17 +20,17 @@ export interface TenantReport {
   readonly warnings: readonly string[];
 }
 
-/** The namespaces that a peer of kplay's policy lists. */
-const namespacesIn = (peer: unknown): readonly string[] => {
+/** The namespaces that the peers of kplay's policy list. It has a peer for each node, so the schema is built once for all. */
+const namespacesIn = (peers: readonly unknown[]): readonly string[] => {
   const expression = z.object({ key: z.literal(NAMESPACE_LABEL), operator: z.literal('In'), values: z.array(z.string()) });
   const schema = z.object({ namespaceSelector: z.object({ matchExpressions: z.tuple([expression]) }) });
-  return schema.safeParse(peer).data?.namespaceSelector.matchExpressions[0].values ?? [];
+  return peers.flatMap(peer => schema.safeParse(peer).data?.namespaceSelector.matchExpressions[0].values ?? []);
 };
 
 const reachedBy = (policy: Policy | undefined): readonly string[] | null =>
   policy === undefined || policy.spec.ingress.some(({ from }) => from.length === 0)
     ? null
-    : policy.spec.ingress.flatMap(({ from }) => from.flatMap(namespacesIn));
+    : policy.spec.ingress.flatMap(({ from }) => namespacesIn(from));
 
 /** `controller` has the DaemonSet of the policy controller if it exists. Undefined: another CNI plugin enforces the policies. */
 const enforcementWarnings = (controller: readonly unknown[] | undefined): readonly string[] => {

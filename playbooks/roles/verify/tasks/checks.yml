@@ -105,7 +105,8 @@
     - name: Check that the NetworkPolicy is enforced on each node
       shell: >-
         {{ verify_command }} exec {{ verify_pods[verify_index - 1].metadata.name }} -c web --
-        sh -c '! curl --silent --max-time 1 --output /dev/null "http://$1:8080/" || { echo "$1 is still reachable" >&2; exit 1; }' sh {{ item.status.podIP | quote }}
+        sh -c '! curl --silent --max-time 1 --output /dev/null "http://$1:8080/" || { echo "$1 is still reachable" >&2; exit 1; }'
+        sh {{ item.status.podIP | quote }}
       loop: "{{ verify_pods }}"
       loop_control:
         label: "{{ item.spec.nodeName }}"

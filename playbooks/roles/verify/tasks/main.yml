@@ -25,7 +25,8 @@
         that: verify_failed | length == 0
         fail_msg: "These checks failed: {{ verify_failed | join(', ') }}. Their output is above, and docs/guides/verify.md lists the usual causes."
         success_msg: >-
-          {{ verify_checks | length - verify_skipped | length }} checks passed on {{ verify_pods | map(attribute='spec.nodeName') | unique | sort | join(', ') }}.
+          {{ verify_checks | length - verify_skipped | length }} checks passed on
+          {{ verify_pods | map(attribute='spec.nodeName') | unique | sort | join(', ') }}.
           Skipped: {{ verify_skipped | join(', ') or 'none' }}.
   always:
     - name: Remove the test pods
