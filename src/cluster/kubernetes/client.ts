@@ -161,11 +161,16 @@ export class Kubernetes implements Disposable {
    * Watches the changes after a resourceVersion, until the server ends the watch after some minutes.
    * https://kubernetes.io/docs/reference/using-api/api-concepts/#efficient-detection-of-changes
    */
-  changes(resource: Resource, { namespace }: Pick<Selection, 'namespace'>, resourceVersion: string): AsyncGenerator<Manifest> {
+  changes(
+    resource: Resource,
+    { namespace, fieldSelectors = [] }: Omit<Selection, 'labelSelectors'>,
+    resourceVersion: string,
+  ): AsyncGenerator<Manifest> {
+    const fieldSelector = fieldSelectors.join(',');
     return this.#requests.follow(
       {
         path: collectionPath(resource, namespace),
-        query: { watch: '1', allowWatchBookmarks: 'true', timeoutSeconds: String(FOLLOW_SECONDS), resourceVersion },
+        query: { watch: '1', allowWatchBookmarks: 'true', timeoutSeconds: String(FOLLOW_SECONDS), resourceVersion, fieldSelector },
         what: `watch ${resource.plural}`,
       },
       // A connection that broke silently never ends by itself.

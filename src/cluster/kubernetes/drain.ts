@@ -63,7 +63,7 @@ export const drain = async (api: Kubernetes, task: Drain): Promise<Drained> => {
   await updateObject(api, ref, node => cordonPatch(node, task.owner, api.tunnel.run));
   try {
     const { pods, warnings } = selectEvictable(await podsOn(api, task.node, task.podSelectors), task.consent);
-    await evictAll(api, pods, task.eviction);
+    await evictAll(api, task.node, pods, task.eviction);
     return { pods: pods.map(podName), warnings };
   } catch (error) {
     throw await restoreNode(api, ref, error);

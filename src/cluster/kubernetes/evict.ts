@@ -3,13 +3,14 @@ import { ApiError, DISRUPTION_BUDGET } from './api-error.ts';
 import { type Kubernetes, PODS } from './client.ts';
 import { type Pod, podName } from './pods.ts';
 import { pollUntil } from './poll.ts';
+import { Wakeups } from './wakeups.ts';
 
 export interface EvictOptions {
   /** Overrides each pod's own grace period. */
   readonly gracePeriodSeconds?: number | undefined;
   /** For all pods together. */
   readonly timeoutMs: number;
-  /** The interval between checks whether a pod is gone. */
+  /** The longest interval between checks whether a pod is gone. */
   readonly pauseMs: number;
 }
 
@@ -18,16 +19,17 @@ const BUDGET_RETRY_MS = 5_000;
 /** The cause with which a terminating namespace rejects new objects, including evictions. */
 const NAMESPACE_ENDS = 'NamespaceTerminating';
 
-/** Evicts pods concurrently and waits until they are gone. The first failure cancels the other waits, and is thrown. */
-export const evictAll = async (api: Kubernetes, pods: readonly Pod[], options: EvictOptions): Promise<void> => {
+/** Evicts pods of a node concurrently and waits until they are gone. The first failure cancels the other waits, and is thrown. */
+export const evictAll = async (api: Kubernetes, node: string, pods: readonly Pod[], options: EvictOptions): Promise<void> => {
   const stop = new AbortController();
   const end = api.tunnel.clock.tick() + options.timeoutMs;
   const stoppable = api.withLimits({ signal: AbortSignal.any([api.tunnel.signal, stop.signal]), end });
+  using wakeups = new Wakeups(stoppable, PODS, { fieldSelectors: [`spec.nodeName=${node}`] });
   let left = pods.length;
   const done = await Promise.allSettled(
     pods.map(async pod => {
       try {
-        await evict(stoppable, pod, options, end);
+        await evict(stoppable, pod, options, { end, pause: wakeups.pauseFor(pod.metadata.name) });
         left -= 1;
         api.tunnel.waiting(`${podName(pod)} is gone, ${left} of ${pods.length} left`);
       } catch (error) {
@@ -39,7 +41,16 @@ export const evictAll = async (api: Kubernetes, pods: readonly Pod[], options: E
   if (done.some(({ status }) => status === 'rejected')) throw stop.signal.reason;
 };
 
-const evict = async (api: Kubernetes, pod: Pod, { gracePeriodSeconds, timeoutMs, pauseMs }: EvictOptions, end: number): Promise<void> => {
+interface Wait {
+  readonly end: number;
+  readonly pause: (durationMs: number) => Promise<void>;
+}
+const evict = async (
+  api: Kubernetes,
+  pod: Pod,
+  { gracePeriodSeconds, timeoutMs, pauseMs }: EvictOptions,
+  { end, pause }: Wait,
+): Promise<void> => {
   const { tunnel } = api;
   const timeoutError = (why: string): KplayError =>
     new KplayError('E_TIMEOUT', `Pod ${podName(pod)} was not gone after ${timeoutMs / 1000} s: ${why}`);
@@ -61,7 +72,7 @@ const evict = async (api: Kubernetes, pod: Pod, { gracePeriodSeconds, timeoutMs,
     if (await isGone(api, pod).catch(assumePresent)) return;
   }
   tunnel.waiting(`${podName(pod)} is terminating`);
-  const limits = { timeoutMs: end - tunnel.clock.tick(), pauseMs };
+  const limits = { timeoutMs: end - tunnel.clock.tick(), pauseMs, pause };
   if ((await pollUntil(api, limits, async limited => ((await isGone(limited, pod)) ? true : undefined))) === undefined)
     throw timeoutError('it is still terminating');
 };

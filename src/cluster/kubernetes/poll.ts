@@ -4,6 +4,8 @@ import type { Kubernetes } from './client.ts';
 export interface PollLimits {
   readonly timeoutMs: number;
   readonly pauseMs: number;
+  /** Waits between two checks, and may end early: see Wakeups. */
+  readonly pause?: (durationMs: number) => Promise<void>;
 }
 /**
  * Calls `check` until it returns a value; undefined on timeout. An API server that does not respond does not end the wait. `check` must
@@ -11,7 +13,7 @@ export interface PollLimits {
  */
 export const pollUntil = async <T>(
   api: Kubernetes,
-  { timeoutMs, pauseMs }: PollLimits,
+  { timeoutMs, pauseMs, pause = durationMs => api.tunnel.clock.wait(durationMs, api.tunnel.signal) }: PollLimits,
   check: (api: Kubernetes) => Promise<T | undefined>,
 ): Promise<T | undefined> => {
   const { clock, signal } = api.tunnel;
@@ -24,6 +26,6 @@ export const pollUntil = async <T>(
       throw error;
     });
     if (seen !== undefined || isLast) return seen;
-    await clock.wait(Math.min(pauseMs, Math.max(0, end - clock.tick())), signal);
+    await pause(Math.min(pauseMs, Math.max(0, end - clock.tick())));
   }
 };

@@ -23,7 +23,7 @@ export const waitArgs = {
   wait: bool
     .default(false)
     .describe('Wait until the object is ready (Deployment, DaemonSet, StatefulSet, Pod), meets `wait_condition`, or is deleted.'),
-  wait_sleep: int.default(5).describe('Seconds between checks.'),
+  wait_sleep: int.default(5).describe('Seconds between checks. A named object is also checked whenever it changes.'),
   wait_timeout: int.default(120).describe('The timeout in seconds.'),
   wait_condition: optional(conditionArgs).describe('The status condition to wait for: `type`, `status` (True, False, Unknown), `reason`.'),
 };

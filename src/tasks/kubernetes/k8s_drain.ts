@@ -15,7 +15,7 @@ const options = z.strictObject({
   ignore_daemonsets: bool.default(true).describe('Leave DaemonSet pods running. If false, they fail the drain.'),
   terminate_grace_period: optional(int).describe("The grace period in seconds. Default: each pod's own."),
   wait_timeout: int.default(300).describe('Seconds to wait for all pods to terminate; 0 is no limit.'),
-  wait_sleep: int.default(1).describe('Seconds between checks.'),
+  wait_sleep: int.default(1).describe('Seconds between checks. A pod is also checked whenever it changes.'),
 });
 const args = argsOf(() => ({
   name: str.describe('The name of the Node.'),

@@ -3,6 +3,7 @@ import { Kubernetes } from '../../cluster/kubernetes/client.ts';
 import type { Manifest } from '../../cluster/kubernetes/manifest.ts';
 import { isReady } from '../../cluster/kubernetes/ready.ts';
 import { pollUntil } from '../../cluster/kubernetes/poll.ts';
+import { Wakeups } from '../../cluster/kubernetes/wakeups.ts';
 import { KplayError } from '../../model/errors.ts';
 import { argsOf, list, optional, str } from '../arguments/args.ts';
 import { defineApi } from '../arguments/define.ts';
@@ -33,7 +34,10 @@ const look = async (params: Args, api: Kubernetes): Promise<Seen> => {
   if (!params.wait) return found(api);
   api.tunnel.waiting(`waiting for ${resource.kind}${name === undefined ? '' : ` ${name}`}`);
   let last: readonly Manifest[] = [];
-  const ready = await pollUntil(api, patienceOf(params), async limited => {
+  // Without a name, each change of any object would list all of them again.
+  using wakeups = new Wakeups(api, resource, { namespace, fieldSelectors });
+  const limits = { ...patienceOf(params), ...(name !== undefined && { pause: wakeups.pauseFor(name) }) };
+  const ready = await pollUntil(api, limits, async limited => {
     last = await found(limited);
     return last.length > 0 && last.every(object => isReady(object, conditionOf(params))) ? last : undefined;
   });

@@ -3,6 +3,7 @@ import type { Manifest } from '../../cluster/kubernetes/manifest.ts';
 import { type PollLimits, pollUntil } from '../../cluster/kubernetes/poll.ts';
 import { type Condition, isReady } from '../../cluster/kubernetes/ready.ts';
 import { unreadyPodsOf } from '../../cluster/kubernetes/unready-pods.ts';
+import { Wakeups } from '../../cluster/kubernetes/wakeups.ts';
 import { KplayError } from '../../model/errors.ts';
 import type { Definition } from './definitions.ts';
 import { resolveRef } from './objects.ts';
@@ -19,7 +20,8 @@ export const untilReady = async (
   const ref = await resolveRef(api, definition);
   api.tunnel.waiting(`waiting for ${definition.kind} ${definition.name}`);
   let last: Manifest | undefined;
-  const ready = await pollUntil(api, patience, async limited => {
+  using wakeups = Wakeups.of(api, ref);
+  const ready = await pollUntil(api, { ...patience, pause: wakeups.pauseFor(ref.name) }, async limited => {
     last = await limited.get(ref);
     return last !== undefined && isReady(last, condition) ? last : undefined;
   });
@@ -33,6 +35,9 @@ export const untilGone = async (api: Kubernetes, definition: Definition, patienc
   if ((await api.resource(definition.apiVersion, definition.kind)) === undefined) return;
   const ref = await resolveRef(api, definition);
   api.tunnel.waiting(`waiting for ${definition.kind} ${definition.name}`);
-  const isGone = await pollUntil(api, patience, async limited => ((await limited.get(ref)) === undefined ? true : undefined));
+  using wakeups = Wakeups.of(api, ref);
+  const isGone = await pollUntil(api, { ...patience, pause: wakeups.pauseFor(ref.name) }, async limited =>
+    (await limited.get(ref)) === undefined ? true : undefined,
+  );
   if (!isGone) throw new KplayError('E_TIMEOUT', timedOut(definition));
 };
