@@ -24,10 +24,13 @@
           {{ cluster_running.values() | unique | sort | join(', ') }}
       when: not ansible_check_mode
 
+# They are leader-elected, so the healthy canary can take over while the others restart.
 - name: Upgrade controller managers and schedulers
   hosts: masters
   gather_facts: false
   rolling:
+    canary: 1
+    batch: 100%
     gate:
       - name: Check that the control plane node is healthy
         include_role:
@@ -45,3 +48,5 @@
       include_role:
         name: masters
         tasks_from: controllers
+      vars:
+        component_settle_seconds: 0

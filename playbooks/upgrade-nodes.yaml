@@ -1,5 +1,5 @@
-# Part of upgrade.yaml. Upgrades the kubelets and kube-proxy to kube_version: one canary node, then batches (-e
-# upgrade_batch=25%). Each node is drained first.
+# Part of upgrade.yaml. Upgrades the kubelets and kube-proxy to kube_version: a canary, then batches (-e upgrade_batch=25%).
+# Each node is drained first.
 - name: Prepare the node upgrade
   hosts: masters:nodes
   gather_facts: false
@@ -13,17 +13,19 @@
 - name: Upgrade the nodes
   hosts: masters:nodes
   gather_facts: false
+  vars:
+    node_plan: "{{ hostvars.values() | selectattr('node_batches', 'defined') | map(attribute='node_batches') | first | default({}) }}"
   rolling:
-    canary: 1
-    batch: "{{ upgrade_batch | default(1) }}"
-    partitions: "{{ hostvars.values() | selectattr('node_partitions', 'defined') | map(attribute='node_partitions') | first | default([]) }}"
+    canary: "{{ node_plan.canary | default(1) }}"
+    batch: "{{ node_plan.size | default(1) }}"
+    partitions: "{{ node_plan.partitions | default([]) }}"
     unavailable: "{{ hostvars.values() | selectattr('nodes_down', 'defined') | map(attribute='nodes_down') | flatten | unique }}"
     gate:
       - name: Check that the node is healthy
         include_role:
           name: node
           tasks_from: healthy
-    soak: "{{ upgrade_soak | default(10) }}"
+    soak: "{{ node_plan.soak | default(10) }}"
     rollback:
       - name: Drain the node for the rollback
         include_role:
@@ -55,6 +57,8 @@
         - name: Upgrade the kubelet and kube-proxy
           include_role:
             name: node
+          vars:
+            component_settle_seconds: 0
 
         - name: Verify the kubelet's version
           include_role:
@@ -66,6 +70,8 @@
           include_role:
             name: node
             tasks_from: healthy
+          vars:
+            node_keeps_canary: true
           when: not ansible_check_mode
 
         - name: Uncordon the node

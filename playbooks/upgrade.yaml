@@ -20,6 +20,38 @@
         tasks_from: check-upgrade-plan
       when: "'masters' in group_names and ansible_limit | default('') not in ['etcds', 'nodes']"
 
+# upgrade-etcd.yaml checks again, because the downloads take time.
+- name: Check etcd before the downloads
+  hosts: etcds
+  gather_facts: false
+  any_errors_fatal: true
+  tasks:
+    - name: Check that etcd can be upgraded
+      include_role:
+        name: etcd
+        tasks_from: prepare-upgrade
+      when: ansible_limit | default('') not in ['etcds', 'masters', 'nodes']
+
+# A download that fails then stops the run before anything has restarted. Each layer also downloads what it still lacks.
+- name: Download the new version
+  hosts: masters:nodes
+  gather_facts: false
+  any_errors_fatal: true
+  tasks:
+    - name: Download the new version for all layers
+      when: ansible_limit | default('') not in ['etcds', 'nodes'] and groups['masters'] | default([]) | intersect(ansible_play_hosts) | length > 0
+      block:
+        - name: Download the control plane
+          include_role:
+            name: masters
+            tasks_from: download-upgrade
+          when: "'masters' in group_names"
+
+        - name: Download the node components
+          include_role:
+            name: node
+            tasks_from: start-download
+
 - import_playbook: upgrade-etcd.yaml
   when: groups['etcds'] | default([]) | length > 0 and ansible_limit | default('') not in ['masters', 'nodes']
 

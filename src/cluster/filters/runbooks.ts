@@ -7,7 +7,7 @@ import { needsDefrag } from '../etcd/fragmentation.ts';
 import { quorumOf } from '../etcd/quorum.ts';
 import { unlistedMembers } from '../etcd/unlisted-members.ts';
 import type { Manifest } from '../kubernetes/manifest.ts';
-import { drainPartitions } from '../kubernetes/partitions.ts';
+import { drainPairs, drainPartitions, type PlacedNode } from '../kubernetes/partitions.ts';
 import { budgetUses, parsePod } from '../kubernetes/pods.ts';
 import { hostsDown, type Readiness, readyNodes, staleNodes, unreadyDaemonSetPods } from '../kubernetes/readiness.ts';
 import { removedApis, unavailableWebhooks } from '../preflight/upgrade-checks.ts';
@@ -160,21 +160,37 @@ const due = defineFilter(
   3,
 );
 
-/** The input is the Node name of each host. An empty name means the host's own. */
+/** `names` has the Node name of each host. An empty name means the host's own. */
+const placedNodes = (names: Value, masters: Value, nodes: Value): readonly PlacedNode[] => {
+  const metadata = z.object({ name: z.string(), labels: z.record(z.string(), z.string()).default({}) });
+  const labels = new Map(listOf('Nodes', nodes, z.object({ metadata })).map(node => [node.metadata.name, node.metadata.labels]));
+  const controlPlane = new Set(textsOf(masters));
+  return entriesOf('node_names', names).map(([host, given]) => {
+    const name = textOf(given) || host;
+    return { host, name, zone: labels.get(name)?.['topology.kubernetes.io/zone'] ?? '', isControlPlane: controlPlane.has(host) };
+  });
+};
+
 const partitions = defineFilter(
   ['masters', 'nodes', 'pods', 'budgets'],
-  (input, [masters = null, nodes = null, pods = null, budgets = null]) => {
-    const metadata = z.object({ name: z.string(), labels: z.record(z.string(), z.string()).default({}) });
-    const labels = new Map(listOf('Nodes', nodes, z.object({ metadata })).map(node => [node.metadata.name, node.metadata.labels]));
-    const controlPlane = new Set(textsOf(masters));
-    const placed = entriesOf('node_names', input).map(([host, given]) => {
-      const name = textOf(given) || host;
-      return { host, name, zone: labels.get(name)?.['topology.kubernetes.io/zone'] ?? '', isControlPlane: controlPlane.has(host) };
-    });
+  (names, [masters = null, nodes = null, pods = null, budgets = null]) => {
     const objects = (what: string, list: Value): readonly Manifest[] => listOf(what, list, z.custom<Manifest>());
-    return fromPlain(drainPartitions(placed, budgetUses(objects('Pods', pods).map(parsePod), objects('PodDisruptionBudgets', budgets))));
+    const uses = budgetUses(objects('Pods', pods).map(parsePod), objects('PodDisruptionBudgets', budgets));
+    return fromPlain(drainPartitions(placedNodes(names, masters, nodes), uses));
   },
   4,
+);
+
+const pairs = defineFilter(
+  ['masters', 'nodes'],
+  (names, [masters = null, nodes = null]) => {
+    const spec = z.object({ taints: z.array(z.object({ key: z.string(), effect: z.string() })).default([]) }).prefault({});
+    const tainted = listOf('Nodes', nodes, z.object({ metadata: z.object({ name: z.string() }), spec })).filter(node =>
+      node.spec.taints.some(({ key, effect }) => key === 'node-role.kubernetes.io/control-plane' && effect === 'NoSchedule'),
+    );
+    return fromPlain(drainPairs(placedNodes(names, masters, nodes), new Set(tainted.map(({ metadata }) => metadata.name))));
+  },
+  2,
 );
 
 /** Empty text: the cluster has none. */
@@ -189,6 +205,7 @@ export const clusterRunbookFilters: Filters = {
   adopted_hosts: adopted,
   bootstrap_refusal: bootstrapRefusal,
   default_storage_class: defaultStorageClass,
+  drain_pairs: pairs,
   drain_partitions: partitions,
   due_certificates: due,
   etcd_space: etcdSpace,

@@ -43,3 +43,18 @@ export const drainPartitions = (nodes: readonly PlacedNode[], budgets: readonly 
     ...[...Map.groupBy(workers, ({ zone }) => zone).values()].flatMap(pack),
   ];
 };
+
+/**
+ * Batches of at most one control plane node and one worker of its zone, so that both groups are upgraded at the same time, each one node at
+ * a time. Only control plane nodes in `tainted` get a worker: the others run workloads, whose replicas could go down together.
+ */
+export const drainPairs = (nodes: readonly PlacedNode[], tainted: ReadonlySet<string>): readonly (readonly string[])[] => {
+  const workers = Map.groupBy(
+    nodes.filter(({ isControlPlane }) => !isControlPlane),
+    ({ zone }) => zone,
+  );
+  const pairs = nodes
+    .filter(({ isControlPlane }) => isControlPlane)
+    .map(node => [node, ...(tainted.has(node.name) ? (workers.get(node.zone)?.splice(0, 1) ?? []) : [])]);
+  return [...pairs, ...[...workers.values()].flat().map(worker => [worker])].map(batch => batch.map(({ host }) => host));
+};

@@ -32,7 +32,7 @@ export const maintenanceVariables = (type: VariableTypes): Variables => ({
     type.textOr('a number of hosts, or a percentage', /^\d+(?:\.\d+)?%?$/),
     'How many nodes are upgraded at a time.',
     {
-      default: '`1`',
+      default: '`1`; with `kube_hardening`, a control plane node and a worker together',
     },
   ),
   upgrade_soak: variable(type.seconds, 'How long each batch of upgraded nodes must stay healthy.', { default: '`10`' }),

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { drainPartitions, type PlacedNode } from '../../../src/cluster/kubernetes/partitions.ts';
+import { drainPairs, drainPartitions, type PlacedNode } from '../../../src/cluster/kubernetes/partitions.ts';
 import { budgetUses, parsePod } from '../../../src/cluster/kubernetes/pods.ts';
 
 const node = (name: string, zone = '', isControlPlane = false): PlacedNode => ({ host: name, name, zone, isControlPlane });
@@ -48,4 +48,27 @@ test("a budget counts its namespace's selected pods, except those of DaemonSets"
     status: { disruptionsAllowed: 1 },
   };
   expect(budgetUses(pods, [budget])).toEqual([{ allowed: 1, nodes: ['n1'] }]);
+});
+
+test('a tainted control plane node is paired with a worker of its zone', () => {
+  const nodes = [node('m1', 'a', true), node('m2', 'a', true), node('m3', 'c', true), node('b1', 'b'), node('a1', 'a'), node('a2', 'a')];
+  expect(drainPairs(nodes, new Set(['m2', 'm3']))).toEqual([['m1'], ['m2', 'a1'], ['m3'], ['b1'], ['a2']]);
+});
+
+test('every host is in one pair, and no pair has two control plane nodes or two nodes that run workloads', () => {
+  const kind = fc.record({ zone: fc.constantFrom('', 'a', 'b'), isControlPlane: fc.boolean(), isTainted: fc.boolean() });
+  fc.assert(
+    fc.property(fc.array(kind), kinds => {
+      const nodes = kinds.map(({ zone, isControlPlane }, index) => node(`n${index}`, zone, isControlPlane));
+      const tainted = new Set(nodes.filter((_, index) => kinds[index]!.isTainted).map(({ name }) => name));
+      const pairs = drainPairs(nodes, tainted).map(hosts => nodes.filter(({ host }) => hosts.includes(host)));
+      expect(pairs.flat()).toHaveLength(nodes.length);
+      expect(new Set(pairs.flat())).toEqual(new Set(nodes));
+      for (const pair of pairs) {
+        expect(pair.filter(({ isControlPlane }) => isControlPlane).length).toBeLessThanOrEqual(1);
+        expect(pair.filter(({ name, isControlPlane }) => !isControlPlane || !tainted.has(name)).length).toBeLessThanOrEqual(1);
+        expect(new Set(pair.map(({ zone }) => zone)).size).toBe(1);
+      }
+    }),
+  );
 });

@@ -89,8 +89,9 @@ kube_all_master_probes:
   kube-scheduler: answers https://127.0.0.1:10259/healthz
 kube_all_node_probes:
   kubelet: answers http://127.0.0.1:{{ (node_kubelet_config | default({})).healthzPort | default(10248) }}/healthz
-  kube-proxy: answers http://127.0.0.1:{{ ((node_proxy_config | default({})).healthzBindAddress | default(':10256')).split(':') | last }}/healthz
+  kube-proxy: answers {{ kube_proxy_health_url }}
   flannel: runs flanneld
+kube_proxy_health_url: http://127.0.0.1:{{ ((node_proxy_config | default({})).healthzBindAddress | default(':10256')).split(':') | last }}/healthz
 # The deployment modes in which components run as pods, and the components that run under systemd units regardless.
 kube_runs_pods: "{{ kube_pattern in ['static-pods', 'self-hosted'] }}"
 kube_units: >-

@@ -19,6 +19,8 @@ component_host: false
 component_before_api: false
 # Seconds between SIGTERM and SIGKILL.
 component_stop_seconds: 10
+# Seconds that a new Docker container must run before the previous one is removed. A play with its own health check and rollback needs none.
+component_settle_seconds: 2
 # Additional unit directives in the `systemd` mode: User=, MemoryMax=.
 component_directives: []
 # Further fields of the container if the component runs as a pod: resources, probes.

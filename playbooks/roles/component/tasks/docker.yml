@@ -12,6 +12,7 @@
   docker_run:
     command: "{{ lookup('template', 'docker-run.j2') }}"
     recreate: "{{ component_force_restart }}"
+    settle: "{{ component_settle_seconds }}"
   vars:
     component_run_options: -d --restart=always
   register: component_run

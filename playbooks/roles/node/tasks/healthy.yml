@@ -9,6 +9,16 @@
   register: node_ready
   delegate_to: "{{ cluster_master }}"
 
+- name: Wait until kube-proxy is healthy
+  uri:
+    url: "{{ kube_proxy_health_url }}"
+    use_proxy: false
+  register: node_proxy_health
+  until: node_proxy_health is succeeded
+  retries: 60
+  delay: 1
+  when: "'proxy' in kube_layers"
+
 - name: Wait until the node's DaemonSet pods are ready
   k8s_info:
     kind: Pod
@@ -56,3 +66,5 @@
         delete_options: { gracePeriodSeconds: 0 }
       delegate_to: "{{ cluster_master }}"
       changed_when: false
+      # The gate that follows a passed check tests the same pod again, and deletes it.
+      when: not (node_keeps_canary | default(false) and node_reached is defined and node_reached is succeeded)

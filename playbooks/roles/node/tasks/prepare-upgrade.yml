@@ -14,23 +14,22 @@
 
 - name: Plan the batches of nodes
   include_tasks: plan-batches.yml
-  when: upgrade_batch | default(1) | string != '1'
 
-- name: Lock the artifacts of the new version
-  include_role:
-    name: artifacts
-    tasks_from: lock
-  when: kube_upstream
+- name: Wait for the image that is being pulled in the background
+  when: node_pull.ansible_job_id is defined
+  block:
+    - name: Wait until the image is pulled
+      async_status:
+        jid: "{{ node_pull.ansible_job_id }}"
+      register: node_pulled
+      until: node_pulled is finished
+      retries: "{{ node_pull_seconds }}"
+      delay: 1
+  always:
+    - name: Remove the files of the background job
+      async_status:
+        jid: "{{ node_pull.ansible_job_id }}"
+        mode: cleanup
 
-- name: Download the kubelet before the node is drained
-  include_tasks: download.yml
-  when: kube_upstream
-
-- name: Pull the new kube-proxy image before the node is drained
-  include_role:
-    name: component
-    tasks_from: pull
-  vars:
-    component_name: Kubernetes
-    component_image: "{{ kube_images['kube-proxy'] }}"
-  when: not kube_upstream or 'proxy' in kube_layers
+- name: Download the new version before any node is drained
+  import_tasks: download-upgrade.yml
