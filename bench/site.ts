@@ -1,11 +1,12 @@
 // Measures installing a cluster on fresh hosts, with site.yaml and with a minimal shell script. See bench/README.md.
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { cpus, loadavg, tmpdir } from 'node:os';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpus, loadavg } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { cgroupsFor } from '../src/lab/cgroup.ts';
 import { hostOf, labFromEnv } from '../src/lab/lab.ts';
 import type { Event } from '../src/model/event.ts';
+import { clusterLab, formatPhases, HOME, HOSTS, LAB_OPTIONS, playSeconds } from './site/lab.ts';
 import { median } from './table.ts';
 import { type Ran, timed } from './timed.ts';
 
@@ -17,29 +18,15 @@ const { values: flags } = parseArgs({
     events: { type: 'string' },
     /** Also measure a converged site.yaml and teardown.yaml. */
     more: { type: 'boolean', default: false },
-    dir: { type: 'string', default: '/var/lib/kplay-bench' },
-    network: { type: 'string', default: '10.89.4' },
+    ...LAB_OPTIONS,
   },
 });
-const HOSTS = [1, 2, 3, 4, 5, 6];
-const home = join(import.meta.dirname, '..');
-const scratch = mkdtempSync(join(tmpdir(), 'kplay-site-'));
-const env = { KPLAY_LAB_DIR: flags.dir, KPLAY_LAB_NETWORK: `${flags.network}.0/24` };
+const { env, lab, freshHosts, writeInventory, play } = clusterLab(flags);
 const progress = (line: string): void => void process.stderr.write(`${line}\n`);
-const kplay = (...args: readonly string[]): Promise<Ran> => timed({ argv: [join(home, 'bin/kplay'), ...args], env });
-
-const down = (): Promise<Ran> => kplay('lab', 'down');
-/** Boots new hosts and fills the registry with all images. */
-const freshHosts = async (): Promise<void> => {
-  await down();
-  await kplay('lab', 'up', String(HOSTS.length), '--docker');
-  await kplay('lab', 'images', 'kubernetes');
-  rmSync(join(scratch, 'pki'), { recursive: true, force: true });
-};
 
 /** CPU seconds of all hosts since they booted; NaN if systemd manages their cgroups. */
 const cpuOfHosts = async (): Promise<number> => {
-  const cgroups = await Promise.all(HOSTS.map(number => cgroupsFor(hostOf(labFromEnv(env), number).machine)));
+  const cgroups = await Promise.all(HOSTS.map((_, i) => cgroupsFor(hostOf(labFromEnv(env), i + 1).machine)));
   const stats = cgroups.flat().map(cgroup => join(cgroup, 'cpu.stat'));
   const used = stats.flatMap(stat => (existsSync(stat) ? (/^usage_usec (\d+)$/m.exec(readFileSync(stat, 'utf8')) ?? []).slice(1) : []));
   return used.length === HOSTS.length ? used.reduce((sum, microseconds) => sum + Number(microseconds) / 1e6, 0) : NaN;
@@ -54,24 +41,16 @@ interface Measured extends Built {
 }
 
 const naive = async (): Promise<Built> => {
-  const ran = await timed({ argv: ['bash', join(home, 'bench/site/naive.sh'), flags.network, flags.dir] });
+  const ran = await timed({ argv: ['bash', join(HOME, 'bench/site/naive.sh'), flags.network, flags.dir] });
   const lines = [...ran.stdout.matchAll(/^(.+) ([\d.]+)$/gm)];
   return { ...ran, phases: new Map(lines.map(([, phase = '', seconds]) => [phase, Number(seconds)])) };
 };
 
-const inventory = join(scratch, 'site');
-const play = async (playbook: string, ...args: readonly string[]): Promise<Ran & { readonly events: readonly Event[] }> => {
-  const own = ['-e', `pki_dir=${join(scratch, 'pki')}`, '-e', `etcd_backup_to=${scratch}`];
-  const ran = await kplay('run', '--json', '-i', inventory, ...own, playbook, ...args);
-  const lines = ran.stdout.trim().split('\n');
-  return { ...ran, events: lines.map(line => JSON.parse(line) as Event) };
-};
 const site = async (): Promise<Built> => {
-  const { events, ...ran } = await play('site.yaml');
+  writeInventory();
+  const { events, ...ran } = await play(HOME, 'site.yaml');
   if (flags.events) writeFileSync(flags.events, ran.stdout);
-  const plays = events.flatMap(event => (event.type === 'play-start' ? [{ name: event.name, at: Date.parse(event.time) }] : []));
-  const end = Date.parse(events.at(-1)!.time);
-  return { ...ran, phases: new Map(plays.map(({ name, at }, i) => [name, ((plays[i + 1]?.at ?? end) - at) / 1000])) };
+  return { ...ran, phases: playSeconds(events) };
 };
 const changed = (events: readonly Event[]): number =>
   events.filter(event => event.type === 'outcome' && event.outcome.status === 'changed').length;
@@ -80,13 +59,13 @@ const BUILDERS = { naive, site };
 type Builder = keyof typeof BUILDERS;
 const built: Record<Builder, Measured[]> = { naive: [], site: [] };
 const measure = async (which: Builder): Promise<void> => {
-  await freshHosts();
+  await freshHosts('--docker');
   const load = loadavg()[0]!;
   progress(`${which}: load ${load.toFixed(1)}`);
   const before = await cpuOfHosts();
   const one = await BUILDERS[which]();
   built[which].push({ ...one, load, hostsCpu: (await cpuOfHosts()) - before });
-  progress(`${which}: ${one.seconds.toFixed(1)} s (${[...one.phases].map(([name, took]) => `${name} ${took.toFixed(1)}`).join(', ')})`);
+  progress(`${which}: ${one.seconds.toFixed(1)} s (${formatPhases(one.phases)})`);
 };
 
 const report = (): readonly string[] => {
@@ -114,8 +93,6 @@ const report = (): readonly string[] => {
 
 const lines: string[] = [];
 try {
-  const text = readFileSync(join(home, 'inventories/lab-cluster'), 'utf8');
-  writeFileSync(inventory, text.replaceAll('10.89.0', flags.network).replaceAll('/var/lib/kplay-lab', flags.dir));
   const orders: readonly (readonly Builder[])[] = [
     ['naive', 'site'],
     ['site', 'naive'],
@@ -124,12 +101,11 @@ try {
   lines.push(...report());
   if (flags.more) {
     if (Number(flags.runs) % 2 === 0) await measure('site');
-    const again = await play('site.yaml');
+    const again = await play(HOME, 'site.yaml');
     lines.push('', `- site.yaml, converged: ${again.seconds.toFixed(1)} s, changed=${changed(again.events)}`);
-    lines.push(`- teardown.yaml: ${(await play('teardown.yaml', '-e', 'cluster=site')).seconds.toFixed(1)} s`);
+    lines.push(`- teardown.yaml: ${(await play(HOME, 'teardown.yaml', '-e', 'cluster=site')).seconds.toFixed(1)} s`);
   }
 } finally {
-  await down();
-  rmSync(scratch, { recursive: true, force: true });
+  await lab('down');
 }
 process.stdout.write(`${lines.join('\n')}\n`);

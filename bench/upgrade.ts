@@ -1,88 +1,105 @@
-// Measures installing a cluster and upgrading it by one minor version, with this kplay and with an older one. See bench/README.md.
+// Measures installing a cluster and upgrading it by one minor version, with this kplay, another kplay and kubespray. See bench/README.md.
 import { spawn } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { cpus, tmpdir } from 'node:os';
+import { once } from 'node:events';
+import { accessSync, writeFileSync } from 'node:fs';
+import { cpus } from 'node:os';
 import { join, resolve } from 'node:path';
+import { createInterface } from 'node:readline';
 import { parseArgs } from 'node:util';
 import { sh } from '../src/hosts/shell/sh.ts';
-import type { Event } from '../src/model/event.ts';
-import { type Ran, timed } from './timed.ts';
+import type { Report } from '../test/cluster/etcd/load.ts';
+import type { Seen } from '../test/cluster/probe.ts';
+import { clusterLab, formatPhases, HOME, HOSTS, LAB_OPTIONS, MASTERS, type Played, playSeconds } from './site/lab.ts';
+import { type Contender, report, type Result, row } from './upgrade/report.ts';
 
 const { values: flags } = parseArgs({
   options: {
     /** The directory of another kplay that is built. */
     other: { type: 'string' },
+    /** A clone of kubespray at v2.31.0. */
+    kubespray: { type: 'string' },
     /** A file for the events of this kplay's upgrade, as NDJSON. */
     events: { type: 'string' },
-    dir: { type: 'string', default: '/var/lib/kplay-bench' },
-    network: { type: 'string', default: '10.89.4' },
+    /** Leave the lab up, unless kubespray runs. */
+    keep: { type: 'boolean', default: false },
+    ...LAB_OPTIONS,
   },
 });
-const MASTERS = ['h1', 'h2', 'h3'];
-const HOSTS = [...MASTERS, 'h4', 'h5', 'h6'];
-const TARGET = ['-e', 'kube_version=1.34.3', '-e', 'etcd_version=3.6.16'];
-const home = join(import.meta.dirname, '..');
-const scratch = mkdtempSync(join(tmpdir(), 'kplay-upgrade-'));
-const inventory = join(scratch, 'site');
-const env = { KPLAY_LAB_DIR: flags.dir, KPLAY_LAB_NETWORK: `${flags.network}.0/24` };
-const lab = (...args: readonly string[]): Promise<Ran> => timed({ argv: [join(home, 'bin/kplay'), 'lab', ...args], env });
-const on = async (host: string, script: string): Promise<string> => (await lab('ssh', host, '--', script)).stdout;
+const { other, kubespray } = flags;
+// A wrong path would otherwise show only after the first contender.
+if (other !== undefined) accessSync(join(other, 'dist/cli/main.js'));
+if (kubespray !== undefined) accessSync(join(kubespray, 'upgrade-cluster.yml'));
 
-const freshHosts = async (): Promise<void> => {
-  await lab('down');
-  await lab('up', String(HOSTS.length), '--docker');
-  await lab('images', 'kubernetes');
-  // The hosts share one disk, where etcd's would be its own.
-  for (const host of MASTERS) await on(host, 'mkdir /var/etcd && mount -t tmpfs etcd /var/etcd');
-  rmSync(join(scratch, 'pki'), { recursive: true, force: true });
-};
+const TARGET = ['-e', 'kube_version=1.34.3', '-e', 'etcd_version=3.6.16'];
+const { env, lab, freshHosts, writeInventory, play } = clusterLab(flags);
+const on = (host: string, script: string): Promise<string> => lab('ssh', host, '--', script);
+const progress = (line: string): void => void process.stderr.write(`${line}\n`);
+
+/** Adds to the result of the contender that is being measured. */
+type Recorder = (part: Result) => void;
 
 /** Starts a client of the tests, which runs until the returned function asks for its report. */
-const client = <Report>(file: string, args: readonly string[], variables: object = {}): (() => Promise<Report>) => {
-  const child = spawn(process.execPath, [join(home, 'test/cluster', file), ...args], {
+const client = <Printed>(file: string, args: readonly string[], variables: object = {}): (() => Promise<Printed>) => {
+  const child = spawn(process.execPath, [join(HOME, 'test/cluster', file), ...args], {
     stdio: ['pipe', 'pipe', 'inherit'],
     env: { ...process.env, ...variables },
   });
   const printed = child.stdout.setEncoding('utf8').toArray();
   return async () => {
     child.stdin.end();
-    return JSON.parse((await printed).join('')) as Report;
+    return JSON.parse((await printed).join('')) as Printed;
   };
 };
 
-const playSeconds = (stdout: string): string => {
-  const events = stdout
-    .trim()
-    .split('\n')
-    .map(line => JSON.parse(line) as Event);
-  const plays = events.flatMap(event => (event.type === 'play-start' ? [{ name: event.name, at: Date.parse(event.time) }] : []));
-  const end = Date.parse(events.at(-1)!.time);
-  const seconds = new Map<string, number>();
-  for (const [i, { name, at }] of plays.entries()) seconds.set(name, (seconds.get(name) ?? 0) + ((plays[i + 1]?.at ?? end) - at) / 1000);
-  return [...seconds].map(([name, took]) => `${name} ${took.toFixed(0)} s`).join(', ');
-};
-
-const measure = async (directory: string): Promise<{ readonly seconds: number; readonly row: string }> => {
-  const own = ['-e', `pki_dir=${join(scratch, 'pki')}`, '-e', `etcd_backup_to=${scratch}`];
-  const play = (...args: readonly string[]): Promise<Ran> =>
-    timed({ argv: [join(directory, 'bin/kplay'), 'run', '--json', '-i', inventory, ...own, ...args], env, cwd: directory });
-  await freshHosts();
-  const install = await play('site.yaml');
-  const requests = client<{ asked: number; failed: string[] }>('probe.ts', [`https://${flags.network}.100:8443/readyz`]);
-  const writes = client<{ acknowledged: number; lost: unknown[] }>(
+/** Installs and upgrades a cluster with the kplay in a directory, and returns the upgrade's run. */
+const measureKplay = async (record: Recorder, directory: string, ...variables: readonly string[]): Promise<Played> => {
+  // kubespray installs the container runtime, so kplay has to as well.
+  await freshHosts('--bare', '--registry');
+  writeInventory(`runtime_repository=${await lab('packages')}`, 'runtime_repository_trusted=true', ...variables);
+  // The hosts share one disk, where etcd's would be its own.
+  for (const host of MASTERS) await on(host, sh`mkdir /var/etcd && mount -t tmpfs etcd /var/etcd`);
+  const step = async (name: 'install' | 'upgrade', ...args: readonly string[]): Promise<Played> => {
+    const played = await play(directory, ...args);
+    progress(`${name}, seconds by play: ${formatPhases(playSeconds(played.events))}`);
+    record({ [name]: played.seconds });
+    return played;
+  };
+  await step('install', 'site.yaml');
+  const requests = client<Seen>('probe.ts', [`https://${flags.network}.100:8443/readyz`]);
+  const writes = client<Report>(
     'etcd/load.ts',
     MASTERS.map((_, i) => `https://${flags.network}.${11 + i}:2379`),
     // At its usual rate the client takes a third of a core from the hosts.
     { LOAD_TICK_MS: '500', LOAD_TLS: join(flags.dir, 'hosts/h3/root/etc/kubernetes/pki/etcd') },
   );
-  const [upgrade] = await Promise.allSettled([play('upgrade.yaml', ...TARGET)]);
-  const [{ asked, failed }, { acknowledged, lost }] = [await requests(), await writes()];
-  if (upgrade.status === 'rejected') throw upgrade.reason;
-  const { seconds, stdout } = upgrade.value;
-  if (flags.events && directory === home) writeFileSync(flags.events, stdout);
-  process.stderr.write(`${directory}: ${playSeconds(stdout)}\n${failed.join('\n')}\n`);
-  const cells = [install.seconds.toFixed(0), seconds.toFixed(0), `${failed.length} of ${asked}`, `${lost.length} of ${acknowledged}`];
-  return { seconds, row: `| ${directory === home ? 'this' : 'other'} | ${cells.join(' | ')} |` };
+  const [upgrade] = await Promise.allSettled([step('upgrade', 'upgrade.yaml', ...TARGET)]);
+  const reports = Promise.all([requests(), writes()]);
+  // After a failed upgrade the clients may fail too, which must not hide the cause.
+  if (upgrade.status === 'rejected') {
+    await Promise.allSettled([reports]);
+    throw upgrade.reason;
+  }
+  const [{ asked, failed }, { acknowledged, lost }] = await reports;
+  for (const line of [...failed, ...lost]) progress(line);
+  record({ requests: { count: failed.length, of: asked }, writes: { count: lost.length, of: acknowledged } });
+  return upgrade.value;
+};
+
+/** bench/kubespray/run boots its own hosts, and prints a line with the seconds of each step. */
+const measureKubespray = async (record: Recorder, directory: string): Promise<void> => {
+  const layout = { HOSTS: String(HOSTS.length), MASTERS: String(MASTERS.length), STEPS: 'cluster upgrade' };
+  const child = spawn(join(HOME, 'bench/kubespray/run'), [directory, 'ansible'], {
+    stdio: ['ignore', 'pipe', 'inherit'],
+    // With its default of five forks, Ansible would run every task in two rounds.
+    env: { ...process.env, ...env, ...layout, ANSIBLE_FORKS: '20' },
+  });
+  createInterface(child.stdout).on('line', line => {
+    const [, step, seconds] = /^ansible, (cluster|upgrade): (\d+) s/.exec(line) ?? [];
+    if (step === undefined) progress(line);
+    else record({ [step === 'cluster' ? 'install' : 'upgrade']: Number(seconds) });
+  });
+  const [code, signal] = await once(child, 'close');
+  if (code !== 0) throw new Error(`bench/kubespray/run exited with ${code ?? signal}; its logs are in bench/kubespray/logs`);
 };
 
 const ETCD_TLS = '--cert /etc/kubernetes/pki/apiserver-etcd-client.crt --key /etc/kubernetes/pki/apiserver-etcd-client.key';
@@ -109,22 +126,30 @@ echo $(($(date +%s%N) - began))`;
   return sum;
 };
 
-const lines = [
-  `${cpus().length} cores, shared by ${HOSTS.length} hosts and the controller`,
-  '',
-  '| kplay | install, s | upgrade, s | failed requests | lost writes |',
-  '| --- | ---: | ---: | ---: | ---: |',
-];
-try {
-  const text = readFileSync(join(home, 'inventories/lab-cluster'), 'utf8');
-  writeFileSync(inventory, text.replaceAll('10.89.0', flags.network).replaceAll('/var/lib/kplay-lab', flags.dir));
-  const other = flags.other === undefined ? undefined : await measure(resolve(flags.other));
-  const own = await measure(home);
-  lines.push(...(other ? [other.row] : []), own.row, '');
-  if (other) lines.push(`- the upgrade takes **${(own.seconds / other.seconds).toFixed(2)} ×** the other kplay's time`);
-  lines.push(`- the components' own start times add up to ${(await floorSeconds()).toFixed(0)} s`);
-} finally {
-  process.stdout.write(`${lines.join('\n')}\n`);
-  await lab('down');
-  rmSync(scratch, { recursive: true, force: true });
-}
+const results = new Map<Contender, Result>();
+/** A contender takes many minutes, so the failure of one keeps its partial result and does not stop the others. */
+const measure = async (contender: Contender, run: (record: Recorder) => Promise<unknown>): Promise<void> => {
+  progress(`measuring ${contender}`);
+  try {
+    await run(part => {
+      const result = { ...results.get(contender), ...part };
+      results.set(contender, result);
+      progress(part.floor === undefined ? row(contender, result) : `floor: ${part.floor.toFixed(0)} s`);
+    });
+  } catch (error) {
+    progress(`${contender} failed: ${String(error)}`);
+    process.exitCode = 1;
+  }
+};
+
+await measure('this kplay', async record => {
+  const upgrade = await measureKplay(record, HOME, 'kube_hardening=true');
+  if (flags.events) writeFileSync(flags.events, upgrade.stdout);
+  record({ floor: await floorSeconds() });
+});
+if (other !== undefined) await measure('other kplay', record => measureKplay(record, resolve(other)));
+if (kubespray !== undefined) await measure('kubespray', record => measureKubespray(record, kubespray));
+
+const machine = `${cpus().length} cores, shared by ${HOSTS.length} hosts and the controller`;
+process.stdout.write([machine, '', ...report(results), ''].join('\n'));
+if (!flags.keep) await lab('down');
