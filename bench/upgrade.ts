@@ -143,7 +143,7 @@ const measure = async (contender: Contender, run: (record: Recorder) => Promise<
 };
 
 await measure('this kplay', async record => {
-  const upgrade = await measureKplay(record, HOME, 'kube_hardening=true');
+  const upgrade = await measureKplay(record, HOME, 'kube_hardening=true', 'kube_control_plane_taint=true');
   if (flags.events) writeFileSync(flags.events, upgrade.stdout);
   record({ floor: await floorSeconds() });
 });
