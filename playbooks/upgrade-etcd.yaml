@@ -9,16 +9,10 @@
         name: etcd
         tasks_from: prepare-upgrade
 
-    - name: Lock the artifacts of the new version
-      include_role:
-        name: artifacts
-        tasks_from: lock
-      when: kube_defaults | default(1) | int >= 2
-
-    - name: Pull the new etcd image before any member restarts
+    - name: Download the new etcd before any member restarts
       include_role:
         name: etcd
-        tasks_from: pull
+        tasks_from: download-upgrade
 
     - name: Save an etcd snapshot before the first change
       include_role:

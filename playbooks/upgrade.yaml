@@ -21,24 +21,31 @@
       when: "'masters' in group_names and ansible_limit | default('') not in ['etcds', 'nodes']"
 
 # upgrade-etcd.yaml checks again, because the downloads take time.
-- name: Check etcd before the downloads
+- name: Download the new etcd
   hosts: etcds
   gather_facts: false
   any_errors_fatal: true
   tasks:
-    - name: Check that etcd can be upgraded
-      include_role:
-        name: etcd
-        tasks_from: prepare-upgrade
+    - name: Check and download etcd ahead of the other layers
       when: ansible_limit | default('') not in ['etcds', 'masters', 'nodes']
+      block:
+        - name: Check that etcd can be upgraded
+          include_role:
+            name: etcd
+            tasks_from: prepare-upgrade
+
+        - name: Download etcd
+          include_role:
+            name: etcd
+            tasks_from: download-upgrade
 
 # A download that fails then stops the run before anything has restarted. Each layer also downloads what it still lacks.
-- name: Download the new version
+- name: Download the new Kubernetes
   hosts: masters:nodes
   gather_facts: false
   any_errors_fatal: true
   tasks:
-    - name: Download the new version for all layers
+    - name: Download Kubernetes for all layers
       when: ansible_limit | default('') not in ['etcds', 'nodes'] and groups['masters'] | default([]) | intersect(ansible_play_hosts) | length > 0
       block:
         - name: Download the control plane
