@@ -82,6 +82,9 @@ export const kplayOn = (inventoryFile: string, ...args: readonly string[]): Prom
 /** By a kplay that is installed in another folder. */
 export const kplayOf = (folder: string, ...args: readonly string[]): Promise<Run> =>
   runAnd(undefined, ['-i', inventory(), ...OPTIONS, ...args], join(folder, 'bin/kplay'));
+/** By that kplay, on another inventory. */
+export const otherKplayOn = (directory: string, inventoryFile: string, ...args: readonly string[]): Promise<Run> =>
+  runAnd(undefined, ['-i', inventoryFile, ...args], join(directory, 'bin/kplay'));
 const runAnd = async (watch: ((child: ChildProcess) => void) | undefined, args: readonly string[], program = 'bin/kplay'): Promise<Run> => {
   const ended = await exec(program, ['run', '--json', ...args], watch);
   const events = ended.stdout

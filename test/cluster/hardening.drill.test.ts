@@ -1,14 +1,26 @@
 import { execFileSync } from 'node:child_process';
 import { createPrivateKey, createPublicKey, sign } from 'node:crypto';
 import { once } from 'node:events';
-import { readFileSync } from 'node:fs';
+import { cpSync, readFileSync } from 'node:fs';
 import { createServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { audited, CLEAN_AUDIT } from './_audit.ts';
-import { changedBy, LAB, lab, NETWORK, on, told } from './_cluster.ts';
-import { addressOf, expectConverged, expectPodsResolve, init, kubectl, MINUTES, mirror, run, set, succeeds } from './_servers.ts';
+import { changedBy, installed, inventory, kubectl as dockerKubectl, LAB, lab, NETWORK, on, otherKplayOn, told } from './_cluster.ts';
+import {
+  addressOf,
+  expectConverged,
+  expectPodsResolve,
+  init,
+  INVENTORY,
+  kubectl,
+  MINUTES,
+  mirror,
+  run,
+  set,
+  succeeds,
+} from './_servers.ts';
 
 const LONG = { timeout: 20 * MINUTES };
 const statusOf = (path: string): Promise<string> => on('h1', `curl -sk -o /dev/null -w '%{http_code}' https://127.0.0.1:6443${path}`);
@@ -100,6 +112,34 @@ describe.runIf(process.env['KPLAY_LAB'])('a cluster without kube_hardening', () 
     await succeeds('site.yaml');
     expect(await statusOf('/version')).toBe('200');
     expect(await kubectl('get secret kept -o jsonpath={.data.a}')).toBe(btoa('b'));
+    await expectConverged();
+  });
+});
+
+describe.runIf(process.env['KPLAY_LAB'])('a cluster that 87b601c5 has installed', () => {
+  beforeAll(async () => {
+    await lab('up', '1', '--docker');
+    await lab('up', '1', '--docker', '--from', '4');
+    await lab('images', 'kubernetes');
+    const twoHosts = inventory(text => text.replaceAll(/^h[2356]\b.*\n/gm, ''));
+    cpSync(twoHosts, INVENTORY);
+    const directory = installed('87b601c5');
+    expect(told(await otherKplayOn(directory, INVENTORY, join(directory, 'playbooks/site.yaml')))).toBe('');
+    await dockerKubectl('create secret generic kept --from-literal=a=b');
+  }, 60 * MINUTES);
+  afterAll(() => lab('down'), 5 * MINUTES);
+
+  test("fails the audit, and passes it after following the audit's advice", LONG, async () => {
+    const before = await audited();
+    console.log(`before: ${Object.keys(before.fixes).length} controls fail, ${before.skipped.length} do not apply`);
+    expect(new Set(Object.values(before.fixes))).toEqual(new Set(['kube_hardening=true', 'kplay run encrypt.yaml']));
+
+    set('kube_hardening=true');
+    await succeeds('site.yaml');
+    await succeeds('encrypt.yaml');
+    expect(await audited()).toEqual({ fixes: {}, skipped: before.skipped });
+    expect(await statusOf('/version')).toBe('401');
+    expect(await dockerKubectl('get secret kept -o jsonpath={.data.a}')).toBe(btoa('b'));
     await expectConverged();
   });
 });
