@@ -23,6 +23,7 @@ export const DEFAULT_VERSIONS = {
   flannel: '0.28.10',
   'kube-network-policies': '1.1.1',
   metallb: '0.16.2',
+  helm: '4.2.0',
   haproxy: '3.2',
   agnhost: '2.66.1',
 } as const;
@@ -128,12 +129,21 @@ const FILES = {
     project: 'metallb',
     file: version => ({ url: `https://raw.githubusercontent.com/metallb/metallb/v${version}/config/manifests/metallb-native.yaml` }),
   },
+  helm: {
+    project: 'helm',
+    file(version, architecture) {
+      const url = `https://get.helm.sh/helm-v${version}-linux-${architecture}.tar.gz`;
+      return { url, checksumUrl: `${url}.sha256sum`, archiveDirectory: `linux-${architecture}` };
+    },
+  },
 } as const satisfies Readonly<Record<string, FileSource>>;
 export type FileName = keyof typeof FILES;
 export const FILE_NAMES = Object.keys(FILES) as readonly FileName[];
 
-/** Few clusters have it. Its registry is popular with workloads, so `artifact_mirror` must not cover that of every cluster. */
-export const isOptional = (name: ImageName | FileName): boolean => name.startsWith('metallb-');
+/** Only some clusters have them. Their registries are popular with workloads, so `artifact_mirror` must not cover those of every cluster. */
+export const OPTIONAL_PROJECTS: readonly Project[] = ['metallb', 'helm'];
+export const projectOf = (name: ImageName | FileName): Project => ({ ...IMAGES, ...FILES })[name].project;
+export const isOptional = (name: ImageName | FileName): boolean => OPTIONAL_PROJECTS.includes(projectOf(name));
 
 const isProject = (name: string): name is Project => Object.hasOwn(DEFAULT_VERSIONS, name);
 

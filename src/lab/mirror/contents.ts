@@ -3,9 +3,11 @@ import {
   DEFAULT_VERSIONS,
   FILE_NAMES,
   IMAGE_NAMES,
+  OPTIONAL_PROJECTS,
   fileVersionOf,
   imageOf,
   isOptional,
+  projectOf,
   versionsWith,
 } from '../../cluster/artifacts/table.ts';
 import { KplayError } from '../../model/errors.ts';
@@ -18,13 +20,13 @@ export interface Contents {
   readonly files: readonly { readonly name: FileName; readonly version: string }[];
 }
 
-/** It takes minutes to compile and few clusters have it, so it is served on request. */
-const METALLB = 'metallb';
-
-/** The table of artifacts, for the versions of Kubernetes among `words` or the default one. Fails with E_USAGE. */
+/**
+ * The table of artifacts, for the versions of Kubernetes among `words` or the default one. An optional project may take minutes to
+ * compile, so it is served only if `words` names it. Fails with E_USAGE.
+ */
 export const contentsFor = (words: readonly string[]): Contents => {
-  const requested = words.filter(word => word !== METALLB);
-  const isServed = (name: ImageName | FileName): boolean => words.includes(METALLB) || !isOptional(name);
+  const requested = words.filter(word => !OPTIONAL_PROJECTS.some(project => project === word));
+  const isServed = (name: ImageName | FileName): boolean => words.includes(projectOf(name)) || !isOptional(name);
   const wrong = requested.find(version => !/^v?1\.\d+\.\d+$/.test(version));
   if (wrong !== undefined)
     throw new KplayError('E_USAGE', `${wrong} is not a Kubernetes version`, {

@@ -9,7 +9,7 @@ import type { Lab } from '../lab.ts';
 import { run } from '../run.ts';
 import { isNative } from './architecture.ts';
 import type { Program } from './programs.ts';
-import { cniPlugins, containerd, crictl, kubernetesProgram, metallb, pathOf, programsIn, runc } from './programs.ts';
+import { cniPlugins, containerd, crictl, helm, kubernetesProgram, metallb, pathOf, programsIn, runc } from './programs.ts';
 
 /** A file's name in its release, and its SHA-256. */
 export interface Checksum {
@@ -17,11 +17,17 @@ export interface Checksum {
   readonly sha256: string;
 }
 
+/** The directory that has the programs, what tar is asked to pack, and files that are not programs. */
+interface Archive {
+  readonly directory: string;
+  readonly member: string;
+  readonly documents?: readonly string[];
+}
+
 /** How a project's release script packs its programs and publishes their checksums. */
 interface FileRecipe {
   programs(version: string): readonly Program[];
-  /** For an archive: the directory that has the programs, what tar is asked to pack, and files that are not programs. */
-  readonly archive?: { readonly directory: string; readonly member: string; readonly documents?: readonly string[] };
+  archive?(architecture: Architecture): Archive;
   checksumText?(own: Checksum, all: readonly Checksum[]): string;
 }
 
@@ -35,21 +41,26 @@ const RECIPES: Readonly<Record<FileName, FileRecipe>> = {
   kubectl: { programs: version => [kubernetesProgram('kubectl', version)], checksumText: ({ sha256 }) => sha256 },
   crictl: {
     programs: version => programsIn(crictl(version)),
-    archive: { directory: '.', member: 'crictl' },
+    archive: () => ({ directory: '.', member: 'crictl' }),
     checksumText: ({ sha256 }) => `${sha256}\n`,
   },
   containerd: {
     programs: version => programsIn(containerd(version)),
-    archive: { directory: 'bin', member: 'bin' },
+    archive: () => ({ directory: 'bin', member: 'bin' }),
     checksumText: sha256sumLine,
   },
   runc: { programs: version => programsIn(runc(version)), checksumText: (_own, all) => clearsigned(all.map(sha256sumLine).join('')) },
   'cni-plugins': {
     programs: version => programsIn(cniPlugins(version)),
-    archive: { directory: '.', member: '.', documents: ['LICENSE', 'README.md'] },
+    archive: () => ({ directory: '.', member: '.', documents: ['LICENSE', 'README.md'] }),
     checksumText: sha256sumLine,
   },
   'metallb-manifest': { programs: version => [{ name: 'metallb-native.yaml', go: metallb(version) }] },
+  helm: {
+    programs: () => [helm],
+    archive: architecture => ({ directory: `linux-${architecture}`, member: `linux-${architecture}`, documents: ['LICENSE', 'README.md'] }),
+    checksumText: sha256sumLine,
+  },
 };
 
 /** A release file in the cache, and what its checksum file contains. */
@@ -87,7 +98,7 @@ const pack = (
   architecture: Architecture,
   progress: (line: string) => void,
 ): Promise<string> => {
-  const { archive } = recipe;
+  const archive = recipe.archive?.(architecture);
   const programs = recipe.programs(version);
   return cached(join(lab.cacheDir, 'mirror/files', keyOf([programs, archive, architecture])), async (into, scratch) => {
     const [root, file] = [join(scratch, 'root'), join(into, 'file')];

@@ -130,3 +130,8 @@ export const metallb = (version: string): GoPrograms => ({
   packages: packagesIn('go.universe.tf/metallb', ['controller', 'speaker']),
   texts: { 'metallb-native.yaml': ['config/manifests/metallb-native.yaml'] },
 });
+
+export const helm: Program = {
+  name: 'helm',
+  conda: { file: 'kubernetes-helm-4.2.0-h519d9b9_0', sha256: '3ffe57d53a8e727ac8c896efad0c2cd334bda2aa9d79332a0b63beccbbff693b' },
+};

@@ -15,7 +15,7 @@ import { KUBERNETES, OTHER, OWN, PAUSE, Project, role } from './_project.ts';
 import { LOGIN, startProxy } from './_servers.ts';
 
 /** The cluster needs every artifact of the table. */
-const EVERYTHING = { kube_network: 'flannel', metallb_addresses: ['10.0.0.200'] };
+const EVERYTHING = { kube_network: 'flannel', metallb_addresses: ['10.0.0.200'], kube_needs_helm: true };
 
 describe('the lock file', () => {
   test('records each artifact once for all hosts, and a moved tag does not change it', async () => {
@@ -93,8 +93,13 @@ describe('release files', () => {
 
   test('are unpacked into a directory of programs, once, and the login does not follow the redirect', async () => {
     const project = await Project.start();
-    const releases = FILE_NAMES.filter(name => !isOptional(name)).map(name => [name, fileVersionOf(name, DEFAULT_VERSIONS)] as const);
-    const tasks = [role('lock'), ...releases.map(([name, version]) => install(project, name, version))];
+    const releases = FILE_NAMES.filter(name => name !== 'metallb-manifest').map(
+      name => [name, fileVersionOf(name, DEFAULT_VERSIONS)] as const,
+    );
+    const tasks = [
+      { ...role('lock'), vars: { kube_needs_helm: true } },
+      ...releases.map(([name, version]) => install(project, name, version)),
+    ];
     expect((await project.run(tasks, {}, '--check')).code).toBe(0);
     expect(existsSync(join(project.directory, 'opt'))).toBe(false);
     expect((await project.run(tasks)).code).toBe(0);

@@ -9,10 +9,11 @@ const recipeOf = (name: ImageName, kubernetes: string = DEFAULT_VERSIONS.kuberne
 const referencesFor = (...versions: readonly string[]): readonly string[] => contentsFor(versions).images.map(({ reference }) => reference);
 
 describe('contents of the mirror', () => {
-  test('are every image and file of the table, but MetalLB only on request', () => {
+  test('are every image and file of the table, but MetalLB and Helm only on request', () => {
     expect(referencesFor('metallb')).toEqual(expect.arrayContaining(IMAGE_NAMES.map(name => imageOf(name, DEFAULT_VERSIONS))));
-    expect(contentsFor(['metallb']).files.map(({ name }) => name)).toEqual(FILE_NAMES);
+    expect(contentsFor(['metallb', 'helm']).files.map(({ name }) => name)).toEqual(FILE_NAMES);
     expect(JSON.stringify(contentsFor([]))).not.toContain('metallb-');
+    expect(contentsFor(['metallb']).files.map(({ name }) => name)).not.toContain('helm');
   });
   test('have each requested version once, with or without its v', () => {
     const references = referencesFor('1.33.4', 'v1.34.3', '1.34.3');

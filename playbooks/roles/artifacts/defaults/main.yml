@@ -12,4 +12,6 @@ artifact_bundle: ''
 
 # The artifacts that are locked, checked and bundled.
 artifacts_images: "{{ kube_needed_images | default(kube_upstream_images.values() | list) }}"
-artifacts_files: "{{ ['containerd', 'runc', 'crictl', 'cni-plugins', 'kubelet', 'kubectl'] + (['metallb-manifest'] if kube_has_metallb else []) }}"
+artifacts_files: >-
+  {{ ['containerd', 'runc', 'crictl', 'cni-plugins', 'kubelet', 'kubectl']
+  + (['metallb-manifest'] if kube_has_metallb else []) + (['helm'] if kube_needs_helm else []) }}

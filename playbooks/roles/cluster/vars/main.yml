@@ -48,6 +48,7 @@ kube_defaults_file: /etc/kubernetes/kplay-defaults
 
 kube_has_policies: "{{ kube_network == 'flannel' and 'network' in kube_layers }}"
 kube_has_metallb: "{{ metallb_addresses | length > 0 }}"
+kube_needs_helm: "{{ platform_charts | default([]) | length > 0 }}"
 kube_is_dual_stack: "{{ kube_pod_cidr_ipv6 | default('', true) != '' }}"
 # As Kubernetes' flags take them: IPv4 first.
 kube_pod_cidrs: "{{ [kube_pod_cidr, kube_pod_cidr_ipv6] | select | join(',') }}"
