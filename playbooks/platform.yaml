@@ -34,3 +34,7 @@
 
 - import_playbook: platform-delivery.yaml
   tags: delivery
+
+# Charts come last, because they may need storage and the ingress.
+- import_playbook: platform-charts.yaml
+  tags: charts

@@ -6,6 +6,7 @@ import { alternatives } from './system/alternatives.ts';
 import { apt, packageModule } from './packages/apt.ts';
 import { archive } from './archives/archive.ts';
 import { artifactBundle } from './cluster/artifact_bundle.ts';
+import { artifactChart } from './cluster/artifact_chart.ts';
 import { artifactCheck } from './cluster/artifact_check.ts';
 import { artifactFile } from './cluster/artifact_file.ts';
 import { artifactImage } from './cluster/artifact_image.ts';
@@ -52,6 +53,8 @@ import { getUrl } from './network/get_url.ts';
 import { git } from './git/git.ts';
 import { group } from './system/group.ts';
 import { groupBy } from './flow/group_by.ts';
+import { helmApply, helmUninstall } from './helm/helm-commands.ts';
+import { helmDiff } from './helm/helm_diff.ts';
 import { hostname } from './system/hostname.ts';
 import { includeVars } from './flow/include_vars.ts';
 import { iniFile } from './edit/ini_file.ts';
@@ -104,6 +107,7 @@ const modules: readonly (AnyModule | AnyApiModule | Action)[] = [
   apt,
   archive,
   artifactBundle,
+  artifactChart,
   artifactCheck,
   artifactFile,
   artifactImage,
@@ -151,6 +155,9 @@ const modules: readonly (AnyModule | AnyApiModule | Action)[] = [
   git,
   group,
   groupBy,
+  helmApply,
+  helmDiff,
+  helmUninstall,
   hostname,
   includeVars,
   iniFile,

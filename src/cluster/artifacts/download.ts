@@ -58,13 +58,13 @@ export const statusError = ({ url, status }: Response): KplayError => {
 };
 
 /** The whole body of a successful response that is known to be small. */
-export const readDocument = async (response: Response): Promise<Buffer> => {
+export const readDocument = async (response: Response, maxBytes = MAX_DOCUMENT_BYTES): Promise<Buffer> => {
   if (response.status !== 200) throw statusError(response);
   const chunks: Buffer[] = [];
   let size = 0;
   for await (const chunk of response.body) {
     size += chunk.length;
-    if (size > MAX_DOCUMENT_BYTES) throw new KplayError('E_STATE', `${shown(response.url)} is larger than ${MAX_DOCUMENT_BYTES} bytes`);
+    if (size > maxBytes) throw new KplayError('E_STATE', `${shown(response.url)} is larger than ${maxBytes} bytes`);
     chunks.push(chunk);
   }
   return Buffer.concat(chunks);

@@ -8,7 +8,7 @@ import { writeAtomically } from '../../model/files/replace-file.ts';
 export interface Lock {
   /** The digest of each image's index, by `REGISTRY/REPOSITORY:TAG`. */
   readonly images: Readonly<Record<string, string>>;
-  /** `sha256:HEX` of each release file, by URL. */
+  /** `sha256:HEX` of each release file, by URL, and of each chart's archive, by `REPOSITORY/CHART:VERSION`. */
   readonly files: Readonly<Record<string, string>>;
 }
 export const EMPTY_LOCK: Lock = { images: {}, files: {} };

@@ -86,6 +86,12 @@ export class Repository {
     yield* response.body;
   }
 
+  /** A blob that fits in memory. The caller verifies the content. */
+  async readBlob(digest: string, maxBytes: number): Promise<Buffer> {
+    using response = await this.#request('GET', `blobs/${digest}`);
+    return await readDocument(response, maxBytes);
+  }
+
   /** Authenticates after each 401, because tokens expire during long downloads. */
   async #request(method: 'GET' | 'HEAD', path: string): Promise<Response> {
     const send = (url: URL, authorization?: string): Promise<Response> =>

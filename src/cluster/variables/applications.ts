@@ -101,7 +101,7 @@ export const convergeVariables = (type: VariableTypes): Variables => ({
   converge_jitter: variable(type.text, 'The maximum random delay of each start.'),
   converge_dir: variable(type.orEmpty(type.path), 'The working directory of the job.', { default: 'required' }),
   converge_playbook: variable({ ...oneOrMore(type), expected: 'a playbook, or a list of playbooks' }, 'What the job runs.', {
-    default: '`site.yaml`, and `platform.yaml` with `platform_parts`',
+    default: '`site.yaml`, and `platform.yaml` with `platform_parts` or `platform_charts`',
   }),
   converge_inventory: variable(type.orEmpty(type.path), 'The `--inventory` of the job.', { default: 'that of `kplay.config.yaml`' }),
   converge_limit: variable(type.orEmpty(type.text), 'The `--limit` of the job.'),

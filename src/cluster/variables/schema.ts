@@ -1,4 +1,5 @@
 import { convergeVariables, deliveryVariables, platformArguments, testClusterVariables, trafficVariables } from './applications.ts';
+import { chartVariables } from './charts.ts';
 import { artifactVariables, hostVariables, imageVariables } from './hosts.ts';
 import { clusterVariables, etcdVariables, networkVariables, nodeVariables, pkiVariables } from './kubernetes.ts';
 import { podNetworkVariables } from './networks.ts';
@@ -13,6 +14,7 @@ export type VariableSchema = ReadonlyMap<string, Variable>;
 /** The variables of the platform and of the applications' runbooks, by section of the reference. */
 export const platformSections = (types = variableTypes()): Readonly<Record<string, Variables>> => ({
   Platform: platformVariables(types),
+  'Helm charts': chartVariables(),
   Storage: storageVariables(types),
   'Image registry': registryVariables(types),
   Ingress: ingressVariables(types),

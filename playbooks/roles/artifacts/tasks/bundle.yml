@@ -15,6 +15,14 @@
   delegate_to: localhost
   register: artifacts_bundled
 
+- name: Download Helm charts into the bundle
+  artifact_chart:
+    releases: "{{ platform_charts }}"
+    dest: "{{ bundle_output }}"
+    sources: "{{ artifacts_sources }}"
+  delegate_to: localhost
+  when: platform_charts | default([], true) | length > 0
+
 - name: Report the bundle
   debug:
     msg: >-

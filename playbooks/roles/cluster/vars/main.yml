@@ -21,7 +21,9 @@ kube_needed_images: >-
   + ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'] | map('extract', kube_images) | list
   + kube_layers | select('in', kube_layer_images) | map('extract', kube_layer_images) | list + kube_addon_images }}
 kube_addon_images: >-
-  {{ ([policies_image] if kube_has_policies else []) + ([metallb_controller_image, metallb_speaker_image] if kube_has_metallb else []) }}
+  {{ ([policies_image] if kube_has_policies else []) + ([metallb_controller_image, metallb_speaker_image] if kube_has_metallb else [])
+  + kube_chart_images }}
+kube_chart_images: "{{ platform_charts | default([], true) | map(attribute='images', default=[]) | flatten | unique | list }}"
 kube_layer_images:
   loadbalancer: "{{ loadbalancer_haproxy_image }}"
   proxy: "{{ kube_images['kube-proxy'] }}"
@@ -48,7 +50,7 @@ kube_defaults_file: /etc/kubernetes/kplay-defaults
 
 kube_has_policies: "{{ kube_network == 'flannel' and 'network' in kube_layers }}"
 kube_has_metallb: "{{ metallb_addresses | length > 0 }}"
-kube_needs_helm: "{{ platform_charts | default([]) | length > 0 }}"
+kube_needs_helm: "{{ platform_charts | default(none) is not none }}"
 kube_is_dual_stack: "{{ kube_pod_cidr_ipv6 | default('', true) != '' }}"
 # As Kubernetes' flags take them: IPv4 first.
 kube_pod_cidrs: "{{ [kube_pod_cidr, kube_pod_cidr_ipv6] | select | join(',') }}"

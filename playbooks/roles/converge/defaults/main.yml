@@ -8,7 +8,7 @@ converge_jitter: 10m
 # The working directory. kplay.config.yaml, which configures the guards, is searched for from there upward.
 converge_dir: ''
 # A playbook, or a list of playbooks.
-converge_playbook: "{{ ['site.yaml', 'platform.yaml'] if platform_parts | default([]) else 'site.yaml' }}"
+converge_playbook: "{{ ['site.yaml', 'platform.yaml'] if platform_parts | default([]) or platform_charts | default(none) is not none else 'site.yaml' }}"
 # Empty: the inventory of kplay.config.yaml.
 converge_inventory: ''
 converge_limit: ''

@@ -1,5 +1,7 @@
 # The components to install: registry, storage, ingress, addons, metrics, logs, delivery.
 platform_parts: []
+# The Helm releases (docs/guides/platform/charts.md). An empty list uninstalls those that kplay installed; null changes none.
+platform_charts: null
 # The components' passwords are derived from this secret. Use 20 characters or more, and keep it in a vault.
 platform_secret: ''
 # Seconds that a component may take to become ready.
