@@ -5,11 +5,11 @@ import type { ModuleDefinition } from '../../model/catalog.ts';
 const SECRET = /pass(?!ive)|secret|token|cryptkey|^(content|stdin)$/i;
 const HIDDEN = 'VALUE_SPECIFIED_IN_NO_LOG_PARAMETER';
 
+/** At any depth, because logins and a release's `secret_values` are parts of other arguments. */
+const redacted = (name: string, value: unknown): unknown => (SECRET.test(name) && value !== null && value !== undefined ? HIDDEN : value);
+
 /** The module's arguments including defaults, as `-vvv` shows them in Ansible. */
 export const invocationFields = ({ args: { shape } }: ModuleDefinition, args: Readonly<Record<string, unknown>>): Fields => {
-  const given = Object.keys({ ...shape, ...args }).map(name => {
-    const value = args[name] ?? null;
-    return [name, SECRET.test(name) && value !== null ? HIDDEN : value];
-  });
-  return { invocation: { module_args: JSON.parse(JSON.stringify(Object.fromEntries(given))) as Fields } };
+  const given = Object.fromEntries(Object.keys({ ...shape, ...args }).map(name => [name, args[name] ?? null]));
+  return { invocation: { module_args: JSON.parse(JSON.stringify(given, redacted)) as Fields } };
 };

@@ -9,3 +9,10 @@ test('-vvv tells with what a module was called, and no secrets', () => {
     module_args: { name: 'ann', password: 'VALUE_SPECIFIED_IN_NO_LOG_PARAMETER', system: null, shell: null },
   });
 });
+
+test('-vvv hides secrets inside arguments', () => {
+  const args = { releases: [{ name: 'web', secret_values: { key: 'hunter2' } }], sources: { logins: { host: { password: 'hunter2' } } } };
+  const shown = JSON.stringify(invocationFields(catalog().get('artifact_chart') as HostModule, args));
+  expect(shown).toContain('"name":"web"');
+  expect(shown).not.toContain('hunter2');
+});
