@@ -1,7 +1,7 @@
 import { KplayError } from '../../model/errors.ts';
 import type { Fields } from '../../model/json.ts';
 import { didYouMean } from '../../model/text/nearest.ts';
-import { isBefore } from '../versions/version.ts';
+import { firstVersionWith, supports } from '../features.ts';
 
 /** A namespace that others cannot reach. */
 export interface Tenant {
@@ -26,8 +26,6 @@ export interface TenantCluster {
 export const POLICY_NAME = 'kplay-tenant';
 export const NAMESPACE_LABEL = 'kubernetes.io/metadata.name';
 export const BANDWIDTH_ANNOTATION = 'kplay.dev/bandwidth';
-/** The first version that has MutatingAdmissionPolicy without a feature gate. */
-const MUTATING_POLICIES_SINCE = '1.36';
 
 /** The objects that implement the tenants. Fails with E_ARGS for a declaration that cannot work. */
 export const tenantPolicies = (tenants: Tenants, cluster: TenantCluster): readonly Fields[] => {
@@ -51,9 +49,9 @@ const requireValid = (tenants: Tenants, { trusted, kubeVersion }: TenantCluster)
         `is joined to ${unknown}, which is not a tenant`,
         didYouMean(unknown, [...tenants.keys()]) ?? `add ${unknown} to kube_tenants`,
       );
-    if (bandwidth !== undefined && isBefore(kubeVersion, MUTATING_POLICIES_SINCE))
+    if (bandwidth !== undefined && !supports(kubeVersion, 'mutating-policies'))
       refuse(
-        `has a bandwidth limit, which needs Kubernetes ${MUTATING_POLICIES_SINCE} or later, not ${kubeVersion}`,
+        `has a bandwidth limit, which needs Kubernetes ${firstVersionWith('mutating-policies')} or later, not ${kubeVersion}`,
         'annotate its pods with kubernetes.io/ingress-bandwidth and kubernetes.io/egress-bandwidth instead',
       );
   }
