@@ -36,8 +36,8 @@ const bothCidrs: ClusterCheck = ({ podCidrIpv6, serviceCidrIpv6 }) =>
     ? []
     : finding('dual-stack', 'error', 'dual stack needs both kube_pod_cidr_ipv6 and kube_service_cidr_ipv6', 'set both, or neither');
 
-const pool: ClusterCheck = ({ loadBalancerPool, vip, inventory }) =>
-  [{ name: 'kube_vip', address: vip }, ...inventory]
+const pool: ClusterCheck = ({ loadBalancerPool, vip, inventory, hosts }) =>
+  [{ name: 'kube_vip', address: vip }, ...inventory, ...hosts.map(({ name, settings }) => ({ name, address: settings.addressIpv6 }))]
     .filter(({ address }) => isInPool(address, loadBalancerPool))
     .flatMap(({ name, address }) =>
       finding('metallb', 'error', `metallb_addresses contains ${address}, the address of ${name}`, 'list only unused addresses'),

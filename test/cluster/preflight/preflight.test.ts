@@ -34,6 +34,7 @@ const CASES: readonly Case[] = [
   ['a pool of unused addresses', {}, { loadBalancerPool: ['10.0.0.200-10.0.0.220', 'fd00::/120'] }],
   ['a pool with the VIP', {}, { loadBalancerPool: ['10.0.0.96/28'] }, 'error metallb'],
   ['a pool with a host', {}, { loadBalancerPool: [addressOf(4)] }, 'error metallb'],
+  ["a pool with a host's IPv6 address", { settings: { addressIpv6: 'fd00::11' } }, { loadBalancerPool: ['fd00::/120'] }, 'error metallb'],
   ['only an IPv6 Service CIDR', {}, { serviceCidrIpv6: 'fd00:96::/112' }, 'error dual-stack'],
   ['a pod CIDR that grows', { report: { ...MEMBER, podCidrs: ['10.244.0.0/17'] } }, {}],
   ['another pod CIDR', { report: { ...MEMBER, podCidrs: ['10.200.0.0/16'] } }, {}, 'error cidr-change'],
