@@ -11,7 +11,7 @@ export interface HostsFile {
 
 /** The hosts.toml of each registry that has a mirror or may need the CA. `registries` are those in use beside upstream's. */
 export const hostsFiles = (sources: Sources, registries: readonly string[], caPath: string): readonly HostsFile[] => {
-  const named = [...upstreamRegistries(), ...registries, ...Object.keys(sources.mirrors), ...Object.keys(sources.logins)];
+  const named = [...upstreamRegistries(sources), ...registries, ...Object.keys(sources.mirrors), ...Object.keys(sources.logins)];
   return [...new Set(named).difference(new Set(upstreamFileHosts()))].flatMap(registry => {
     const isMirrored = mirrorOf(sources, registry) !== undefined;
     if (!isMirrored && sources.ca === '') return [];

@@ -1,6 +1,6 @@
 import { KplayError } from '../../model/errors.ts';
 import { DOCKER_HUB, isRegistry, parseReference } from './reference.ts';
-import { DEFAULT_VERSIONS, FILE_NAMES, fileVersionOf, IMAGE_NAMES, imageOf, isOptional, releaseFileOf } from './table.ts';
+import { DEFAULT_VERSIONS, FILE_NAMES, fileVersionOf, IMAGE_NAMES, type ImageName, imageOf, isOptional, releaseFileOf } from './table.ts';
 
 export interface Login {
   readonly username: string;
@@ -13,6 +13,8 @@ export interface Sources {
   readonly mirror: string;
   /** URL prefix by source host. An empty one exempts that host from `mirror`. */
   readonly mirrors: Readonly<Record<string, string>>;
+  /** The registries of the cluster's images. */
+  readonly registriesInUse: readonly string[];
   /** PEM certificates that are trusted beside the system's. */
   readonly ca: string;
   /** By `host[:port]` of the server that asks for it. */
@@ -23,8 +25,11 @@ export interface Sources {
 
 const DOCKER_HUB_API = 'registry-1.docker.io';
 
-export const upstreamRegistries = (): readonly string[] => [
-  ...new Set(IMAGE_NAMES.filter(name => !isOptional(name)).map(name => parseReference(imageOf(name, DEFAULT_VERSIONS)).registry)),
+const registryOf = (name: ImageName): string => parseReference(imageOf(name, DEFAULT_VERSIONS)).registry;
+
+/** The registry of an optional project counts only while it is in use: workloads pull from it too, and a mirror may not serve it. */
+export const upstreamRegistries = ({ registriesInUse }: Sources): readonly string[] => [
+  ...new Set(IMAGE_NAMES.filter(name => !isOptional(name) || registriesInUse.includes(registryOf(name))).map(registryOf)),
 ];
 export const upstreamFileHosts = (): readonly string[] => [
   ...new Set(FILE_NAMES.map(name => new URL(releaseFileOf(name, fileVersionOf(name, DEFAULT_VERSIONS), 'amd64').url).host)),
@@ -55,9 +60,10 @@ export const checkSources = ({ mirror, mirrors, logins, proxy }: Sources): void 
 const withoutSlash = (prefix: string): string => prefix.replace(/\/+$/, '');
 
 /** The URL prefix that replaces a source host. `mirror` covers only upstream's hosts: a registry of the user's own is not behind it. */
-export const mirrorOf = ({ mirror, mirrors }: Sources, host: string): string | undefined => {
+export const mirrorOf = (sources: Sources, host: string): string | undefined => {
+  const { mirror, mirrors } = sources;
   if (Object.hasOwn(mirrors, host)) return withoutSlash(mirrors[host] ?? '') || undefined;
-  const isCovered = mirror !== '' && [...upstreamRegistries(), ...upstreamFileHosts()].includes(host);
+  const isCovered = mirror !== '' && [...upstreamRegistries(sources), ...upstreamFileHosts()].includes(host);
   return isCovered ? `${withoutSlash(mirror)}/${host}` : undefined;
 };
 

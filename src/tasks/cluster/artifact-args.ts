@@ -26,9 +26,10 @@ export const sourcesArg = () =>
       no_proxy: list.default([]),
       bundle: textOrNone,
       lock: textOrNone,
+      images_in_use: list.default([]),
     })
     .prefault({})
-    .describe('`mirror`, `mirrors`, `ca`, `logins`, `proxy`, `no_proxy`, `bundle` and `lock`: the `artifact_*` variables of these names.');
+    .describe('`mirror`, `mirrors`, `ca`, `logins`, `proxy`, `no_proxy`, `bundle` and `lock`: the `artifact_*` variables of these names. ' + "`images_in_use`: the cluster's images, whose upstream registries `mirror` covers.");
 type SourcesArg = z.output<ReturnType<typeof sourcesArg>>;
 
 export const artifactsArgs = () => ({
@@ -72,11 +73,13 @@ const readCa = async (file: string, controller: Controller): Promise<string> => 
   return `${certificates.join('\n')}\n`;
 };
 
-export const sourcesOf = async ({ mirror, mirrors, ca, logins, proxy, no_proxy }: SourcesArg, controller: Controller): Promise<Sources> => {
+export const sourcesOf = async (given: SourcesArg, controller: Controller): Promise<Sources> => {
+  const { mirror, mirrors, ca, logins, proxy, no_proxy, images_in_use } = given;
+  const registriesInUse = images_in_use.map(image => parseReference(image).registry);
   const noProxy = [...new Set(no_proxy.flatMap(entry => entry.split(/[\s,]+/)).filter(Boolean))];
   const caFile = ca && controllerPath(ca);
   const pem = caFile && (await controller.once(`artifact_ca ${caFile}`, () => readCa(caFile, controller)));
-  const sources = { mirror, mirrors, logins, proxy, noProxy, ca: pem };
+  const sources = { mirror, mirrors, registriesInUse, logins, proxy, noProxy, ca: pem };
   checkSources(sources);
   return sources;
 };

@@ -8,7 +8,7 @@ import { parseReference } from '../../../src/cluster/artifacts/reference.ts';
 import { type Artifacts, checksumIn } from '../../../src/cluster/artifacts/resolve.ts';
 import { checkSources, fileUrl, loginFor, proxyFor, registryApi, type Sources } from '../../../src/cluster/artifacts/sources.ts';
 
-const NONE: Sources = { mirror: '', mirrors: {}, ca: '', logins: {}, proxy: '', noProxy: [] };
+const NONE: Sources = { mirror: '', mirrors: {}, registriesInUse: [], ca: '', logins: {}, proxy: '', noProxy: [] };
 const [A, B] = ['a'.repeat(64), 'b'.repeat(64)];
 
 test.for([
@@ -39,6 +39,13 @@ test("the mirror covers upstream's hosts, and a mirror of one host wins", () => 
   ]);
   expect(fileUrl(sources, 'https://dl.k8s.io/release/x').href).toBe('https://m.example/all/dl.k8s.io/release/x');
   expect(fileUrl({ ...sources, mirrors: { 'dl.k8s.io': 'https://k.example' } }, 'https://dl.k8s.io/x').href).toBe('https://k.example/x');
+});
+
+test("the mirror covers an optional project's registry only while it is in use, and never the user's own", () => {
+  const mirrored = (...registriesInUse: readonly string[]): readonly string[] =>
+    hostsFiles({ ...NONE, mirror: 'https://m.example', registriesInUse }, registriesInUse, '/ca').map(({ registry }) => registry);
+  expect(mirrored('own.example')).toEqual(['registry.k8s.io', 'gcr.io', 'ghcr.io', 'docker.io']);
+  expect(mirrored('quay.io')).toContain('quay.io');
 });
 
 test('a login is for one host and port', () => {

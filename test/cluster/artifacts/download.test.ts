@@ -9,7 +9,7 @@ import { listen, LOGIN, Mirror, newCertificate, startProxy } from './_servers.ts
 
 const downloaderOf = (sources: Partial<Sources>, signal = new AbortController().signal): Downloader =>
   new Downloader(
-    { mirror: '', mirrors: {}, ca: '', logins: {}, proxy: '', noProxy: [], ...sources },
+    { mirror: '', mirrors: {}, registriesInUse: [], ca: '', logins: {}, proxy: '', noProxy: [], ...sources },
     {
       host: 'h1',
       signal,

@@ -1,12 +1,13 @@
 artifacts_sources:
   mirror: "{{ artifact_mirror }}"
-  mirrors: "{{ artifacts_optional_mirrors | combine(artifact_mirrors) }}"
+  mirrors: "{{ artifact_mirrors }}"
   ca: "{{ artifact_ca }}"
   logins: "{{ artifact_logins }}"
   proxy: "{{ artifact_proxy }}"
   no_proxy: "{{ [artifact_no_proxy, artifacts_direct] | flatten if artifact_proxy else [] }}"
   bundle: "{{ artifact_bundle }}"
   lock: "{{ artifact_lock }}"
+  images_in_use: "{{ artifacts_images if artifact_mirror else [] }}"
 
 # Never reached through the proxy. Other workers are left out: each new one would restart containerd on all hosts.
 artifacts_direct:
@@ -17,6 +18,3 @@ artifacts_direct:
 # Registries whose hosts.toml the roles runtime and registry write.
 artifacts_other_registries: >-
   {{ [(registry | default('')).split('/') | first] + ([registry_endpoint] + registry_mirrors | default({}) | list if platform_secret | default('') != '' else []) }}
-
-# artifact_mirror covers MetalLB's registry only in a cluster that has MetalLB.
-artifacts_optional_mirrors: "{{ {'quay.io': artifact_mirror | regex_replace('/*$', '/quay.io', count=1)} if artifact_mirror and kube_has_metallb else {} }}"
