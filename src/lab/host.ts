@@ -61,6 +61,7 @@ const individualize = async (lab: Lab, host: Host, { kind: name, secondAddress }
     sh`set -eu`,
     !kind?.managesNetwork && addressScript(lab, host),
     MOUNTS,
+    BPF_MOUNT,
     secondAddress && secondInterfaceScript(secondAddress),
   ];
   await writeFiles(host.root, {
@@ -107,4 +108,13 @@ const MOUNTS = sh`while read -r _ at _; do
   case $at in /sys/fs/cgroup* | /proc/sys) mount -o remount,bind,rw "$at" ;; esac
 done </proc/mounts
 mount --make-rshared /
+`;
+
+// Cilium pins its maps there. systemd-nspawn's /sys is a read-only tmpfs without that mount point.
+const BPF_MOUNT = sh`if [ ! -d /sys/fs/bpf ]; then
+  mount -o remount,bind,rw /sys
+  mkdir /sys/fs/bpf
+  mount -o remount,bind,ro /sys
+fi
+mountpoint -q /sys/fs/bpf || mount -t bpf bpf /sys/fs/bpf
 `;

@@ -5,7 +5,13 @@ import { SYSTEM_PATH } from './run.ts';
 
 const DIRECTORY = '/usr/lib/kplay-lab';
 
+// `runc exec` reads the capabilities from a file of its own, and a container whose postStart hook fails is killed.
 const WRAPPER = sh`${raw(STRIP_SYS_RESOURCE)}
+previous=
+for arg do
+  [ "$previous" != --process ] || sed -i 's/"CAP_SYS_RESOURCE",//g; s/,"CAP_SYS_RESOURCE"//g' "$arg"
+  previous=$arg
+done
 PATH=${SYSTEM_PATH} exec runc "$@"
 `;
 

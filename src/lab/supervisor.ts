@@ -53,7 +53,7 @@ const nspawn = async (lab: Lab, host: Host): Promise<readonly string[]> => [
   ...((await isSystemdMachine()) ? [] : ['--keep-unit']),
   `--network-bridge=${lab.bridge}`,
   '--capability=all',
-  '--system-call-filter=@keyring bpf',
+  '--system-call-filter=@keyring bpf perf_event_open',
   ...DATA.map(name => `--bind=${join(host.dir, name)}:/var/lib/${name}`),
   '--bind=/dev/kmsg',
   // CephFS is mounted through it. A machine without it still has a lab for all else.
