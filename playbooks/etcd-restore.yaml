@@ -114,7 +114,7 @@
         name: component
         tasks_from: terminate
       vars:
-        component_processes: [kube-controller-manager, kube-scheduler, kubelet, kube-proxy, flanneld]
+        component_processes: [kube-controller-manager, kube-scheduler, kubelet, kube-proxy, flanneld, cilium-agent, cilium-operator-generic]
 
 - import_playbook: k8s.yaml
   when: groups['masters'] | default([]) | length > 0

@@ -76,6 +76,8 @@
     - node
     - role: flannel
       tags: network
+    - role: cilium
+      tags: network
 
 # CoreDNS starts in parallel with the pods of the smoke test, which waits for both.
 - name: Install CoreDNS

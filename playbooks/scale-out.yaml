@@ -16,6 +16,12 @@
       include_role:
         name: cluster
         tasks_from: check-join-version
+
+    - name: Check that the cluster has the inventory's pod network
+      include_role:
+        name: cluster
+        tasks_from: check-network
+      when: "'network' in kube_layers"
   roles:
     - role: preflight
       preflight_may_bootstrap: false
@@ -114,6 +120,8 @@
     - role: node
       when: scale_node
     - role: flannel
+      when: scale_node
+    - role: cilium
       when: scale_node
     - role: tenants
       when: scale_node

@@ -16,6 +16,7 @@ const CLUSTER: ClusterNetwork = {
   vipPort: '8443',
   kubeletPort: '10250',
   vxlanPort: '8472',
+  hasCilium: false,
   hasMetallb: false,
   nodePorts: '30000-32767',
   podCidr: '10.244.0.0/16',
@@ -38,6 +39,12 @@ describe('ports', () => {
       '8472/udp 10.0.0.11',
       '8472/udp 10.0.0.12/31',
     ]);
+  });
+
+  test("Cilium adds its agents' health port on the nodes", () => {
+    const cluster = { ...CLUSTER, hasCilium: true };
+    expect(rulesOf('n1', cluster)).toEqual([...rulesOf('n1'), '4240/tcp 10.0.0.11', '4240/tcp 10.0.0.12/31']);
+    expect(rulesOf('e1', cluster)).toEqual(rulesOf('e1'));
   });
 
   test('a control plane node adds the API, and VRRP from its peers', () => {

@@ -27,6 +27,7 @@ const networkOf = (input: Value): ClusterNetwork => {
     vipPort: text('vipPort'),
     kubeletPort: text('kubeletPort'),
     vxlanPort: text('vxlanPort'),
+    hasCilium: isTruthy(field('hasCilium')),
     hasMetallb: isTruthy(field('hasMetallb')),
     nodePorts: text('nodePorts'),
     podCidr: text('podCidr'),

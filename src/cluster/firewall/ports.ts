@@ -13,6 +13,7 @@ export interface ClusterNetwork {
   readonly vipPort: string;
   readonly kubeletPort: string;
   readonly vxlanPort: string;
+  readonly hasCilium: boolean;
   readonly hasMetallb: boolean;
   /** `30000-32767`. */
   readonly nodePorts: string;
@@ -31,6 +32,9 @@ export interface Opening {
 
 /** Where MetalLB's speakers detect that a node is down. */
 const MEMBERLIST_PORT = '7946';
+
+/** Where Cilium's agents probe one another. */
+const CILIUM_HEALTH_PORT = '4240';
 
 const addressOf = (host: string, { addresses }: ClusterNetwork): number => {
   const address = addresses[host] ?? host;
@@ -69,6 +73,7 @@ export const openingsOf = (host: string, cluster: ClusterNetwork): readonly Open
       { protocol: 'udp', ports: cluster.nodePorts },
     );
     if (layers.includes('network')) openings.push({ protocol: 'udp', ports: cluster.vxlanPort, peers: kubelets });
+    if (cluster.hasCilium) openings.push({ protocol: 'tcp', ports: CILIUM_HEALTH_PORT, peers: kubelets });
     if (cluster.hasMetallb)
       openings.push(
         { protocol: 'tcp', ports: MEMBERLIST_PORT, peers: kubelets },

@@ -13,5 +13,5 @@ export const showLogs =
     ({
       container: `exec ${hosts} -a 'docker logs --tail 20 ${name}'`,
       unit: `exec ${hosts} -a 'journalctl -n 20 -u ${name}'`,
-      pod: `exec ${hosts} -m shell -a 'tail -n 20 /var/log/pods/kube-system_${name}-*/${name}/*.log'`,
+      pod: `exec ${hosts} -m shell -a 'tail -n 20 /var/log/pods/kube-system_${name.replace(/-agent$/, '')}-*/${name}/*.log'`,
     })[kind];

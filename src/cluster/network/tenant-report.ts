@@ -5,7 +5,8 @@ import { BANDWIDTH_ANNOTATION, NAMESPACE_LABEL, POLICY_NAME } from './tenants.ts
 const policySchema = () =>
   z.object({
     metadata: z.object({ name: z.string(), namespace: z.string(), annotations: z.record(z.string(), z.string()).default({}) }),
-    spec: z.object({ ingress: z.array(z.object({ from: z.array(z.unknown()).default([]) })).default([]) }),
+    // A CiliumNetworkPolicy may have `specs` instead.
+    spec: z.object({ ingress: z.array(z.object({ from: z.array(z.unknown()).default([]) })).default([]) }).prefault({}),
   });
 type Policy = z.output<ReturnType<typeof policySchema>>;
 
@@ -38,7 +39,7 @@ const enforcementWarnings = (controller: readonly unknown[] | undefined): readon
   const schema = z.object({ status: z.object({ desiredNumberScheduled: z.int(), numberReady: z.int() }) });
   const status = controller.map(object => schema.parse(object).status)[0];
   if (status === undefined)
-    return ['No policy is enforced: the cluster has no NetworkPolicy controller. Set kube_network=flannel and run site.yaml.'];
+    return ['No policy is enforced: the cluster has no NetworkPolicy controller. Set kube_network and run site.yaml.'];
   const { desiredNumberScheduled: nodes, numberReady: ready } = status;
   return ready === nodes ? [] : [`The NetworkPolicy controller is ready on only ${ready} of ${nodes} nodes.`];
 };

@@ -20,6 +20,7 @@ export interface TenantCluster {
   readonly podCidrs: readonly string[];
   /** The pod subnets of flannel's nodes. Empty with another CNI plugin. */
   readonly nodeCidrs: readonly string[];
+  readonly hasCilium: boolean;
   readonly kubeVersion: string;
 }
 
@@ -32,6 +33,7 @@ export const tenantPolicies = (tenants: Tenants, cluster: TenantCluster): readon
   requireValid(tenants, cluster);
   return [...tenants].flatMap(([name, { bandwidth }]) => [
     networkPolicy(name, tenants, cluster),
+    ...(cluster.hasCilium ? [ciliumPolicy(name)] : []),
     ...(bandwidth === undefined ? [] : bandwidthPolicy(name, bandwidth)),
   ]);
 };
@@ -91,7 +93,15 @@ const networkPolicy = (name: string, tenants: Tenants, cluster: TenantCluster): 
   };
 };
 
-/** Annotates each new pod for the CNI plugin `bandwidth`, over what the pod itself asks for. */
+/** Cilium matches nodes by identity and never by an ipBlock, so they need a policy of its own kind. */
+const ciliumPolicy = (namespace: string): Fields => ({
+  apiVersion: 'cilium.io/v2',
+  kind: 'CiliumNetworkPolicy',
+  metadata: { name: POLICY_NAME, namespace },
+  spec: { endpointSelector: {}, ingress: [{ fromEntities: ['host', 'remote-node'] }] },
+});
+
+/** Annotates each new pod for the pod network's bandwidth limits, over what the pod itself asks for. */
 const bandwidthPolicy = (namespace: string, bandwidth: string): readonly Fields[] => {
   const name = `kplay-bandwidth-${namespace}`;
   const annotations = { 'kubernetes.io/ingress-bandwidth': bandwidth, 'kubernetes.io/egress-bandwidth': bandwidth };

@@ -26,6 +26,7 @@ export const CHECKS = [
   'cidr',
   'cidr-change',
   'network',
+  'network-change',
   'dual-stack',
   'metallb',
   'pattern',

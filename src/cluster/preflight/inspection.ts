@@ -48,7 +48,9 @@ cat /proc/net/tcp /proc/net/tcp6 | awk '$4 == "0A" { n = split($2, part, ":"); i
 const CLUSTER = String.raw`[ ! -d "$etcd_data/member" ] || echo etcd-data
 [ ! -e /etc/kubernetes/kubelet.conf ] || echo kubelet-conf
 [ ! -e /etc/kubernetes/kplay-defaults ] || echo "defaults $(cat /etc/kubernetes/kplay-defaults)"
-grep -o '"[0-9a-fA-F.:]*/[0-9]*"' /etc/kube-flannel/net-conf.json | tr -d '"' | sed 's/^/pod-cidr /'
+[ ! -e /etc/kube-flannel/net-conf.json ] || echo pod-network flannel
+[ ! -e /etc/kubernetes/cilium-pod-cidrs.json ] || echo pod-network cilium
+grep -ho '"[0-9a-fA-F.:]*/[0-9]*"' /etc/kube-flannel/net-conf.json /etc/kubernetes/cilium-pod-cidrs.json | tr -d '"' | sed 's/^/pod-cidr /'
 ! grep -q '^failCgroupV1: *false' /var/lib/kubelet/config.yaml /etc/kubernetes/kubelet-config.yaml || echo kubelet-allows-cgroup1
 flag() { tr '\0' '\n' <"$(dirname "$1")/cmdline" | tr = '\n' | awk -v flags="^($2)\$" 'found { print; exit } $0 ~ flags { found = 1 }'; }
 for comm in $(grep -lx keepalived /proc/[0-9]*/comm); do echo "keepalived $(flag "$comm" '-f|--use-file')"; done

@@ -1,12 +1,14 @@
 import { covers, parseCidr } from '../ipv4.ts';
 import { isInPool } from '../network/metallb.ts';
+import { isBefore } from '../versions/version.ts';
 import { installsUpstream } from './cluster.ts';
-import { type ClusterCheck, finding, type HostCheck } from './finding.ts';
+import { type ClusterCheck, errorUnlessSettled, finding, type HostCheck } from './finding.ts';
 import { deviceWith } from './report.ts';
 
 const upstreamOnly: ClusterCheck = cluster => {
   const used = {
     'kube_network=flannel': cluster.network === 'flannel',
+    'kube_network=cilium': cluster.network === 'cilium',
     metallb_addresses: cluster.loadBalancerPool.length > 0,
     kube_pod_cidr_ipv6: cluster.podCidrIpv6 !== '',
   };
@@ -42,6 +44,28 @@ const pool: ClusterCheck = ({ loadBalancerPool, vip, inventory, hosts }) =>
     .flatMap(({ name, address }) =>
       finding('metallb', 'error', `metallb_addresses contains ${address}, the address of ${name}`, 'list only unused addresses'),
     );
+
+/** Running pods would keep the addresses and routes of the previous plugin, and both use the same VXLAN port. */
+const networkChange: HostCheck = ({ report: { isMember, podNetwork } }, { network, layers }) =>
+  !isMember || podNetwork === undefined || !layers.includes('network') || podNetwork === (network || 'flannel')
+    ? []
+    : finding(
+        'network-change',
+        'error',
+        `kube_network cannot change in a running cluster: the node has ${podNetwork}`,
+        `set kube_network=${podNetwork}, or create a new cluster`,
+      );
+
+const CILIUM_OLDEST_KERNEL = '5.10';
+const ciliumKernel: HostCheck = (host, cluster) =>
+  cluster.network === 'cilium' && host.isNode && isBefore(host.report.kernel, CILIUM_OLDEST_KERNEL)
+    ? finding(
+        'kernel',
+        errorUnlessSettled(host, cluster),
+        `kernel ${host.report.kernel} is older than ${CILIUM_OLDEST_KERNEL}, which Cilium needs`,
+        'upgrade the kernel, or use kube_network=flannel',
+      )
+    : [];
 
 /** A node keeps its pod subnets for life. An IPv4 range can still grow around them. */
 const podCidrChange: HostCheck = ({ report }, { podCidr, podCidrIpv6, layers }) => {
@@ -87,4 +111,4 @@ const ipv6Firewall: HostCheck = ({ isNode, report }, { podCidrIpv6 }) =>
       );
 
 export const POD_NETWORK_CHECKS: readonly ClusterCheck[] = [upstreamOnly, networkLayer, bothCidrs, pool];
-export const POD_NETWORK_HOST_CHECKS: readonly HostCheck[] = [podCidrChange, ipv6Address, ipv6Firewall];
+export const POD_NETWORK_HOST_CHECKS: readonly HostCheck[] = [networkChange, ciliumKernel, podCidrChange, ipv6Address, ipv6Firewall];

@@ -43,7 +43,9 @@ export interface HostReport {
   readonly addresses: readonly HostAddress[];
   /** Of global scope. */
   readonly ipv6Addresses: readonly Omit<HostAddress, 'network'>[];
-  /** Those that flannel is configured with. */
+  /** The one that kplay has installed: `flannel` or `cilium`. */
+  readonly podNetwork: string | undefined;
+  /** Those that it is configured with. */
   readonly podCidrs: readonly string[];
   /** The main table, lowest metric first. */
   readonly routes: readonly Route[];
@@ -103,6 +105,7 @@ export const parseReport = (output: string): HostReport => {
     ipv6Addresses: all('ipv6')
       .map(line => line.split(' '))
       .map(([address = '', device = '']) => ({ address, device })),
+    podNetwork: one('pod-network'),
     podCidrs: all('pod-cidr'),
     routes: all('route').flatMap(routeOf),
     listeningPorts: all('listening').map(hex => Number.parseInt(hex, 16)),
@@ -123,7 +126,7 @@ export const routeTo = ({ routes }: HostReport, address: string): Route | undefi
   routes.filter(({ network }) => hasAddress(network, address)).toSorted((one, other) => other.network.prefix - one.network.prefix)[0];
 
 /** Interfaces that kplay's pod network leaves behind. */
-const POD_DEVICE = /^(cni0|flannel\.\d+)$/;
+const POD_DEVICE = /^(cni0|flannel\.\d+|cilium_\w+|lxc(_health|[\da-f]{12}))$/;
 /** VPNs replace the default route by a few routes this wide. */
 const WIDEST_NETWORK = 8;
 

@@ -43,6 +43,8 @@ export const imageVariables = (type: VariableTypes): Variables => ({
   etcd_image: variable(type.image, 'The image of etcd.'),
   flannel_image: variable(type.image, 'The image of flannel.'),
   policies_image: variable(type.image, 'The image of the NetworkPolicy controller.'),
+  cilium_image: variable(type.image, "The image of Cilium's agent."),
+  cilium_operator_image: variable(type.image, "The image of Cilium's operator."),
   metallb_controller_image: variable(type.image, "The image of MetalLB's controller."),
   metallb_speaker_image: variable(type.image, "The image of MetalLB's speaker."),
   coredns_image: variable(type.image, 'The image of CoreDNS.'),

@@ -33,11 +33,14 @@ const ipv6Network = (example: string, shortest: number, longest: number): Variab
 
 export const podNetworkVariables = (type: VariableTypes): Variables => ({
   kube_network: variable(
-    type.orEmpty(type.choice('flannel', 'none')),
-    'The [pod network](../guides/pod-network.md): `flannel` with enforced NetworkPolicies, which `kplay init` writes, or `none` for your own. ' +
+    type.orEmpty(type.choice('flannel', 'cilium', 'none')),
+    'The [pod network](../guides/pod-network.md): `flannel` with enforced NetworkPolicies, which `kplay init` writes, `cilium`, or `none` for your own. ' +
       'Empty: flannel without NetworkPolicies.',
     { isAlwaysStrict: true, default: 'empty' },
   ),
+  cilium_values: variable(type.dict(), "Values of [Cilium's Helm chart](../guides/pod-network.md#use-cilium), merged over kplay's.", {
+    isAlwaysStrict: true,
+  }),
   // Each node gets a /64, and the controller manager allocates at most 65,536 of them.
   kube_pod_cidr_ipv6: variable(type.orEmpty(ipv6Network('fd00:10:244::/56', 48, 62)), 'The IPv6 pod CIDR. It turns dual stack on.', {
     isAlwaysStrict: true,

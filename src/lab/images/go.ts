@@ -1,4 +1,4 @@
-import { readFile, writeFile } from 'node:fs/promises';
+import { chmod, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { KplayError } from '../../model/errors.ts';
 import { cached, keyOf } from './cache.ts';
@@ -26,6 +26,8 @@ export interface GoPrograms {
   readonly patches?: readonly Patch[];
   /** Texts of the module that go beside the programs, by the name of the file that has them one after another. */
   readonly texts?: Readonly<Record<string, readonly string[]>>;
+  /** Files and directories of the module that go beside the programs, by their name there. */
+  readonly copies?: Readonly<Record<string, string>>;
   /** Source file in the module of each program that is written in C, by the program's name. */
   readonly cSources?: Readonly<Record<string, string>>;
   /** Text of a main package of our own. */
@@ -74,6 +76,7 @@ export const goPrograms = (lab: Lab, programs: GoPrograms, progress: (line: stri
       await go('test', '-c', '-vet=off', ...flagsOf(programs), '-o', join(directory, name), path);
     for (const [name, path] of Object.entries(cSources ?? {}))
       await run('gcc', ['-Os', '-static', '-s', '-o', join(directory, name), join(source.Dir, path)]);
+    for (const [name, path] of Object.entries(programs.copies ?? {})) await copyFromModule(join(source.Dir, path), join(directory, name));
     for (const [name, paths] of Object.entries(texts)) {
       const parts = await Promise.all(paths.map(path => readFile(join(source.Dir, path), 'utf8')));
       await writeFile(join(directory, name), parts.join('---\n'));
@@ -81,9 +84,15 @@ export const goPrograms = (lab: Lab, programs: GoPrograms, progress: (line: stri
   });
 };
 
+/** A module's files are read-only, and its scripts are not executable. */
+const copyFromModule = async (source: string, copy: string): Promise<void> => {
+  await run('cp', ['--recursive', '--no-preserve=mode', source, copy]);
+  if (source.endsWith('.sh')) await chmod(copy, 0o755);
+};
+
 /** Go refuses to overlay files in its module cache. */
 const patchedCopy = async (source: string, copy: string, patches: readonly Patch[]): Promise<string> => {
-  await run('cp', ['--recursive', '--no-preserve=mode', source, copy]);
+  await copyFromModule(source, copy);
   for (const { path, from, to } of patches) {
     const text = await readFile(join(copy, path), 'utf8');
     if (!text.includes(from)) throw new KplayError('E_LAB', `cannot patch ${join(source, path)}: it does not contain ${from}`);

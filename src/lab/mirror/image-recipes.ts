@@ -1,5 +1,6 @@
 import type { ImageName, Versions } from '../../cluster/artifacts/table.ts';
 import { FLANNEL_PROGRAMS, corednsPrograms, etcdPrograms } from '../kubernetes/programs.ts';
+import { ciliumAgentPrograms, ciliumOperatorPrograms } from './cilium.ts';
 import type { KubernetesProgram, Program } from './programs.ts';
 import { isPrebuilt, kubernetesProgram, metallb, NETWORK_POLICIES, programsIn, utilities } from './programs.ts';
 
@@ -71,6 +72,14 @@ const metallbImage = (name: string, versions: Versions): ImageRecipe => ({
   config: { Entrypoint: [`/${name}`] },
 });
 
+// The agent compiles its BPF programs on each node. The chart's init containers and hooks need the other tools.
+const CILIUM_RUNTIME: Base = {
+  users: [ROOT],
+  packages: ['clang-19', 'bash', 'dash', 'coreutils', 'grep', 'mount', 'util-linux', 'iproute2', 'iptables', 'ipset', 'kmod'],
+  tools: 'bash dash sh env basename cat cp ls mkdir mv rm sleep grep mount nsenter ip xtables-nft-multi ipset kmod modprobe'.split(' '),
+  links: { ...IPTABLES_LINKS, '/usr/local/bin/clang': '/usr/lib/llvm-19/bin/clang' },
+};
+
 const HAPROXY_ENTRYPOINT = `#!/bin/sh
 case $1 in
   -*) exec haproxy -W -db "$@" ;;
@@ -119,6 +128,13 @@ const RECIPES: Readonly<Record<ImageName, (versions: Versions) => Promise<ImageR
     programs: { '/bin/netpol': { name: 'netpol', go: NETWORK_POLICIES } },
     config: { Cmd: ['/bin/netpol'] },
   }),
+  cilium: async ({ cilium }) => ({
+    base: CILIUM_RUNTIME,
+    programs: ciliumAgentPrograms(cilium),
+    directories: ['/home/cilium'],
+    config: { Cmd: ['/usr/bin/cilium-dbg'], WorkingDir: '/home/cilium' },
+  }),
+  'cilium-operator': async ({ cilium }) => ({ base: DISTROLESS, programs: ciliumOperatorPrograms(cilium), config: { WorkingDir: '/' } }),
   'metallb-controller': async versions => metallbImage('controller', versions),
   'metallb-speaker': async versions => metallbImage('speaker', versions),
   haproxy: async () => ({

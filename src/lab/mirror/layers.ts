@@ -1,4 +1,4 @@
-import { chmod, chown, copyFile, mkdir, readFile, readdir, rename, rm, symlink, writeFile } from 'node:fs/promises';
+import { chmod, chown, cp, mkdir, readFile, readdir, rename, rm, symlink, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import { gzip } from 'node:zlib';
@@ -104,7 +104,7 @@ const keepOnly = async (tools: readonly string[], root: string): Promise<void> =
 const layOutTop = async (lab: Lab, recipe: ImageRecipe, root: string, progress: (line: string) => void): Promise<void> => {
   const { programs = {}, scripts = {}, directories = [], bindsLowPorts, setuid } = recipe;
   for (const [path, program] of Object.entries(programs))
-    await copyFile(await pathOf(lab, program, progress), await withParent(root, path));
+    await cp(await pathOf(lab, program, progress), await withParent(root, path), { recursive: true });
   for (const [path, text] of Object.entries(scripts)) await writeFile(await withParent(root, path), text, { mode: 0o755 });
   for (const path of directories) makeDirectory(join(root, path));
   if (setuid !== undefined) await chmod(join(root, setuid), 0o4755);

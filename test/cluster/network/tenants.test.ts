@@ -7,6 +7,7 @@ const CLUSTER: TenantCluster = {
   trusted: ['kube-system'],
   podCidrs: ['10.244.0.0/16'],
   nodeCidrs: ['10.244.1.0/24'],
+  hasCilium: false,
   kubeVersion: '1.37.3',
 };
 const READY = [{ status: { desiredNumberScheduled: 3, numberReady: 3 } }];
@@ -32,6 +33,14 @@ describe('the policies of tenants', () => {
         }
       }),
     );
+  });
+
+  test('admit the nodes by identity under Cilium, and only there', () => {
+    const ciliumPolicies = (hasCilium: boolean) => policiesOf({ a: {} }, { hasCilium }).filter(({ kind }) => kind === 'CiliumNetworkPolicy');
+    expect(ciliumPolicies(true)).toMatchObject([
+      { metadata: { namespace: 'a' }, spec: { ingress: [{ fromEntities: ['host', 'remote-node'] }] } },
+    ]);
+    expect(ciliumPolicies(false)).toEqual([]);
   });
 
   test('admit the nodes and external clients, but no pod, by address', () => {

@@ -25,8 +25,10 @@ artifact_lock: "{{ inventory_dir ~ '/.' ~ inventory_file | basename ~ '.lock.jso
 kube_pattern: "{{ 'static-pods' if kube_defaults | int >= 2 else 'docker' }}"
 # The layers that kplay manages. Leave one out to bring your own load balancer, proxy, CNI or DNS.
 kube_layers: "{{ ['loadbalancer', 'proxy', 'dns'] if kube_network == 'none' else ['loadbalancer', 'proxy', 'network', 'dns'] }}"
-# The pod network: `flannel` with NetworkPolicies and bandwidth limits, or `none`. Empty: flannel alone. `kplay init` writes `flannel`.
+# The pod network: `flannel` or `cilium`, with NetworkPolicies and bandwidth limits, or `none`. Empty: flannel alone. `kplay init` writes `flannel`.
 kube_network: ''
+# Values of Cilium's Helm chart, merged over kplay's (role cilium).
+cilium_values: {}
 # Flags to add or override, by component: {kube-apiserver: {audit-log-maxage: 30}}. null removes a flag.
 kube_flags: {}
 # The secure settings of docs/guides/hardening.md. `kplay init` turns them on.
@@ -38,6 +40,8 @@ kube_image: "{{ registry }}/root/hyperkube:v{{ kube_version }}"
 flannel_image: "{{ kube_upstream_images.flannel if kube_upstream else registry ~ '/root/flannel:0.26.7' }}"
 coredns_image: "{{ kube_upstream_images.coredns if kube_upstream else registry ~ '/root/coredns:1.14.7' }}"
 policies_image: "{{ kube_upstream_images['kube-network-policies'] }}"
+cilium_image: "{{ kube_upstream_images.cilium }}"
+cilium_operator_image: "{{ kube_upstream_images['cilium-operator'] }}"
 metallb_controller_image: "{{ kube_upstream_images['metallb-controller'] }}"
 metallb_speaker_image: "{{ kube_upstream_images['metallb-speaker'] }}"
 runtime_pause_image: "{{ kube_upstream_images.pause if kube_upstream else registry ~ '/root/pause:3.10' }}"

@@ -19,13 +19,14 @@ kube_images: >-
 kube_needed_images: >-
   {{ [hostvars[kube_etcd_host].etcd_image | default(kube_upstream_images.etcd), runtime_pause_image, kube_web_image]
   + ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'] | map('extract', kube_images) | list
-  + kube_layers | select('in', kube_layer_images) | map('extract', kube_layer_images) | list + kube_addon_images }}
+  + kube_layers | select('in', kube_layer_images) | map('extract', kube_layer_images) | flatten + kube_addon_images }}
 kube_addon_images: >-
-  {{ ([policies_image] if kube_has_policies else []) + ([metallb_controller_image, metallb_speaker_image] if kube_has_metallb else []) }}
+  {{ ([policies_image] if kube_has_policies else []) + ([cilium_image, cilium_operator_image] if kube_has_cilium else [])
+  + ([metallb_controller_image, metallb_speaker_image] if kube_has_metallb else []) }}
 kube_layer_images:
   loadbalancer: "{{ loadbalancer_haproxy_image }}"
   proxy: "{{ kube_images['kube-proxy'] }}"
-  network: "{{ flannel_image }}"
+  network: "{{ [flannel_image] if kube_has_flannel else [] }}"
   dns: "{{ coredns_image }}"
 # How each program is started in its image: by name in the user's own images, and by path in upstream's, where some are outside PATH.
 kube_programs: "{{ kube_upstream_programs if kube_upstream else dict(kube_upstream_programs | zip(kube_upstream_programs)) }}"
@@ -46,6 +47,9 @@ kube_resolver_probe: grep -s nameserver /etc/resolv.conf /run/systemd/resolve/re
 # Marks a host that has kube_defaults 2.
 kube_defaults_file: /etc/kubernetes/kplay-defaults
 
+kube_has_flannel: "{{ kube_network != 'cilium' and 'network' in kube_layers }}"
+kube_has_cilium: "{{ kube_network == 'cilium' and 'network' in kube_layers }}"
+# Whether flannel gets its NetworkPolicy controller and bandwidth limits.
 kube_has_policies: "{{ kube_network == 'flannel' and 'network' in kube_layers }}"
 kube_has_metallb: "{{ metallb_addresses | length > 0 }}"
 kube_is_dual_stack: "{{ kube_pod_cidr_ipv6 | default('', true) != '' }}"
@@ -98,8 +102,8 @@ kube_units: >-
   + (['keepalived'] if kube_pattern == 'self-hosted' or kube_upstream else []) }}
 # The components of the layers that kplay does not manage.
 kube_unmanaged_components: >-
-  {{ {'loadbalancer': ['haproxy', 'keepalived'], 'proxy': ['kube-proxy'], 'network': ['flannel']} | dict2items | rejectattr('key', 'in', kube_layers)
-  | map(attribute='value') | flatten + ([] if kube_has_vip else ['keepalived']) }}
+  {{ {'loadbalancer': ['haproxy', 'keepalived'], 'proxy': ['kube-proxy']} | dict2items | rejectattr('key', 'in', kube_layers)
+  | map(attribute='value') | flatten + ([] if kube_has_flannel else ['flannel']) + ([] if kube_has_vip else ['keepalived']) }}
 # The certificate files that each component reads only at startup. Components reload all other certificates by themselves.
 kube_read_at_start:
   etcd: [etcd/ca.crt]

@@ -1,5 +1,5 @@
 - name: Install the flannel pod network
-  when: "'network' in kube_layers"
+  when: kube_has_flannel
   block:
     - name: Create the directories of flannel
       file:

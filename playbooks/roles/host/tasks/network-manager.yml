@@ -5,7 +5,7 @@
     content: |
       # Written by kplay.
       [keyfile]
-      unmanaged-devices+=interface-name:cni0;interface-name:flannel.*;interface-name:veth*
+      unmanaged-devices+=interface-name:cni0;interface-name:flannel.*;interface-name:veth*{{ ';interface-name:cilium_*;interface-name:lxc*' if kube_has_cilium else '' }}
     mode: '0644'
   register: host_unmanaged
 

@@ -76,8 +76,8 @@ containers() {
 started_at() { [ -s "$1" ] && date -u -d "$(head -c 19 "$1" | tr T ' ')" +%s 2>/dev/null; }
 pods() {
   for name; do
-    # Each restart of a container starts a log with the next number. The kubelet removes the logs with the pod.
-    log=$(ls -t /var/log/pods/kube-system_"$name"-*/"$name"/*.log 2>/dev/null | head -n 1)
+    # Each restart of a container starts a log with the next number. The kubelet removes the logs with the pod. cilium-agent's pod is called cilium.
+    log=$(ls -t /var/log/pods/kube-system_"${name%-agent}"-*/"$name"/*.log 2>/dev/null | head -n 1)
     [ -n "$log" ] || [ -e "${pki%/pki}/manifests/$name.yaml" ] || continue
     count=$(basename "${log:-0}" .log)
     at=$(started_at "$log")

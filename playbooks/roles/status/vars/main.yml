@@ -21,7 +21,7 @@ status_node_certificates: >-
 status_components: >-
   {{ ((['etcd'] if status_is_etcd else [])
   + (['kube-apiserver', 'haproxy', 'keepalived', 'kube-controller-manager', 'kube-scheduler'] if status_is_control_plane else [])
-  + (['kubelet', 'kube-proxy', 'flannel'] if status_is_node else [])) | reject('in', kube_unmanaged_components) | list }}
+  + (['kubelet', 'kube-proxy', 'cilium-agent' if kube_has_cilium else 'flannel'] if status_is_node else [])) | reject('in', kube_unmanaged_components) | list }}
 
 # The etcdctl command line for suggested commands, as role etcd builds it.
 status_etcd_variants: { systemd-docker: systemd, systemd: binary, static-pods: binary, self-hosted: binary, adopted: adopted }

@@ -6,7 +6,7 @@
       k8s_info:
         kind: Node
       register: tenants_nodes
-      when: kube_tenants | length > 0 and 'network' in kube_layers
+      when: kube_tenants | length > 0 and kube_has_flannel
 
     - name: Work out the tenants' policies
       set_fact:

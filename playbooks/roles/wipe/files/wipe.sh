@@ -45,16 +45,32 @@ if [ -n "$(pods containers)" ]; then
 fi
 
 # Volumes, the deepest first. What cannot be unmounted is somebody's data: nothing below it is removed.
-volumes=$(awk '$2 ~ "^/var/lib/kubelet(/|$)" { print $2 }' /proc/mounts | sort -r)
+volumes=$(awk '$2 ~ "^(/var/lib/kubelet|/run/cilium)(/|$)" { print $2 }' /proc/mounts | sort -r)
 for place in $volumes; do
   echo "mount $place"
   if wiping && ! umount "$place"; then
-    echo "$place cannot be unmounted: nothing was removed below /var/lib/kubelet" >&2
+    echo "$place cannot be unmounted: nothing was removed below /var/lib/kubelet and /run/cilium" >&2
     exit 1
   fi
 done
 
+# Before Linux 6.6 Cilium's programs are tc filters. One that outlives its pinned maps drops the packets of its interface, so without tc
+# the maps stay until the next boot.
+if [ -d /sys/fs/bpf/cilium ] && command -v tc >/dev/null; then
+  for device in /sys/class/net/*; do
+    for hook in ingress egress; do
+      for priority in $(tc filter show dev "${device##*/}" "$hook" 2>/dev/null | sed -n 's/.* pref \([0-9]*\) .* cil_.*/\1/p'); do
+        echo "filter ${device##*/} $hook"
+        if wiping; then tc filter del dev "${device##*/}" "$hook" pref "$priority"; fi
+      done
+    done
+  done
+  echo 'path /sys/fs/bpf/cilium'
+  if wiping; then rm -rf /sys/fs/bpf/cilium /sys/fs/bpf/tc/globals/cilium_*; fi
+fi
+
 for place in /etc/kubernetes /etc/kube-flannel /etc/cni/net.d/10-flannel.conflist /run/flannel /var/lib/cni /var/lib/kubelet \
+  /etc/cni/net.d/05-cilium.conflist /run/cilium /etc/sysctl.d/99-zzz-override_cilium.conf \
   /var/log/containers /var/log/pods /etc/kplay-cephfs /etc/kplay-metrics /opt/kplay-metrics /var/lib/kplay-metrics /usr/local/sbin/kplay-check; do
   [ -e "$place" ] || continue
   echo "path $place"
@@ -81,7 +97,7 @@ if [ -d "$data/member" ]; then
   fi
 fi
 
-for name in cni0 flannel.1 flannel-v6.1; do
+for name in cni0 flannel.1 flannel-v6.1 cilium_host cilium_vxlan cilium_geneve cilium_wg0 lxc_health; do
   [ -e "/sys/class/net/$name" ] || continue
   echo "interface $name"
   if wiping; then ip link del "$name"; fi
@@ -92,7 +108,7 @@ if nft list table inet kube-network-policies >/dev/null 2>&1; then
   if wiping; then nft delete table inet kube-network-policies; fi
 fi
 
-ours='KUBE-|FLANNEL-|CNI-|flanneld '
+ours='KUBE-|FLANNEL-|CNI-|flanneld |CILIUM_'
 for tables in iptables ip6tables; do
   "$tables-save" 2>/dev/null | grep -qE "$ours" || continue
   echo "rules $tables"

@@ -66,4 +66,4 @@ const running = (check: string, names: readonly string[]): HealthCheck =>
 export const loadBalancerRunning = running('loadbalancer-running', ['haproxy', 'keepalived']);
 export const controllersRunning = running('controllers-running', ['kube-controller-manager', 'kube-scheduler']);
 export const kubeletRunning = running('kubelet-running', ['kubelet']);
-export const networkRunning = running('network-running', ['kube-proxy', 'flannel']);
+export const networkRunning = running('network-running', ['kube-proxy', 'flannel', 'cilium-agent']);
