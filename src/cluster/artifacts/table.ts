@@ -22,6 +22,7 @@ export const DEFAULT_VERSIONS = {
   coredns: '1.14.6',
   flannel: '0.28.10',
   'kube-network-policies': '1.1.1',
+  cilium: '1.20.5',
   metallb: '0.16.2',
   helm: '4.2.0',
   haproxy: '3.2',
@@ -61,6 +62,8 @@ const IMAGES = {
     repository: 'registry.k8s.io/networking/kube-network-policies',
     tagPrefix: 'v',
   },
+  cilium: { project: 'cilium', repository: 'quay.io/cilium/cilium', tagPrefix: 'v' },
+  'cilium-operator': { project: 'cilium', repository: 'quay.io/cilium/operator-generic', tagPrefix: 'v' },
   'metallb-controller': { project: 'metallb', repository: 'quay.io/metallb/controller', tagPrefix: 'v' },
   'metallb-speaker': { project: 'metallb', repository: 'quay.io/metallb/speaker', tagPrefix: 'v' },
   haproxy: { project: 'haproxy', repository: 'docker.io/library/haproxy', tagPrefix: '' },
@@ -125,6 +128,7 @@ const FILES = {
       return { url, checksumUrl: `${url}.sha256`, archiveDirectory: '.' };
     },
   },
+  'cilium-chart': { project: 'cilium', file: version => ({ url: `https://helm.cilium.io/cilium-${version}.tgz` }) },
   'metallb-manifest': {
     project: 'metallb',
     file: version => ({ url: `https://raw.githubusercontent.com/metallb/metallb/v${version}/config/manifests/metallb-native.yaml` }),
@@ -141,7 +145,7 @@ export type FileName = keyof typeof FILES;
 export const FILE_NAMES = Object.keys(FILES) as readonly FileName[];
 
 /** Only some clusters have them. Their registries are popular with workloads, so `artifact_mirror` must not cover those of every cluster. */
-export const OPTIONAL_PROJECTS: readonly Project[] = ['metallb', 'helm'];
+export const OPTIONAL_PROJECTS: readonly Project[] = ['cilium', 'metallb', 'helm'];
 export const projectOf = (name: ImageName | FileName): Project => ({ ...IMAGES, ...FILES })[name].project;
 export const isOptional = (name: ImageName | FileName): boolean => OPTIONAL_PROJECTS.includes(projectOf(name));
 

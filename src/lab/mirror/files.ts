@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { copyFile, readFile, rename, rm, symlink, writeFile } from 'node:fs/promises';
+import { cp, readFile, rename, rm, symlink, writeFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { makeDirectory } from '../../model/files/make-directory.ts';
 import type { Architecture, FileName } from '../../cluster/artifacts/table.ts';
@@ -8,6 +8,7 @@ import { cached, keyOf } from '../images/cache.ts';
 import type { Lab } from '../lab.ts';
 import { run } from '../run.ts';
 import { isNative } from './architecture.ts';
+import { ciliumChart } from './cilium.ts';
 import type { Program } from './programs.ts';
 import { cniPlugins, containerd, crictl, helm, kubernetesProgram, metallb, pathOf, programsIn, runc } from './programs.ts';
 
@@ -55,6 +56,7 @@ const RECIPES: Readonly<Record<FileName, FileRecipe>> = {
     archive: () => ({ directory: '.', member: '.', documents: ['LICENSE', 'README.md'] }),
     checksumText: sha256sumLine,
   },
+  'cilium-chart': { programs: version => [ciliumChart(version)], archive: () => ({ directory: '.', member: 'cilium' }) },
   'metallb-manifest': { programs: version => [{ name: 'metallb-native.yaml', go: metallb(version) }] },
   helm: {
     programs: () => [helm],
@@ -106,7 +108,7 @@ const pack = (
     makeDirectory(directory);
     for (const program of programs) {
       const path = archive ? join(directory, program.name) : file;
-      if (isNative(architecture)) await copyFile(await pathOf(lab, program, progress), path);
+      if (isNative(architecture)) await cp(await pathOf(lab, program, progress), path, { recursive: true });
       else await writeFile(path, `The lab has no ${program.name} ${version} for ${architecture}.\n`, { mode: 0o755 });
     }
     for (const name of archive?.documents ?? []) await writeFile(join(directory, name), `${name} of the release\n`);

@@ -8,13 +8,14 @@ import {
   FILE_NAMES,
   fileVersionOf,
   IMAGE_NAMES,
+  imageOf,
   isOptional,
   releaseFileOf,
 } from '../../../src/cluster/artifacts/table.ts';
 import { KUBERNETES, OTHER, OWN, PAUSE, Project, role } from './_project.ts';
 import { LOGIN, startProxy } from './_servers.ts';
 
-/** The cluster needs every artifact of the table. */
+/** The cluster needs every artifact of the table but Cilium's. */
 const EVERYTHING = { kube_network: 'flannel', metallb_addresses: ['10.0.0.200'], kube_needs_helm: true };
 
 describe('the lock file', () => {
@@ -31,10 +32,10 @@ describe('the lock file', () => {
     const { lock } = project;
     const manifest = releaseFileOf('metallb-manifest', DEFAULT_VERSIONS.metallb, OWN).url;
     expect(lock.files[manifest]).toBe(digestOf(mirror.content.get(manifest.replace('https:/', '/cache'))!));
-    expect([Object.keys(lock.images).length, Object.keys(lock.files).length]).toEqual([IMAGE_NAMES.length, FILE_NAMES.length * 2 - 1]);
+    expect([Object.keys(lock.images).length, Object.keys(lock.files).length]).toEqual([IMAGE_NAMES.length - 2, (FILE_NAMES.length - 1) * 2 - 1]);
     expect(lock.images[PAUSE]).toBe(digest);
     expect(lock.files[releaseFileOf('kubelet', KUBERNETES, OTHER).url]).toBe(digestOf(kubelet));
-    expect(mirror.front.requests.filter(({ url }) => url?.startsWith('/token'))).toHaveLength(IMAGE_NAMES.length);
+    expect(mirror.front.requests.filter(({ url }) => url?.startsWith('/token'))).toHaveLength(IMAGE_NAMES.length - 2);
 
     mirror.addImage(PAUSE);
     mirror.front.requests.length = 0;
@@ -45,6 +46,18 @@ describe('the lock file', () => {
     const newer = mirror.addImage('registry.k8s.io/pause:9');
     await project.run([role('lock')], { artifact_versions: { pause: '9' } });
     expect(project.lock).toEqual({ ...lock, images: { ...lock.images, 'registry.k8s.io/pause:9': newer } });
+  });
+
+  test("has Cilium's images, its chart and Helm in place of flannel, all from the mirror", async () => {
+    const project = await Project.start([OWN]);
+    expect(await project.run([role('lock')], { kube_network: 'cilium' })).toMatchObject({ code: 0, stderr: '' });
+    const locked = Object.keys({ ...project.lock.images, ...project.lock.files });
+    expect(locked.filter(name => /cilium|helm|flannel|policies/.test(name)).toSorted()).toEqual([
+      releaseFileOf('helm', DEFAULT_VERSIONS.helm, OWN).url,
+      releaseFileOf('cilium-chart', DEFAULT_VERSIONS.cilium, OWN).url,
+      imageOf('cilium', DEFAULT_VERSIONS),
+      imageOf('cilium-operator', DEFAULT_VERSIONS),
+    ]);
   });
 
   test('needs only the architectures of the hosts', async () => {
@@ -93,7 +106,7 @@ describe('release files', () => {
 
   test('are unpacked into a directory of programs, once, and the login does not follow the redirect', async () => {
     const project = await Project.start();
-    const releases = FILE_NAMES.filter(name => name !== 'metallb-manifest').map(
+    const releases = FILE_NAMES.filter(name => !['cilium-chart', 'metallb-manifest'].includes(name)).map(
       name => [name, fileVersionOf(name, DEFAULT_VERSIONS)] as const,
     );
     const tasks = [

@@ -9,10 +9,10 @@ const recipeOf = (name: ImageName, kubernetes: string = DEFAULT_VERSIONS.kuberne
 const referencesFor = (...versions: readonly string[]): readonly string[] => contentsFor(versions).images.map(({ reference }) => reference);
 
 describe('contents of the mirror', () => {
-  test('are every image and file of the table, but MetalLB and Helm only on request', () => {
-    expect(referencesFor('metallb')).toEqual(expect.arrayContaining(IMAGE_NAMES.map(name => imageOf(name, DEFAULT_VERSIONS))));
-    expect(contentsFor(['metallb', 'helm']).files.map(({ name }) => name)).toEqual(FILE_NAMES);
-    expect(JSON.stringify(contentsFor([]))).not.toContain('metallb-');
+  test('are every image and file of the table, but Cilium, MetalLB and Helm only on request', () => {
+    expect(referencesFor('cilium', 'metallb')).toEqual(expect.arrayContaining(IMAGE_NAMES.map(name => imageOf(name, DEFAULT_VERSIONS))));
+    expect(contentsFor(['cilium', 'metallb', 'helm']).files.map(({ name }) => name)).toEqual(FILE_NAMES);
+    expect(JSON.stringify(contentsFor([]))).not.toMatch(/metallb-|"name":"cilium/);
     expect(contentsFor(['metallb']).files.map(({ name }) => name)).not.toContain('helm');
   });
   test('have each requested version once, with or without its v', () => {
@@ -44,6 +44,8 @@ describe("images have upstream's shape", () => {
     ['pause', '/pause', ['/pause'], '65535:65535'],
     ['coredns', '/coredns', ['/coredns'], 'nonroot:nonroot'],
     ['flannel', '/opt/bin/flanneld', ['/opt/bin/flanneld'], undefined],
+    ['cilium', '/opt/cni/bin/cilium-cni', undefined, undefined],
+    ['cilium-operator', '/usr/bin/cilium-operator-generic', undefined, undefined],
     ['agnhost', '/agnhost', ['/agnhost'], undefined],
   ] as const)('%s has %s', async ([name, path, entrypoint, user]) => {
     const { programs, config } = await recipeOf(name);

@@ -52,7 +52,7 @@ kube_has_cilium: "{{ kube_network == 'cilium' and 'network' in kube_layers }}"
 # Whether flannel gets its NetworkPolicy controller and bandwidth limits.
 kube_has_policies: "{{ kube_network == 'flannel' and 'network' in kube_layers }}"
 kube_has_metallb: "{{ metallb_addresses | length > 0 }}"
-kube_needs_helm: "{{ platform_charts | default([]) | length > 0 }}"
+kube_needs_helm: "{{ kube_has_cilium or platform_charts | default([]) | length > 0 }}"
 kube_is_dual_stack: "{{ kube_pod_cidr_ipv6 | default('', true) != '' }}"
 # As Kubernetes' flags take them: IPv4 first.
 kube_pod_cidrs: "{{ [kube_pod_cidr, kube_pod_cidr_ipv6] | select | join(',') }}"
