@@ -79,7 +79,9 @@ export const inventoryText = (name: string, layout: Layout, connection: Variable
     }),
     ...commented('etcd accepts only clients with a certificate.', { etcd_tls: String(layout.etcdTls) }),
     ...commented('Encrypted Secrets, an audit log, Pod Security and more. To check them: kplay audit', { kube_hardening: 'true' }),
-    ...commented('The pod network, which enforces NetworkPolicies: flannel or cilium. To install your own: none', { kube_network: 'flannel' }),
+    ...commented('The pod network, which enforces NetworkPolicies: flannel or cilium. To install your own: none', {
+      kube_network: 'flannel',
+    }),
     ...commented('The virtual IP (VIP) of the Kubernetes API. It moves between the control plane nodes.', {
       kube_vip: layout.vip || undefined,
     }),

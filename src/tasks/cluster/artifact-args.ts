@@ -29,7 +29,10 @@ export const sourcesArg = () =>
       images_in_use: list.default([]),
     })
     .prefault({})
-    .describe('`mirror`, `mirrors`, `ca`, `logins`, `proxy`, `no_proxy`, `bundle` and `lock`: the `artifact_*` variables of these names. ' + "`images_in_use`: the cluster's images, whose upstream registries `mirror` covers.");
+    .describe(
+      '`mirror`, `mirrors`, `ca`, `logins`, `proxy`, `no_proxy`, `bundle` and `lock`: the `artifact_*` variables of these names. ' +
+        "`images_in_use`: the cluster's images, whose upstream registries `mirror` covers.",
+    );
 type SourcesArg = z.output<ReturnType<typeof sourcesArg>>;
 
 export const artifactsArgs = () => ({

@@ -32,7 +32,10 @@ describe('the lock file', () => {
     const { lock } = project;
     const manifest = releaseFileOf('metallb-manifest', DEFAULT_VERSIONS.metallb, OWN).url;
     expect(lock.files[manifest]).toBe(digestOf(mirror.content.get(manifest.replace('https:/', '/cache'))!));
-    expect([Object.keys(lock.images).length, Object.keys(lock.files).length]).toEqual([IMAGE_NAMES.length - 2, (FILE_NAMES.length - 1) * 2 - 1]);
+    expect([Object.keys(lock.images).length, Object.keys(lock.files).length]).toEqual([
+      IMAGE_NAMES.length - 2,
+      (FILE_NAMES.length - 1) * 2 - 1,
+    ]);
     expect(lock.images[PAUSE]).toBe(digest);
     expect(lock.files[releaseFileOf('kubelet', KUBERNETES, OTHER).url]).toBe(digestOf(kubelet));
     expect(mirror.front.requests.filter(({ url }) => url?.startsWith('/token'))).toHaveLength(IMAGE_NAMES.length - 2);

@@ -9,12 +9,21 @@ export const IMAGE = 'registry.k8s.io/e2e-test-images/agnhost:2.66.1';
 const TENANTS = ['blue', 'green', 'red'];
 /** The last one is not a tenant. */
 export const NAMESPACES = [...TENANTS, 'default'];
-export const DUAL_STACK = ['kube_pod_cidr_ipv6=fd00:10:244::/56', 'kube_service_cidr_ipv6=fd00:10:96::/112', 'node_address_ipv6=fd00:89::{{ inventory_hostname[1:] }}'];
+export const DUAL_STACK = [
+  'kube_pod_cidr_ipv6=fd00:10:244::/56',
+  'kube_service_cidr_ipv6=fd00:10:96::/112',
+  'node_address_ipv6=fd00:89::{{ inventory_hostname[1:] }}',
+];
 export const ipv6Of = (host: Host): string => `fd00:89::${host.slice(1)}`;
 export const EVENTUALLY = { timeout: 2 * MINUTES, interval: 1000 };
 
 /** One control plane node and two workers, so that pods of different nodes meet. */
-export const create = async (versions: readonly string[], args: readonly string[], lines: readonly string[], hosts: readonly Host[] = HOSTS): Promise<void> => {
+export const create = async (
+  versions: readonly string[],
+  args: readonly string[],
+  lines: readonly string[],
+  hosts: readonly Host[] = HOSTS,
+): Promise<void> => {
   await lab('up', '3', '--kind', 'debian13');
   await init(
     [...hosts.map(host => `root@${addressOf(host)}`), '--control-planes', '1', ...args],
@@ -114,17 +123,17 @@ export const expectReach = async (...pairs: readonly string[]): Promise<void> =>
 
 /** Upgrades a cluster of isolated tenants from OLD to NEW and reboots h3, while no request between tenants may succeed. */
 export const expectIsolatedThroughUpgradeAndReboot = async (): Promise<void> => {
-    // Two requests a second from a node that stays up, to the Service of another tenant and to that of its own.
-    const client = await serverOf('blue', 'h2');
-    const request = (namespace: string): string =>
-      `curl -sf -m 1 -o /dev/null http://web.${namespace}:8080 && echo ${namespace} >>/dev/shm/reached &`;
-    await inPod(client, `setsid bash -c 'while sleep 0.5; do ${request('red')} ${request('blue')} done' >/dev/null 2>&1 </dev/null &`);
-    set(`kube_version=${NEW}`, 'etcd_version=3.6.16');
-    await succeeds('upgrade.yaml', '-e', 'upgrade_soak=0', '-e', 'upgrade_batch=2', '--override', 'etcd_quorum@h1');
-    await succeeds('reboot.yaml', '-e', 'node=h3');
-    await expectReady(HOSTS);
-    await expectReach();
-    const reached = (await inPod(client, 'cat /dev/shm/reached')).split('\n');
-    console.log(`${reached.length} requests were answered`);
-    expect(new Set(reached)).toEqual(new Set(['blue']));
+  // Two requests a second from a node that stays up, to the Service of another tenant and to that of its own.
+  const client = await serverOf('blue', 'h2');
+  const request = (namespace: string): string =>
+    `curl -sf -m 1 -o /dev/null http://web.${namespace}:8080 && echo ${namespace} >>/dev/shm/reached &`;
+  await inPod(client, `setsid bash -c 'while sleep 0.5; do ${request('red')} ${request('blue')} done' >/dev/null 2>&1 </dev/null &`);
+  set(`kube_version=${NEW}`, 'etcd_version=3.6.16');
+  await succeeds('upgrade.yaml', '-e', 'upgrade_soak=0', '-e', 'upgrade_batch=2', '--override', 'etcd_quorum@h1');
+  await succeeds('reboot.yaml', '-e', 'node=h3');
+  await expectReady(HOSTS);
+  await expectReach();
+  const reached = (await inPod(client, 'cat /dev/shm/reached')).split('\n');
+  console.log(`${reached.length} requests were answered`);
+  expect(new Set(reached)).toEqual(new Set(['blue']));
 };

@@ -2,7 +2,22 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { changedBy, lab, NEW, OLD, on, told, typed } from '../_cluster.ts';
 import { addressOf, expectConverged, expectReady, INVENTORY, kubectl, MINUTES, run, set, succeeds } from '../_servers.ts';
-import { apply, create, declare, DUAL_STACK, EVENTUALLY, expectIsolatedThroughUpgradeAndReboot, expectReach, HOSTS, ipv6Of, LONG, NAMESPACES, serverOf, startServers, urlOf } from './_helpers.ts';
+import {
+  apply,
+  create,
+  declare,
+  DUAL_STACK,
+  EVENTUALLY,
+  expectIsolatedThroughUpgradeAndReboot,
+  expectReach,
+  HOSTS,
+  ipv6Of,
+  LONG,
+  NAMESPACES,
+  serverOf,
+  startServers,
+  urlOf,
+} from './_helpers.ts';
 
 const ISOLATED = { blue: {}, green: {}, red: {} };
 /** The lab runs this script at every boot. */

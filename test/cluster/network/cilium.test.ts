@@ -1,7 +1,10 @@
 import { expect, test } from 'vitest';
 import { ciliumObjects } from '../../../src/cluster/network/cilium.ts';
 
-const secret = (name: string, labels?: Readonly<Record<string, string>>) => ({ kind: 'Secret', metadata: { name, labels: labels ?? null } });
+const secret = (name: string, labels?: Readonly<Record<string, string>>) => ({
+  kind: 'Secret',
+  metadata: { name, labels: labels ?? null },
+});
 const STABLE = [secret('unlabelled'), secret('labelled', { 'app.kubernetes.io/part-of': 'cilium' })];
 
 test("the chart's objects are applied as they are", () => {

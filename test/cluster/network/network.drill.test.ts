@@ -2,7 +2,26 @@ import { setTimeout } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { changedBy, type Host, lab, NETWORK, NEW, OLD, on, told, typed } from '../_cluster.ts';
 import { addressOf, expectConverged, INVENTORY, kubectl, MINUTES, run, set, succeeds } from '../_servers.ts';
-import { apply, create, declare, DUAL_STACK, EVENTUALLY, expectIsolatedThroughUpgradeAndReboot, expectReach, HOSTS, IMAGE, inPod, ipv6Of, LONG, NAMESPACES, type Pod, serverOf, startServers, urlOf, WORKERS } from './_helpers.ts';
+import {
+  apply,
+  create,
+  declare,
+  DUAL_STACK,
+  EVENTUALLY,
+  expectIsolatedThroughUpgradeAndReboot,
+  expectReach,
+  HOSTS,
+  IMAGE,
+  inPod,
+  ipv6Of,
+  LONG,
+  NAMESPACES,
+  type Pod,
+  serverOf,
+  startServers,
+  urlOf,
+  WORKERS,
+} from './_helpers.ts';
 
 describe.runIf(process.env['KPLAY_LAB'])('a dual-stack cluster of the newest version', () => {
   const ADDRESS = `${NETWORK}.200`;

@@ -36,7 +36,8 @@ describe('the policies of tenants', () => {
   });
 
   test('admit the nodes by identity under Cilium, and only there', () => {
-    const ciliumPolicies = (hasCilium: boolean) => policiesOf({ a: {} }, { hasCilium }).filter(({ kind }) => kind === 'CiliumNetworkPolicy');
+    const ciliumPolicies = (hasCilium: boolean) =>
+      policiesOf({ a: {} }, { hasCilium }).filter(({ kind }) => kind === 'CiliumNetworkPolicy');
     expect(ciliumPolicies(true)).toMatchObject([
       { metadata: { namespace: 'a' }, spec: { ingress: [{ fromEntities: ['host', 'remote-node'] }] } },
     ]);
