@@ -18,10 +18,8 @@ cilium_own_values:
   hubble: { enabled: false }
   # The pods read their configuration only at startup.
   rollOutCiliumPods: true
-  operator:
-    image: { override: "{{ cilium_operator_image }}" }
-    extraEnv: "{{ cilium_client_env }}"
-    rollOutPods: true
-    # Two never share a node.
-    replicas: "{{ [2, groups['masters'] | union(groups['nodes'] | default([])) | length] | min }}"
+  # Two replicas never share a node. One expression, because the chart refuses the string that a templated number becomes.
+  operator: >-
+    {{ {'image': {'override': cilium_operator_image}, 'extraEnv': cilium_client_env, 'rollOutPods': true,
+    'replicas': [2, groups['masters'] | union(groups['nodes'] | default([])) | length] | min} }}
 cilium_client_env: "{{ kube_client_env | dict2items(key_name='name') }}"
