@@ -12,8 +12,8 @@ cilium_own_values:
     # Beside kube-proxy, Cilium does not implement hostPort.
     chainingMode: portmap
   bandwidthManager: { enabled: true }
-  # The agent starts the Envoy of its own image when a policy needs it.
-  envoy: { enabled: false }
+  # The agent starts the Envoy of its own image when a policy needs it. Envoy's metrics port would start it on every node.
+  envoy: { enabled: false, prometheus: { enabled: false } }
   # The chart would generate new certificates for it in each run.
   hubble: { enabled: false }
   # The pods read their configuration only at startup.
