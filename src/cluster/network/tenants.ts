@@ -1,7 +1,7 @@
 import { KplayError } from '../../model/errors.ts';
 import type { Fields } from '../../model/json.ts';
 import { didYouMean } from '../../model/text/nearest.ts';
-import { isBefore } from '../versions/version.ts';
+import { firstVersionWith, supports } from '../features.ts';
 
 /** A namespace that others cannot reach. */
 export interface Tenant {
@@ -20,20 +20,20 @@ export interface TenantCluster {
   readonly podCidrs: readonly string[];
   /** The pod subnets of flannel's nodes. Empty with another CNI plugin. */
   readonly nodeCidrs: readonly string[];
+  readonly hasCilium: boolean;
   readonly kubeVersion: string;
 }
 
 export const POLICY_NAME = 'kplay-tenant';
 export const NAMESPACE_LABEL = 'kubernetes.io/metadata.name';
 export const BANDWIDTH_ANNOTATION = 'kplay.dev/bandwidth';
-/** The first version that has MutatingAdmissionPolicy without a feature gate. */
-const MUTATING_POLICIES_SINCE = '1.36';
 
 /** The objects that implement the tenants. Fails with E_ARGS for a declaration that cannot work. */
 export const tenantPolicies = (tenants: Tenants, cluster: TenantCluster): readonly Fields[] => {
   requireValid(tenants, cluster);
   return [...tenants].flatMap(([name, { bandwidth }]) => [
     networkPolicy(name, tenants, cluster),
+    ...(cluster.hasCilium ? [ciliumPolicy(name)] : []),
     ...(bandwidth === undefined ? [] : bandwidthPolicy(name, bandwidth)),
   ]);
 };
@@ -51,9 +51,9 @@ const requireValid = (tenants: Tenants, { trusted, kubeVersion }: TenantCluster)
         `is joined to ${unknown}, which is not a tenant`,
         didYouMean(unknown, [...tenants.keys()]) ?? `add ${unknown} to kube_tenants`,
       );
-    if (bandwidth !== undefined && isBefore(kubeVersion, MUTATING_POLICIES_SINCE))
+    if (bandwidth !== undefined && !supports(kubeVersion, 'mutating-policies'))
       refuse(
-        `has a bandwidth limit, which needs Kubernetes ${MUTATING_POLICIES_SINCE} or later, not ${kubeVersion}`,
+        `has a bandwidth limit, which needs Kubernetes ${firstVersionWith('mutating-policies')} or later, not ${kubeVersion}`,
         'annotate its pods with kubernetes.io/ingress-bandwidth and kubernetes.io/egress-bandwidth instead',
       );
   }
@@ -93,7 +93,15 @@ const networkPolicy = (name: string, tenants: Tenants, cluster: TenantCluster): 
   };
 };
 
-/** Annotates each new pod for the CNI plugin `bandwidth`, over what the pod itself asks for. */
+/** Cilium matches nodes by identity and never by an ipBlock, so they need a policy of its own kind. */
+const ciliumPolicy = (namespace: string): Fields => ({
+  apiVersion: 'cilium.io/v2',
+  kind: 'CiliumNetworkPolicy',
+  metadata: { name: POLICY_NAME, namespace },
+  spec: { endpointSelector: {}, ingress: [{ fromEntities: ['host', 'remote-node'] }] },
+});
+
+/** Annotates each new pod for the pod network's bandwidth limits, over what the pod itself asks for. */
 const bandwidthPolicy = (namespace: string, bandwidth: string): readonly Fields[] => {
   const name = `kplay-bandwidth-${namespace}`;
   const annotations = { 'kubernetes.io/ingress-bandwidth': bandwidth, 'kubernetes.io/egress-bandwidth': bandwidth };
