@@ -19,7 +19,8 @@ const EXTRA_IMAGE = 'gcr.io/etcd-development/etcd:v3.5.35';
 const VARIABLES = join(dirname(INVENTORY), 'group_vars/all/charts.yml');
 const VAULT = ['--vault-password-file', join(SCRATCH, 'vault-password')];
 const PASSWORDS = ['correct-horse', 'battery-staple'];
-const ANY_PASSWORD = new RegExp(PASSWORDS.flatMap(text => [text, btoa(text)]).join('|'));
+const PASSWORD_IN_CONTEXT = new RegExp(`.{0,80}(${PASSWORDS.flatMap(text => [text, btoa(text)]).join('|')})`, 'g');
+const expectNoPassword = (text: string): void => expect(text.match(PASSWORD_IN_CONTEXT)).toBeNull();
 
 const web = (more: object = {}): object => ({
   name: 'web',
@@ -59,26 +60,26 @@ const publishCharts = async (): Promise<void> => {
 const writePasswords = async (): Promise<void> => {
   const file = join(dirname(VARIABLES), 'vault.yml');
   mkdirSync(dirname(file), { recursive: true });
-  writeFileSync(VAULT[1]!, 'vault\n');
+  writeFileSync(VAULT[1]!, 'vault\n', { mode: 0o600 });
   writeFileSync(file, JSON.stringify({ first_password: PASSWORDS[0], second_password: PASSWORDS[1] }));
   expect(await typed('vault', 'encrypt', ...VAULT, file)).toMatchObject({ rc: 0 });
 };
 
 const charts = async (...args: readonly string[]): Promise<readonly string[]> => {
   const result = await succeeds('platform.yaml', ...VAULT, '--diff', '-vvv', ...args);
-  expect(result.stdout + result.stderr).not.toMatch(ANY_PASSWORD);
+  expectNoPassword(result.stdout + result.stderr);
   return changedBy(result);
 };
 const failure = async (): Promise<string> => {
   const result = await run('platform.yaml', ...VAULT, '--diff', '-vvv');
   expect(result.rc).toBe(2);
-  expect(result.stdout + result.stderr).not.toMatch(ANY_PASSWORD);
+  expectNoPassword(result.stdout + result.stderr);
   return told(result);
 };
 const preview = async (): Promise<string> => {
   const { rc, stdout, stderr } = await typed('run', '-i', INVENTORY, 'platform.yaml', ...VAULT, '--check', '--diff');
   expect(rc, stdout + stderr).toBe(0);
-  expect(stdout + stderr).not.toMatch(ANY_PASSWORD);
+  expectNoPassword(stdout + stderr);
   return stdout;
 };
 const releases = async (): Promise<readonly string[]> =>
@@ -155,7 +156,7 @@ describe.runIf(process.env['KPLAY_LAB'])('Helm releases on a host that kplay ini
     await vi.waitFor(async () => expect((await releases()).join()).toContain('pending-upgrade'), { timeout: 3 * MINUTES, interval: 2000 });
     const exposed = await on('h1', 'cat /proc/[0-9]*/cmdline /proc/[0-9]*/environ 2>/dev/null | tr -c "[:print:]" " "');
     expect(exposed).toContain('--values');
-    expect(exposed).not.toMatch(ANY_PASSWORD);
+    expectNoPassword(exposed);
     expect(await on('h1', `grep -rls ${PASSWORDS[0]} /tmp /var/tmp /dev/shm /root; true`)).toBe('');
     await on('h1', 'kill -KILL $(pidof helm)');
     expect(await failed).toContain('cannot upgrade the release shop/web');
