@@ -71,23 +71,15 @@
       delay: 1
       run_once: true
 
-    - name: List the revisions of Cilium's DaemonSet
-      k8s_info:
-        api_version: apps/v1
-        kind: ControllerRevision
-        namespace: kube-system
-        label_selectors: [k8s-app=cilium]
-      register: cilium_revisions
-      run_once: true
-
-    # A rolling update replaces two agents at a time, so a node's turn may come late.
+    # A rolling update replaces two agents at a time, so a node's turn may come late. The newest ControllerRevision does not identify
+    # current pods: an upgrade of Kubernetes can add one without replacing any.
     - name: Wait until the current Cilium agent is ready on the node
       k8s_info:
         kind: Pod
         namespace: kube-system
         label_selectors:
           - k8s-app=cilium
-          - controller-revision-hash={{ (cilium_revisions.resources | max(attribute='revision')).metadata.labels['controller-revision-hash'] }}
+          - pod-template-generation={{ cilium_daemonset.resources[0].metadata.annotations['deprecated.daemonset.template.generation'] }}
         field_selectors: ["spec.nodeName={{ node_name }}"]
       register: cilium_pods
       until: cilium_pods.resources | length > 0 and cilium_pods.resources | kplay.cluster.unready_daemonset_pods | length == 0
