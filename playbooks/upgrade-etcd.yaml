@@ -20,8 +20,20 @@
         tasks_from: snapshot
       when: etcd_needs_upgrade and inventory_hostname == ansible_play_hosts[0]
 
+# Each etcd member waits seven seconds for its clients when it stops. The workers use that time.
+- name: Start the workers' download
+  hosts: masters:nodes
+  gather_facts: false
+  tasks:
+    - name: Start downloading the node components
+      include_role:
+        name: node
+        tasks_from: start-download
+      when: ansible_limit | default('') != 'etcds' and groups['masters'] | default([]) | intersect(ansible_play_hosts) | length > 0
+
 - name: Upgrade the etcd followers
   hosts: etcds
+  gather_facts: false
   rolling:
     gate:
       - name: Check that the etcd member is healthy
@@ -51,6 +63,7 @@
 # Upgrading the last member raises the cluster version, which cannot be undone, so this play has no rollback.
 - name: Upgrade the etcd leader
   hosts: etcds
+  gather_facts: false
   rolling:
     gate:
       - name: Check that the etcd member is healthy

@@ -57,7 +57,8 @@
         - name: Download the node components
           include_role:
             name: node
-            tasks_from: start-download
+            tasks_from: download-upgrade
+          when: kube_defaults | default(1) | int >= 2
 
 - import_playbook: upgrade-etcd.yaml
   when: groups['etcds'] | default([]) | length > 0 and ansible_limit | default('') not in ['masters', 'nodes']

@@ -1,8 +1,4 @@
-- name: Download the new kubelet and kube-proxy
-  include_tasks: download-upgrade.yml
-  when: kube_upstream
-
-# With kube_defaults 1 a node needs the same large image that the control plane nodes have just pulled. prepare-upgrade.yml waits for it.
+# With kube_defaults 1 a node needs the same large image as the control plane. prepare-upgrade.yml waits for it.
 - name: Start pulling the new image in the background
   guard: none
   docker_image:
