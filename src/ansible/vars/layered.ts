@@ -58,7 +58,7 @@ export const resolveWhereDefined = (value: Value, scope: Scope, resolve: Resolve
 /** Looks into lists and dicts. */
 const someItem = (value: Value, check: (item: Value) => boolean): boolean => {
   if (Array.isArray(value)) return value.some(item => someItem(item, check));
-  return value instanceof Map ? [...value.values()].some(item => someItem(item, check)) : check(value);
+  return value instanceof Map ? value.values().some(item => someItem(item, check)) : check(value);
 };
 /** Numbers, booleans and None cannot, so they are never tainted. */
 const mayHoldTemplate = (item: Value): boolean => isText(item) || item instanceof PyObject;
@@ -68,6 +68,8 @@ interface Definition {
   readonly value: Value;
   /** It was told or set during the run. */
   readonly fact?: boolean;
+  /** Magic variables hold no unsafe text. Some list all hosts, which is too much to search for each task on each host. */
+  readonly isMagic?: boolean;
   readonly final: boolean;
   readonly tainted: boolean;
 }
@@ -170,14 +172,14 @@ class LayeredVariables implements LayeredScope {
     if (found === undefined) return undefined;
     const { value, tainted } = withTaint(this, () => (found.final ? found.value : this.#evaluate(name, found.value)));
     this.#values.set(name, value);
-    if (someItem(value, found.tainted || tainted ? mayHoldTemplate : isUnsafe)) this.#tainted.add(name);
+    if (!found.isMagic && someItem(value, found.tainted || tainted ? mayHoldTemplate : isUnsafe)) this.#tainted.add(name);
     return value;
   }
   #definition(name: string): Definition | undefined {
     const top = definedIn(this.#topLayers, name);
     if (top) return top;
     const magic = name === 'vars' ? new ScopeDict(this) : this.#magic.lookup(name);
-    return magic === undefined ? definedIn(this.#layers, name) : { value: magic, final: true, tainted: false };
+    return magic === undefined ? definedIn(this.#layers, name) : { value: magic, final: true, tainted: false, isMagic: true };
   }
 
   #evaluate(name: string, value: Value): Value {

@@ -108,6 +108,12 @@ export class Batch {
     throw reason;
   }
 
+  /** The hosts that are still in the play, but have not reached this round's task. */
+  absentFrom(round: Round): readonly HostState[] {
+    const present = new Set(round.hosts);
+    return this.hosts.filter(({ name, out }) => !out && !present.has(name));
+  }
+
   /** With --step, asks whether to run the task: once for all hosts under the linear strategy. */
   async confirms(task: Task, { name }: HostState, handler: boolean): Promise<boolean> {
     const one = this.play.strategy === 'linear' ? '' : ` on ${name}`;

@@ -5,7 +5,7 @@ import type { TaskInfo } from '../../model/event.ts';
 import { isChanged, isFailed, outcomeOf, type Result, returned, statusOf } from '../result/result.ts';
 import { failedTask } from '../state/failed-task.ts';
 import type { HostState } from '../state/host-state.ts';
-import { storeResult, withGatheredFact } from '../state/store-result.ts';
+import { resultStorer, type Storer, withGatheredFact } from '../state/store-result.ts';
 import type { TaskRun } from '../task/execution.ts';
 import { runTask } from '../task/run-task.ts';
 import { chainCandidatesOf } from './chaining.ts';
@@ -54,7 +54,7 @@ export const executeTask = async (hostRun: HostRun, turn: TaskTurn): Promise<voi
   };
   const result = await (once ? round.once(() => batch.limited(host, task, work)) : batch.limited(host, task, work));
   const isReported = !once || round.hosts[0] === host.name;
-  const absent = isReported && runOnce ? batch.hosts.filter(({ name, out }) => !out && !round.hosts.includes(name)) : [];
+  const absent = isReported && runOnce ? batch.absentFrom(round) : [];
   const durationMs = Math.max(0, io.clock.tick() - started + (chain?.takeShiftMs() ?? 0));
   recordResult(hostRun, turn, { result, once, isReported, isStored: isReported || runOnce, absent, durationMs });
 };
@@ -89,8 +89,10 @@ const recordResult = (hostRun: HostRun, { task, info, round, cursor }: TaskTurn,
   const status = statusOf(result, cursor.rescued);
   // Before the result is registered, which may change what the task's templates evaluate to.
   if (status === 'rescued') host.failedAt(failedTask(batch, host, task), returned(result));
-  if (isStored) storeResult(batch, host, task, task === batch.gather ? withGatheredFact(result) : result);
-  for (const other of end.absent) storeResult(batch, other, task, result);
+  if (isStored) {
+    const storer = (): Storer => resultStorer(batch.context, task, task === batch.gather ? withGatheredFact(result) : result);
+    [host, ...end.absent].forEach(once ? round.shared('storer', storer) : storer());
+  }
   const isIgnored = status === 'unreachable' && result.keywordValues?.ignoreUnreachable === true;
   if (isReported) {
     // A role in which no task ran may be applied again.

@@ -17,7 +17,7 @@ import { registerItemSecrets } from '../evaluate/register-secrets.ts';
 import type { Templating } from '../evaluate/templating.ts';
 import { combine, DEFAULT_KEYWORDS, failure, outcomeOf, type Result, skipped, statusOf, withItemVars } from '../result/result.ts';
 import { failedTask } from '../state/failed-task.ts';
-import { storeResult } from '../state/store-result.ts';
+import { resultStorer } from '../state/store-result.ts';
 import { keywordsOf } from '../state/task-on-host.ts';
 import type { Batch } from './batch.ts';
 import { type Cursor, followedBy, type HostRun, type Next } from './cursor.ts';
@@ -45,7 +45,7 @@ export const include = (hostRun: HostRun, task: Task, info: TaskInfo, round: Rou
   const { asked, result } = evaluateInclude(hostRun, task, info);
   const status = statusOf(result, cursor.rescued);
   if (status === 'rescued') host.failedAt(failedTask(batch, host, task), result.fields);
-  if (task.register !== undefined || status !== 'ok') storeResult(batch, host, task, result);
+  if (task.register !== undefined || status !== 'ok') resultStorer(batch.context, task, result)(host);
   if (status !== 'ok') report(hostRun, info, result, status);
   if (task.role && status !== 'skipped') host.beginRole(task.role.key);
   const wanted = requestsIn(round);

@@ -153,9 +153,7 @@ export const assertTaskSupportsShards = (batch: Batch, task: Task, round: Round,
     if (isHandler && !batch.play.handlers.flat().includes(task)) return unsupportedInShards('run_once in an included handler', task.at);
     const module = moduleOf(task, catalog);
     const stores = task.register !== undefined || (module?.kind === 'action' && module.facts !== undefined);
-    const there = new Set(round.hosts);
-    const isMissed = stores && batch.hosts.some(({ name, out }) => !out && !there.has(name));
-    return isMissed
+    return stores && batch.absentFrom(round).length > 0
       ? unsupportedInShards('run_once with a result for hosts that do not reach the task', task.at)
       : shardErrorOfTask(task, catalog);
   });

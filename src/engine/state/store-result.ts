@@ -8,7 +8,6 @@ import type { Action, Fields, Plain } from '../../model/module.ts';
 import { factsIn, isFailed, isUnreachable, registered, type Result } from '../result/result.ts';
 import type { HostState } from './host-state.ts';
 import type { RunContext } from './run-context.ts';
-import type { TaskOnHost } from './task-on-host.ts';
 
 /** The fact that marks a host as gathered, for `gathering: smart`. */
 export const GATHERED = '_ansible_facts_gathered';
@@ -17,30 +16,43 @@ export const withGatheredFact = (result: Result): Result => {
   return facts ? { ...result, fields: { ...result.fields, ansible_facts: { ...facts, [GATHERED]: true } } } : result;
 };
 
-/** Stores a task's facts and its registered result among the host's variables. */
-export const storeResult = ({ context }: Pick<TaskOnHost, 'context'>, host: HostState, task: Task, result: Result): void => {
+/** Stores something among a host's variables. */
+export type Storer = (host: HostState) => void;
+
+/** Stores a task's facts and its registered result. The values are converted once, and all hosts of a `run_once` task share them. */
+export const resultStorer = (context: RunContext, task: Task, result: Result): Storer => {
   const definition = moduleOf(task, context.project.catalog);
   const level = definition?.kind === 'action' ? definition.facts : undefined;
-  const store = level === 'set_fact' ? 'known' : level === 'include_vars' ? 'included' : 'facts';
   // A task that failed sets no facts, not even those of the items that succeeded.
-  const succeeded = isFailed(result) || isUnreachable(result) ? [] : [result, ...(result.items ?? [])];
-  for (const { fields, facts, included, keywordValues } of succeeded) {
+  const succeeded = level === 'none' || isFailed(result) || isUnreachable(result) ? [] : [result, ...(result.items ?? [])];
+  const storers = succeeded.map(one => factStorer(context, level, one));
+  const { register } = task;
+  if (register !== undefined) {
+    context.warnOfReserved([register]);
+    const [value, tainted] = [fromPlain(registered(result)), !isTrusted(level, result)];
+    storers.push(host => host.set('known', register, value, tainted));
+  }
+  return host => storers.forEach(store => store(host));
+};
+
+const factStorer = (context: RunContext, level: Action['facts'], { fields, facts, included, keywordValues }: Result): Storer => {
+  const store = level === 'set_fact' ? 'known' : level === 'include_vars' ? 'included' : 'facts';
+  const isCached = fields['_ansible_facts_cacheable'] === true;
+  const named = Object.entries(factsIn(fields) ?? {}).map(([name, plain]) => {
+    const made = facts?.get(name);
+    const value = store === 'included' ? (included?.get(name) ?? includedValue(context, plain, fields)) : factValue(made?.value, plain);
+    return { name, value, tainted: made?.tainted };
+  });
+  if (store !== 'facts') context.warnOfReserved(named.map(({ name }) => name));
+  return host => {
     const owner = keywordValues?.delegateFacts && keywordValues.delegate !== undefined ? context.hosts(keywordValues.delegate) : host;
-    const named = level === 'none' ? [] : Object.entries(factsIn(fields) ?? {});
-    const isCached = fields['_ansible_facts_cacheable'] === true;
-    for (const [name, value] of named) {
-      const made = facts?.get(name);
-      const read = store === 'included' ? (included?.get(name) ?? includedValue(context, value, fields)) : factValue(made?.value, value);
-      const fact = store === 'included' && context.config.hashBehaviour === 'merge' ? merged(owner.included.get(name), read) : read;
-      owner.set(store, name, fact, made?.tainted);
+    for (const { name, value, tainted } of named) {
+      const fact = store === 'included' && context.config.hashBehaviour === 'merge' ? merged(owner.included.get(name), value) : value;
+      owner.set(store, name, fact, tainted);
       if (isCached) owner.set('facts', name, fact);
     }
-    if (store !== 'facts') context.warnOfReserved(named.map(([name]) => name));
     if (named.length > 0 && (isCached || store === 'facts')) owner.keepFacts();
-  }
-  if (task.register === undefined) return;
-  context.warnOfReserved([task.register]);
-  host.set('known', task.register, fromPlain(registered(result)), !isTrusted(level, result));
+  };
 };
 
 /**

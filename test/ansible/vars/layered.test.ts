@@ -28,6 +28,13 @@ const scopeOf = (all: readonly Layer[], magic: Record<string, Value> = {}) => {
 };
 
 describe('layered', () => {
+  test('reading a magic variable reads none of the hosts that it lists', () => {
+    let reads = 0;
+    const hosts = new Proxy<Value[]>(['a', 'b'], { get: (...access) => ((reads += 1), Reflect.get(...access)) });
+    const groups = new Map<Value, Value>([['all', hosts]]);
+    expect(scopeOf([], { groups }).scope.lookup('groups') === groups).toBe(true);
+    expect(reads).toBe(0);
+  });
   test('a higher layer wins, null included', () => {
     const { scope } = scopeOf([layer({ a: 1, b: 1, c: 1 }), layer({ b: 2, c: null })]);
     expect(['a', 'b', 'c', 'd'].map(name => scope.lookup(name))).toEqual([1, 2, null, undefined]);
