@@ -66,6 +66,12 @@ test('a cluster is built in layers, each with a tag', async () => {
   ]);
 });
 
+test('scale-out.yaml opens the firewalls of all hosts but the new ones', async () => {
+  const { stdout } = await kplay(folder({}), ['run', ...CLUSTER, 'scale-out.yaml', '-e', 'new=h5,h6', '--list-hosts']);
+  const play = stdout.split('play #').find(text => text.includes('Open the firewalls'));
+  expect(play?.match(/(?<=^ +)h\d$/gm)?.toSorted()).toEqual(['h1', 'h2', 'h3', 'h4']);
+});
+
 const variableFiles = (role: string): string[] => ['defaults', 'vars'].map(kind => join(templates, role, kind, 'main.yml'));
 const render = async (template: string, host: string, ...vars: readonly string[]): Promise<string> => {
   const defaults = ['cluster', 'component', template.split('/')[0] ?? ''].flatMap(variableFiles);
