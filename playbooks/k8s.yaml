@@ -9,8 +9,13 @@
       when: groups['masters'] | default([]) | length > 0
   # The pki and etcd roles repeat these checks. Only a host that is new to the cluster would be changed before those roles run.
   tasks:
+    - name: Find out whether a host is new to the cluster
+      set_fact:
+        preflight_has_new_host: "{{ 'no' in ansible_play_hosts | map('extract', hostvars, ['preflight_facts', 'member']) | select('defined') }}"
+      run_once: true
+
     - name: Check the CAs and etcd before a new host is changed
-      when: ansible_play_hosts | map('extract', hostvars, 'preflight_facts') | select('defined') | selectattr('member', 'eq', 'no') | list | length > 0
+      when: preflight_has_new_host
       any_errors_fatal: true
       block:
         - name: Check that this controller has the cluster's CAs

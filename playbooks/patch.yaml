@@ -11,7 +11,7 @@
     cordon_owner: patch.yaml
     patch_is_due: "{{ runtime_outdated | length > 0 or patch_reboots }}"
     patch_reboots: "{{ reboot | default('') != 'never' and (reboot | default('') == 'always' or runtime_needs_reboot) }}"
-    patch_has_node: "{{ inventory_hostname in groups['masters'] + groups['nodes'] | default([]) }}"
+    patch_has_node: "{{ 'masters' in group_names or 'nodes' in group_names }}"
   rolling:
     gate:
       - name: Check that the control plane node is healthy

@@ -16,7 +16,7 @@
         include_role:
           name: node
           tasks_from: healthy
-        when: inventory_hostname in groups['masters'] + groups['nodes'] | default([])
+        when: "'masters' in group_names or 'nodes' in group_names"
       - name: Wait until Ceph has recovered
         include_role:
           name: ceph
@@ -42,7 +42,7 @@
       include_role:
         name: cordon
         tasks_from: drain
-      when: inventory_hostname in groups['masters'] + groups['nodes'] | default([])
+      when: "'masters' in group_names or 'nodes' in group_names"
 
     # The API server that was found above may be on this host, so it is looked up again after the reboot.
     - name: Reboot the host under its guards
@@ -61,4 +61,4 @@
       include_role:
         name: cordon
         tasks_from: uncordon
-      when: inventory_hostname in groups['masters'] + groups['nodes'] | default([])
+      when: "'masters' in group_names or 'nodes' in group_names"

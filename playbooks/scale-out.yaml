@@ -48,7 +48,7 @@
   any_errors_fatal: true
   roles:
     - role: runtime
-      when: kube_upstream or inventory_hostname in groups['masters'] + groups['nodes'] | default([])
+      when: kube_upstream or 'masters' in group_names or 'nodes' in group_names
     - pki
 
 - name: Add the etcd members
@@ -115,7 +115,7 @@
   gather_facts: false
   any_errors_fatal: true
   vars:
-    scale_node: "{{ inventory_hostname in groups['masters'] + groups['nodes'] | default([]) }}"
+    scale_node: "{{ 'masters' in group_names or 'nodes' in group_names }}"
   roles:
     - role: node
       when: scale_node

@@ -2,10 +2,13 @@ import { firewallCommands } from '../firewall/commands.ts';
 import type { ClusterNetwork } from '../firewall/ports.ts';
 import { getItem } from '../../ansible/value/access.ts';
 import { evaluationError, requireDefined } from '../../ansible/value/errors.ts';
-import { isDict, isTruthy, typeName } from '../../ansible/value/kinds.ts';
+import { isTruthy, typeName } from '../../ansible/value/kinds.ts';
 import { str } from '../../ansible/value/repr.ts';
 import type { Value } from '../../ansible/value/value.ts';
 import { defineFilter } from '../../ansible/template/filters/define.ts';
+
+/** `GROUP,HOST,ADDRESS`, between spaces. */
+const MEMBER = /(\w+),([^\s,]+),(\S*)/g;
 
 const networkOf = (input: Value): ClusterNetwork => {
   const field = (name: string): Value => requireDefined(getItem(input, name));
@@ -15,13 +18,13 @@ const networkOf = (input: Value): ClusterNetwork => {
     if (!Array.isArray(items)) throw evaluationError(`${name} must be a list, not ${typeName(items)}`);
     return items.map(item => str(item));
   };
-  const addresses = field('addresses');
-  if (!isDict(addresses)) throw evaluationError(`addresses must be a dictionary, not ${typeName(addresses)}`);
+  const members = Array.from(text('members').matchAll(MEMBER), ([, group, host = '', address = '']) => ({ group, host, address }));
+  const hostsOf = (name: string): readonly string[] => members.filter(({ group }) => group === name).map(({ host }) => host);
   return {
-    addresses: Object.fromEntries([...addresses].map(([host, address]) => [str(host), str(address)])),
-    etcds: list('etcds'),
-    masters: list('masters'),
-    nodes: list('nodes'),
+    addresses: Object.fromEntries(members.map(({ host, address }) => [host, address])),
+    etcds: hostsOf('etcds'),
+    masters: hostsOf('masters'),
+    nodes: hostsOf('nodes'),
     layers: list('layers'),
     apiPort: text('apiPort'),
     vipPort: text('vipPort'),

@@ -5,6 +5,8 @@ export const blockText = (block: Cidr): string => formatCidr(block).replace(/\/3
 
 export const contains = (block: Cidr, address: number): boolean => covers(block, { first: address, prefix: 32 });
 
+export const addressesOf = ({ first, prefix }: Cidr): readonly number[] => Array.from({ length: sizeOf(prefix) }, (_, at) => first + at);
+
 /** The fewest CIDR blocks that hold these addresses and no other. */
 export const exactBlocks = (addresses: readonly number[]): readonly Cidr[] => {
   const blocks: Cidr[] = [];

@@ -2,7 +2,7 @@ import { sh } from '../../hosts/shell/sh.ts';
 import { parseCidr } from '../ipv4.ts';
 import { contains } from './blocks.ts';
 import type { Opening } from './ports.ts';
-import { ANYWHERE, isSameRule, type Rule, rulesFor } from './rules.ts';
+import { ANYWHERE, type Rule, ruleKey, rulesFor, without } from './rules.ts';
 
 /** Rich rules have no comments, so this priority marks kplay's. It is positive, so that the administrator's rules take precedence. */
 const PRIORITY = 6443;
@@ -74,15 +74,13 @@ export const firewalldCommands = (state: FirewalldState, openings: readonly Open
   const commands = (zones: readonly Zone[], scope: readonly string[]): readonly string[] => {
     const call = (zone: string, option: string, values: readonly string[]): readonly string[] =>
       values.length === 0 ? [] : [sh`firewall-cmd ${[...scope, `--zone=${zone}`, ...values.map(value => `${option}=${value}`)]}`];
-    const without = (rules: readonly Rule[], others: readonly Rule[]): readonly string[] =>
-      rules.filter(rule => !others.some(other => isSameRule(rule, other))).map(richRule);
     const changes = zones.map(({ name, rules }) => ({ name, rules, wanted: open.has(name) ? rulesFor(openings, rules) : [] }));
     // A source can be in one zone only; one that the administrator has placed stays there.
     const unplaced = networks.filter(network => !zones.some(({ sources }) => sources.includes(network)));
     return [
       ...call('trusted', '--add-source', unplaced),
-      ...changes.flatMap(({ name, rules, wanted }) => call(name, '--add-rich-rule', without(wanted, rules))),
-      ...changes.flatMap(({ name, rules, wanted }) => call(name, '--remove-rich-rule', without(rules, wanted))),
+      ...changes.flatMap(({ name, rules, wanted }) => call(name, '--add-rich-rule', without(wanted, rules, ruleKey).map(richRule))),
+      ...changes.flatMap(({ name, rules, wanted }) => call(name, '--remove-rich-rule', without(rules, wanted, ruleKey).map(richRule))),
     ];
   };
   return [...commands(runtime, []), ...commands(permanent, ['--permanent'])];

@@ -3,7 +3,7 @@ import { sh } from '../../hosts/shell/sh.ts';
 import { parseCidr } from '../ipv4.ts';
 import { blockText } from './blocks.ts';
 import type { Opening } from './ports.ts';
-import { ANYWHERE, isSameRule, type Rule, rulesFor } from './rules.ts';
+import { ANYWHERE, type Rule, ruleKey, rulesFor, without } from './rules.ts';
 
 /** Marks the rules that kplay may delete. */
 const COMMENT = 'kplay';
@@ -12,7 +12,7 @@ interface UfwRule extends Rule {
   readonly isRoute: boolean;
   readonly destination: string;
 }
-const isSame = (a: UfwRule, b: UfwRule): boolean => isSameRule(a, b) && a.isRoute === b.isRoute && a.destination === b.destination;
+const keyOf = (rule: UfwRule): string => `${ruleKey(rule)} ${rule.isRoute} ${rule.destination}`;
 
 /** The `### tuple ###` lines of user.rules, of the shape that kplay writes, whatever their action. */
 const parseRules = (tuples: string): readonly (UfwRule & { readonly isOurs: boolean })[] =>
@@ -73,7 +73,7 @@ export const ufwCommands = (
     ]),
   ];
   return [
-    ...wanted.filter(rule => !present.some(other => isSame(rule, other))).map(rule => command(rule, 'allow')),
-    ...ours.filter(rule => !wanted.some(other => isSame(rule, other))).map(rule => command(rule, 'delete')),
+    ...without(wanted, present, keyOf).map(rule => command(rule, 'allow')),
+    ...without(ours, wanted, keyOf).map(rule => command(rule, 'delete')),
   ];
 };

@@ -128,7 +128,7 @@ kube_cephfs_dir: /etc/kplay-cephfs
 kube_storage_reads: "{{ (['/sbin/modprobe'] if cluster_modprobe.stat.exists else []) + ['/lib/modules', '/dev'] if kube_storage else [] }}"
 
 # The host that API requests are delegated to: a control plane node of this play, until tasks/api.yml has found one that is ready.
-cluster_master: "{{ (groups['masters'] | intersect(ansible_play_hosts) + groups['masters']) | first }}"
+cluster_master: "{{ (groups['masters'] | select('in', ansible_play_hosts) | list + groups['masters']) | first }}"
 
 # The version that components are started with. A rollback sets this variable because it cannot override a kube_version from -e.
 kube_release: "{{ kube_version }}"

@@ -12,6 +12,14 @@
   check_mode: false
   when: host_firewall == 'open'
 
+# One text, because every host reads it: a list or dict would be templated again item by item.
+- name: List the addresses of the cluster's hosts
+  set_fact:
+    host_cluster_members: >-
+      {% for group in ['etcds', 'masters', 'nodes'] %}{% for host in groups[group] | default([]) %}
+      {{ group }},{{ host }},{{ hostvars[host].node_address | default(hostvars[host].ansible_host | default(host)) }}{% endfor %}{% endfor %}
+  run_once: true
+
 # On stdin: the rules of a large cluster exceed the limit of one argument.
 - name: Update the cluster's firewall rules
   command:

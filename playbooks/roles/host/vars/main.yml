@@ -57,14 +57,8 @@ host_find_package_manager: >-
 host_package_manager: "{{ host_programs_probe.stdout_lines[0] }}"
 
 # The input of src/cluster/firewall/ports.ts.
-host_cluster_members: "{{ (groups['etcds'] | default([]) + groups['masters'] | default([]) + groups['nodes'] | default([])) | unique }}"
-host_cluster_addresses: >-
-  {% for host in host_cluster_members %}{{ hostvars[host].node_address | default(hostvars[host].ansible_host | default(host)) }} {% endfor %}
 host_cluster_network:
-  addresses: "{{ dict(host_cluster_members | zip(host_cluster_addresses.split())) }}"
-  etcds: "{{ groups['etcds'] | default([]) }}"
-  masters: "{{ groups['masters'] | default([]) }}"
-  nodes: "{{ groups['nodes'] | default([]) }}"
+  members: "{{ host_cluster_members }}"
   layers: "{{ kube_layers }}"
   apiPort: "{{ kube_api_port }}"
   vipPort: "{{ kube_vip_port }}"

@@ -6,11 +6,17 @@
 
 - name: Check the kubelet's version skew
   import_tasks: skew.yml
+  vars:
+    node_lists_all: true
 
-- name: Record the version to roll back to and the nodes that are already down
+- name: Record the version to roll back to
   set_fact:
     node_version_before: "{{ node_running_version or kube_version }}"
+
+- name: Record the nodes that are already down
+  set_fact:
     nodes_down: "{{ node_objects.resources | kplay.cluster.hosts_down(node_names_by_host) }}"
+  run_once: true
 
 - name: Plan the batches of nodes
   include_tasks: plan-batches.yml

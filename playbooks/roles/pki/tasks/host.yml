@@ -106,4 +106,4 @@
 
 - name: Install the encryption key for Secrets
   import_tasks: encryption.yml
-  when: kube_pattern != 'adopted' and groups['masters'] | default([]) | intersect(ansible_play_batch) | length > 0
+  when: kube_pattern != 'adopted' and groups['masters'] | default([]) | select('in', ansible_play_batch) | list | length > 0

@@ -6,7 +6,7 @@ pki_cas:
 # What a host needs for each of its groups.
 pki_is_etcd_member: "{{ inventory_hostname in groups['etcds'] | default([]) }}"
 pki_is_control_plane: "{{ inventory_hostname in groups['masters'] | default([]) }}"
-pki_is_node: "{{ pki_is_control_plane or inventory_hostname in groups['nodes'] | default([]) }}"
+pki_is_node: "{{ pki_is_control_plane or 'nodes' in group_names }}"
 pki_leaves: >-
   {{ (pki_member_leaves if pki_is_etcd_member else []) + (pki_master_leaves if pki_is_control_plane else []) + (pki_node_leaves if pki_is_node else []) }}
 pki_kubeconfigs: "{{ (pki_master_kubeconfigs if pki_is_control_plane else []) + (pki_node_kubeconfigs if pki_is_node else []) }}"

@@ -1,4 +1,4 @@
-runtime_is_node: "{{ inventory_hostname in groups['masters'] | default([]) + groups['nodes'] | default([]) }}"
+runtime_is_node: "{{ 'masters' in group_names or 'nodes' in group_names }}"
 # `registry` may have a path, as Harbor's projects do; Docker and containerd are configured by host.
 runtime_registry_host: "{{ (registry | default('')).split('/') | first }}"
 # The programs that each release file puts on PATH.

@@ -29,7 +29,7 @@
 # With --limit, the control plane nodes that were not probed are the fallback.
 - name: List the Nodes through the first control plane node that responds
   include_tasks: nodes.yml
-  loop: "{{ status_ready_masters.split() or groups['masters'] | default([]) | difference(ansible_play_hosts_all) }}"
+  loop: "{{ status_ready_masters.split() or groups['masters'] | default([]) | reject('in', ansible_play_hosts_all) | list }}"
   loop_control:
     loop_var: status_master
   vars:

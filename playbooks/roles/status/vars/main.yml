@@ -1,7 +1,7 @@
 # The inputs of the module cluster_status. The health checks themselves are in src/cluster/health.
 status_is_etcd: "{{ inventory_hostname in groups['etcds'] | default([]) }}"
 status_is_control_plane: "{{ inventory_hostname in groups['masters'] | default([]) }}"
-status_is_node: "{{ status_is_control_plane or inventory_hostname in groups['nodes'] | default([]) }}"
+status_is_node: "{{ status_is_control_plane or 'nodes' in group_names }}"
 # kubeadm and kubespray keep some certificates in other places.
 status_is_adopted: "{{ kube_pattern == 'adopted' }}"
 
