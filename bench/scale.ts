@@ -4,6 +4,8 @@ import { loadavg } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { changedInRecap } from './ansible.ts';
+import { built } from './embedded/build.ts';
+import type { ShardedRun } from './embedded/coordinator.ts';
 import { fit, fleetOf, replicate, spreadOf } from './fleet.ts';
 import { type Endpoint, startSshd } from './sshd.ts';
 import { row, times } from './table.ts';
@@ -13,6 +15,8 @@ const { values: flags } = parseArgs({
   options: {
     hosts: { type: 'string', default: '100,300,1000,5000' },
     forks: { type: 'string', short: 'f', default: '50' },
+    /** Compares one process with this many shards, on the largest number of hosts. */
+    shards: { type: 'string' },
   },
 });
 const home = join(import.meta.dirname, '..');
@@ -20,11 +24,10 @@ const progress = (line: string): void => void process.stderr.write(`${line}\n`);
 
 const sshd = await startSshd('0.0.0.0');
 const trees = join(sshd.dir, 'hosts.d');
-const command = (name: 'run' | 'plan', inventory: string, ...more: readonly string[]): Promise<Ran> => {
-  const root = `root=${trees}/{{ inventory_hostname }}`;
-  const playbook = join(home, 'bench/playbooks/files.yml');
-  return timed({ argv: [join(home, 'bin/kplay'), name, playbook, '-i', inventory, '-e', root, '-f', flags.forks, '-T', '60', ...more] });
-};
+const root = `root=${trees}/{{ inventory_hostname }}`;
+const playbook = join(home, 'bench/playbooks/files.yml');
+const command = (name: 'run' | 'plan', inventory: string, ...more: readonly string[]): Promise<Ran> =>
+  timed({ argv: [join(home, 'bin/kplay'), name, playbook, '-i', inventory, '-e', root, '-f', flags.forks, '-T', '60', ...more] });
 const kplay = (inventory: string, ...more: readonly string[]): Promise<Ran> => command('run', inventory, ...more);
 
 /**
@@ -49,11 +52,15 @@ interface Measured {
   readonly targetCpu: number;
 }
 
+const requireConverged = (stdout: string): void => {
+  const changed = changedInRecap(stdout);
+  if (changed > 0) throw new Error(`a converged run changed ${changed} tasks`);
+};
+
 const measure = async (hosts: number, ...args: readonly [inventory: string, ...more: string[]]): Promise<Measured> => {
   const before = sshd.cpu();
   const { seconds, own, stdout } = await kplay(...args);
-  const changed = changedInRecap(stdout);
-  if (changed > 0) throw new Error(`a converged run changed ${changed} tasks`);
+  requireConverged(stdout);
   return { hosts, seconds, cpu: own.cpu, megabytes: own.peakBytes / 2 ** 20, targetCpu: sshd.cpu() - before };
 };
 
@@ -96,12 +103,8 @@ const HEAD = [
   'requests per host',
   'plan s',
 ];
-const table = async (counts: readonly number[]): Promise<void> => {
+const table = async (counts: readonly number[], inventory: string): Promise<void> => {
   console.log(`${row(HEAD)}\n${row(HEAD.map(() => '---:'))}`);
-  const hosts = fleetOf(Math.max(...counts));
-  const inventory = sshd.inventory(hosts);
-  progress(`creating the files of ${hosts.length} hosts`);
-  await setUp(hosts, inventory);
   const measured: Measured[] = [];
   for (const count of counts) {
     const args = [inventory, '-l', `all[0:${count - 1}]`] as const;
@@ -120,8 +123,32 @@ const table = async (counts: readonly number[]): Promise<void> => {
   printFit(measured);
 };
 
+/** The shards divide the forks among them, so that the hosts, which share this machine, get the same load in both runs. */
+const compareShards = async (shards: number, hosts: number, inventory: string): Promise<void> => {
+  const single = await measure(hosts, inventory);
+  const print = (name: string, cpu: number, megabytes: number): void =>
+    console.log(row([name, cpu.toFixed(1), (cpu / single.cpu).toFixed(2), megabytes.toFixed(0), (megabytes / single.megabytes).toFixed(2)]));
+  console.log(`${row(['process', 'CPU s', 'ratio', 'peak MB', 'ratio'])}\n| --- |${' ---: |'.repeat(4)}`);
+  print('one process', single.cpu, single.megabytes);
+  const options = { inventory: [inventory], extraVars: [root], forks: Math.ceil(Number(flags.forks) / shards), timeoutMs: 60_000 };
+  const run: ShardedRun = { playbook, flags: options, style: 'lines', shards };
+  const { seconds, own, stdout, stderr } = await timed({ argv: [...built('coordinator'), JSON.stringify(run)] });
+  requireConverged(stdout);
+  print('coordinator', own.cpu, own.peakBytes / 2 ** 20);
+  for (const [, usage] of stderr.matchAll(/^usage (.*)$/gm)) {
+    const { userCPUTime, systemCPUTime, maxRSS } = JSON.parse(usage!) as NodeJS.ResourceUsage;
+    print('shard', (userCPUTime + systemCPUTime) / 1e6, maxRSS / 1024);
+  }
+  console.log(`\nWall time: ${single.seconds.toFixed(0)} s in one process, ${seconds.toFixed(0)} s in shards.`);
+};
+
 try {
-  await table(flags.hosts.split(',').map(Number));
+  const counts = flags.hosts.split(',').map(Number);
+  const hosts = fleetOf(Math.max(...counts));
+  const inventory = sshd.inventory(hosts);
+  progress(`creating the files of ${hosts.length} hosts`);
+  await setUp(hosts, inventory);
+  await (flags.shards === undefined ? table(counts, inventory) : compareShards(Number(flags.shards), hosts.length, inventory));
 } finally {
   await sshd.stop();
 }
