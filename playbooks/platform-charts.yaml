@@ -1,14 +1,4 @@
 # Installs, upgrades and uninstalls the Helm releases of platform_charts. See docs/guides/platform/charts.md.
-- name: Prepare the nodes for Helm releases
-  hosts: masters:nodes
-  gather_facts: false
-  tasks:
-    - name: Pull the images that the releases list
-      include_role:
-        name: charts
-        tasks_from: images
-      when: platform_charts | default(none) is not none
-
 - name: Configure Helm releases
   hosts: masters
   gather_facts: false

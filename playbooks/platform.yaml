@@ -13,6 +13,19 @@
         name: platform
         tasks_from: validate
 
+- name: Download the platform's images
+  hosts: "{{ ['etcds', 'masters', 'nodes'] | select('in', groups) | join(':') or '!all' }}"
+  gather_facts: false
+  tags: [ingress, addons, metrics, charts]
+  roles:
+    - platform
+  tasks:
+    - name: Lock and pull upstream's images
+      include_role:
+        name: platform
+        tasks_from: images
+      when: kube_upstream and (platform_parts or platform_charts)
+
 # Storage comes first, because the registry's volume may be on it.
 - import_playbook: platform-storage.yaml
   tags: storage

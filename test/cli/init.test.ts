@@ -20,6 +20,8 @@ test.for([
   [['prod', '127.0.0.1:1', '--kube-version', '1.37'], 'give a full version'],
   [['prod', '127.0.0.1:1', '--kube-version', '1.20.0'], 'is not a supported Kubernetes release'],
   [['prod', '127.0.0.1:1', 'ops@127.0.0.1:1'], '127.0.0.1:1 is given more than once'],
+  [['prod', '127.0.0.1:1', '--platform', 'addons,metric'], 'did you mean "metrics"'],
+  [['prod', '127.0.0.1:1', '--platform', 'logs'], 'needs images of your own'],
   [['prod', '127.0.0.1:70000'], 'is not a valid host'],
   [['prod', 'root:hunter2@127.0.0.1'], "'root:…@127.0.0.1' is not a valid host"],
 ] as const)('init %j is refused', async ([args, why]) => {
@@ -54,6 +56,32 @@ describe.skipIf(!canRunSshd)('with a host', () => {
     const login = ['--private-key', sshd.userKey, '--ssh-common-args', `-o UserKnownHostsFile=${sshd.dir}/known`, '--accept-new'];
     return kplay(cwd, ['init', name, `root@127.0.0.1:${sshd.port}`, ...args, ...login]);
   };
+
+  test('each cluster with a platform gets its own secret, which only the vault password opens', async () => {
+    const cwd = folder({ password: 'hunter2\n', t: '{{ platform_parts | join(",") }} [{{ ingress_domain }}] {{ platform_secret }}' });
+    const master = /^\[masters\]\n(\S+)/m;
+    const vault = ['--vault-password-file', 'password'];
+    const render = (name: string, ...args: readonly string[]) =>
+      kplay(cwd, ['render', 't', '-i', `inventories/${name}`, '--host', master.exec(readFileSync(join(cwd, 'inventories', name), 'utf8'))![1]!, ...args]);
+    const secrets = [];
+    for (const name of ['prod', 'test-1']) {
+      const { code, stdout } = await init(cwd, name, '--platform', 'metrics,ingress,metrics', ...vault);
+      expect([code, stdout]).toEqual([
+        0,
+        expect.stringMatching(/set ingress_address and ingress_domain.*\n.*--vault-password-file \S+password platform.yaml/),
+      ]);
+      secrets.push(/^ingress,metrics \[\] ([\da-f]{48})$/m.exec((await render(name, ...vault)).stdout)![1]!);
+    }
+    expect(new Set(secrets).size).toBe(2);
+    expect(readFileSync(join(cwd, 'inventories/group_vars/platform_prod.yml'), 'utf8')).not.toContain(secrets[0]);
+    expect((await render('prod')).code).not.toBe(0);
+    expect(await init(cwd, 'test_1', '--platform', 'metrics', ...vault)).toMatchObject({
+      code: 1,
+      stderr: expect.stringContaining('already exists'),
+    });
+    expect(await init(cwd, 'plain', '--platform', 'addons')).toMatchObject({ code: 0 });
+    expect(readdirSync(join(cwd, 'inventories/group_vars'))).toHaveLength(2);
+  });
 
   test('the inventory is all that a later run needs, and a second cluster can share the directory', async () => {
     const cwd = folder({ password: 'hunter2\n' });

@@ -20,11 +20,20 @@ export const requireNewFile = (file: string): void => {
   });
 };
 
-/** Writes the inventory, and a .gitignore unless there is one: both or nothing. Returns the entries that an existing .gitignore lacks. */
-export const writeInventory = (file: string, text: string): readonly string[] => {
+export interface NewFile {
+  readonly path: string;
+  readonly text: string;
+}
+
+/**
+ * Writes the inventory, its files of variables, and a .gitignore unless there is one: all or nothing. Returns the entries that an
+ * existing .gitignore lacks.
+ */
+export const writeInventory = (file: string, text: string, variables: readonly NewFile[]): readonly string[] => {
   const gitignore = join(dirname(file), '.gitignore');
   const created: string[] = [];
   const create = (path: string, content: string): void => {
+    makeDirectory(dirname(path));
     const descriptor = openSync(path, 'wx');
     created.push(path);
     try {
@@ -34,8 +43,8 @@ export const writeInventory = (file: string, text: string): readonly string[] =>
     }
   };
   try {
-    makeDirectory(dirname(file));
     if (!exists(gitignore)) create(gitignore, GITIGNORE);
+    for (const one of variables) create(one.path, one.text);
     create(file, text);
     return missingIgnores(readFileSync(gitignore, 'utf8'));
   } catch (cause) {

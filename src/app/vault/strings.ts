@@ -60,7 +60,7 @@ const heading = ({ name, from }: StringToEncrypt, number: number): string =>
     ? `# The encrypted version of the string #${number} from ${from}.)\n`
     : `# The encrypted version of variable ("${name}", the string #${number} from ${from}).\n`;
 
-const toYamlValue = ({ name, text }: StringToEncrypt, secret: Secret): string => {
+export const toYamlValue = ({ name, text }: Omit<StringToEncrypt, 'from'>, secret: Secret): string => {
   const lines = encrypt(text, secret).trimEnd().split('\n');
   return [`${name === undefined ? '' : `${name}: `}!vault |`, ...lines.map(line => INDENT + line)].join('\n');
 };

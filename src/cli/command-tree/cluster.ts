@@ -22,7 +22,7 @@ export const CLUSTER_COMMANDS: readonly CommandDefinition[] = [
       'Hosts are [user@]host[:port], or ranges such as 10.0.0.[11:20]. Runs the preflight checks over SSH and changes nothing on the ' +
       'hosts.',
     examples: ["kplay init prod 'root@10.0.0.[11:15]' --vip 10.0.0.10", 'kplay run -i inventories/prod site.yaml'],
-    options: [newCluster, connection, privilegeEscalation, verbose],
+    options: [newCluster, connection, privilegeEscalation, vaultPasswords, command.encryption, verbose],
     run: async (system, name: string, targets: string[], flags: Options) =>
       (await import('../commands/init.ts')).initCluster(name, targets, flags, system),
   },

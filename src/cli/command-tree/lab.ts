@@ -34,7 +34,7 @@ export const LAB_COMMANDS: readonly CommandDefinition[] = [
   },
   {
     usage: 'mirror [kubernetes-version...]',
-    summary: 'serve a local mirror of upstream images and release files, with DNS; the words cilium, metallb and helm add those',
+    summary: 'serve a local mirror of upstream images and release files, with DNS; the words cilium, metallb, helm and platform add those',
     run: async (system, versions: string[]) => (await lab()).labMirror(versions, system),
   },
   { usage: 'list', summary: 'list lab hosts with their address and state', run: async system => (await lab()).labList(system) },

@@ -7,6 +7,20 @@ export type Architecture = (typeof ARCHITECTURES)[number];
 /** By the name that `uname -m` prints. */
 export const MACHINES: Readonly<Record<string, Architecture>> = { x86_64: 'amd64', aarch64: 'arm64', arm64: 'arm64' };
 
+const PLATFORM_VERSIONS = {
+  'metrics-server': '0.8.1',
+  'node-problem-detector': '1.34.4',
+  contour: '1.33.8',
+  // The version that Contour's own manifests have.
+  envoy: '1.38.9',
+  prometheus: '3.13.7',
+  alertmanager: '0.34.2',
+  'node-exporter': '1.12.1',
+  'kube-state-metrics': '2.20.0',
+} as const;
+export type PlatformProject = keyof typeof PLATFORM_VERSIONS;
+export const PLATFORM_PROJECTS = Object.keys(PLATFORM_VERSIONS) as readonly PlatformProject[];
+
 /**
  * The version of each upstream project in `kube_defaults: 2`. A change would upgrade existing clusters, so newer versions belong to a
  * new set of defaults. `kplay init` writes those of Kubernetes and etcd into the inventory.
@@ -27,6 +41,7 @@ export const DEFAULT_VERSIONS = {
   helm: '4.2.0',
   haproxy: '3.2',
   agnhost: '2.66.1',
+  ...PLATFORM_VERSIONS,
 } as const;
 export type Project = keyof typeof DEFAULT_VERSIONS;
 export type Versions = Readonly<Record<Project, string>>;
@@ -43,7 +58,7 @@ export const OLDEST_CONTAINERD: Readonly<Record<string, string>> = {
 interface ImageSource {
   readonly project: Project;
   readonly repository: string;
-  readonly tagPrefix: 'v' | '';
+  readonly tagPrefix: string;
 }
 const kubernetesImage = (name: string): ImageSource => ({ project: 'kubernetes', repository: `registry.k8s.io/${name}`, tagPrefix: 'v' });
 
@@ -68,6 +83,22 @@ const IMAGES = {
   'metallb-speaker': { project: 'metallb', repository: 'quay.io/metallb/speaker', tagPrefix: 'v' },
   haproxy: { project: 'haproxy', repository: 'docker.io/library/haproxy', tagPrefix: '' },
   agnhost: { project: 'agnhost', repository: 'registry.k8s.io/e2e-test-images/agnhost', tagPrefix: '' },
+  'metrics-server': { project: 'metrics-server', repository: 'registry.k8s.io/metrics-server/metrics-server', tagPrefix: 'v' },
+  'node-problem-detector': {
+    project: 'node-problem-detector',
+    repository: 'registry.k8s.io/node-problem-detector/node-problem-detector',
+    tagPrefix: 'v',
+  },
+  contour: { project: 'contour', repository: 'ghcr.io/projectcontour/contour', tagPrefix: 'v' },
+  envoy: { project: 'envoy', repository: 'docker.io/envoyproxy/envoy', tagPrefix: 'distroless-v' },
+  prometheus: { project: 'prometheus', repository: 'quay.io/prometheus/prometheus', tagPrefix: 'v' },
+  alertmanager: { project: 'alertmanager', repository: 'quay.io/prometheus/alertmanager', tagPrefix: 'v' },
+  'node-exporter': { project: 'node-exporter', repository: 'quay.io/prometheus/node-exporter', tagPrefix: 'v' },
+  'kube-state-metrics': {
+    project: 'kube-state-metrics',
+    repository: 'registry.k8s.io/kube-state-metrics/kube-state-metrics',
+    tagPrefix: 'v',
+  },
 } as const satisfies Readonly<Record<string, ImageSource>>;
 export type ImageName = keyof typeof IMAGES;
 export const IMAGE_NAMES = Object.keys(IMAGES) as readonly ImageName[];
@@ -133,6 +164,10 @@ const FILES = {
     project: 'metallb',
     file: version => ({ url: `https://raw.githubusercontent.com/metallb/metallb/v${version}/config/manifests/metallb-native.yaml` }),
   },
+  'contour-crds': {
+    project: 'contour',
+    file: version => ({ url: `https://raw.githubusercontent.com/projectcontour/contour/v${version}/examples/contour/01-crds.yaml` }),
+  },
   helm: {
     project: 'helm',
     file(version, architecture) {
@@ -145,7 +180,7 @@ export type FileName = keyof typeof FILES;
 export const FILE_NAMES = Object.keys(FILES) as readonly FileName[];
 
 /** Only some clusters have them. Their registries are popular with workloads, so `artifact_mirror` must not cover those of every cluster. */
-export const OPTIONAL_PROJECTS: readonly Project[] = ['cilium', 'metallb', 'helm'];
+export const OPTIONAL_PROJECTS: readonly Project[] = ['cilium', 'metallb', 'helm', ...PLATFORM_PROJECTS];
 export const projectOf = (name: ImageName | FileName): Project => ({ ...IMAGES, ...FILES })[name].project;
 export const isOptional = (name: ImageName | FileName): boolean => OPTIONAL_PROJECTS.includes(projectOf(name));
 

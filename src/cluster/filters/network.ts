@@ -3,7 +3,7 @@ import { type Filters, defineFilter } from '../../ansible/template/filters/defin
 import { fromPlain, type Value } from '../../ansible/value/value.ts';
 import { type Fields, isFields, type Plain } from '../../model/json.ts';
 import { ciliumObjects } from '../network/cilium.ts';
-import { metallbObjects, poolOf } from '../network/metallb.ts';
+import { isInPool, metallbObjects, poolOf } from '../network/metallb.ts';
 import { tenantPolicies } from '../network/tenants.ts';
 import { tenantsSchema } from '../variables/networks.ts';
 import { parsed, textOf, textsOf } from './arguments.ts';
@@ -40,6 +40,7 @@ const metallb = defineFilter(
 
 export const networkFilters: Filters = {
   cilium_objects: defineFilter([], input => fromPlain(ciliumObjects(objectsOf('chart of Cilium', input)))),
+  is_in_pool: defineFilter(['pool'], (address, [pool = []]) => isInPool(textOf(address), textsOf(pool)), 1),
   metallb_objects: metallb,
   metallb_pool: defineFilter([], entries => [...poolOf(textsOf(entries))]),
   tenant_policies: policies,

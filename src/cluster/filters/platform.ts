@@ -55,10 +55,11 @@ export const platformFilters: Filters = {
     minimums: value,
     dashboardImage: value,
   })),
-  ingress_problems: ofSettings(ingressProblems, ({ texts, integer }) => ({
+  ingress_problems: ofSettings(ingressProblems, ({ texts, integer, boolean }) => ({
     hosts: texts,
     clusterHosts: texts,
     usedAddresses: texts,
+    usesMetallb: boolean,
     apiPorts: z.array(integer),
     tlsPaths: texts,
     tlsFiles: texts,

@@ -1,7 +1,9 @@
 import { quote } from '../../hosts/shell/sh.ts';
 import { DEFAULT_VERSIONS } from '../artifacts/table.ts';
 import type { Layout, PlacedHost } from './layout.ts';
+import type { Platform } from './platform.ts';
 import { DEFAULT_POD_CIDR, DEFAULT_SERVICE_CIDR } from './ranges.ts';
+import type { InitRequest } from './request.ts';
 
 /** What must stay out of version control beside an inventory: CA keys, etcd snapshots and kubeconfigs. */
 const IGNORED = ['pki/', 'backups/', '*.conf', '*.kubeconfig'] as const;
@@ -35,11 +37,27 @@ nodes
 ansible_become=true
 `;
 
+const secretSection = (group: string): string => `# group_vars/${group}.yml has their platform_secret.
+[${group}:children]
+masters
+etcds
+nodes
+`;
+
+const platformLines = ({ parts, blanks }: Platform): readonly string[] =>
+  parts.length === 0
+    ? []
+    : [
+        '# What platform.yaml installs.',
+        `platform_parts=${JSON.stringify(parts)}`,
+        ...blanks.flatMap(({ name, comment }) => commented(comment, { [name]: '' })),
+      ];
+
 /**
  * The INI inventory. `[all:vars]` comes last, so that variables can be appended. `connection` holds the `ansible_*` variables of all
  * hosts.
  */
-export const inventoryText = (name: string, layout: Layout, connection: Variables): string => {
+export const inventoryText = ({ name, platform }: InitRequest, layout: Layout, connection: Variables): string => {
   const { hosts, podCidr, serviceCidr } = layout;
   const sharedUser = hosts.every(({ user }) => user === hosts[0]?.user) ? hosts[0]?.user : undefined;
   const definition = (host: PlacedHost): string => {
@@ -69,6 +87,7 @@ export const inventoryText = (name: string, layout: Layout, connection: Variable
     ...hosts.filter(host => host.isWorker).map(host => (host.isControlPlane ? host.name : definition(host))),
     '',
     ...(hosts.every(({ user }) => user === 'root') ? [] : [BECOME]),
+    ...(platform.secretGroup === undefined ? [] : [secretSection(platform.secretGroup)]),
     '[all:vars]',
     ...commented("The set of defaults: upstream's images and release files, static pods on containerd.", {
       kube_defaults: layout.defaults,
@@ -92,6 +111,7 @@ export const inventoryText = (name: string, layout: Layout, connection: Variable
     ...commented('SELinux is enforcing on some hosts. site.yaml will make it permissive.', {
       host_selinux: hosts.some(({ report }) => report.isSelinuxEnforcing) ? 'permissive' : undefined,
     }),
+    ...platformLines(platform),
     ...commented('How kplay logs in.', { ansible_user: sharedUser, ...connection }),
     '',
   ].join('\n');

@@ -3,6 +3,7 @@ import { KplayError } from '../../model/errors.ts';
 import { DEFAULT_VERSIONS, OLDEST_CONTAINERD } from '../artifacts/table.ts';
 import { type Cidr, parseCidr } from '../ipv4.ts';
 import { minorOf } from '../preflight/system-checks.ts';
+import { planPlatform, type Platform } from './platform.ts';
 
 /** The options of `kplay init` as typed. */
 export interface InitOptions {
@@ -10,6 +11,7 @@ export interface InitOptions {
   readonly network?: string;
   readonly controlPlanes?: number;
   readonly kubeVersion?: string;
+  readonly platform?: readonly string[];
 }
 
 export interface InitRequest {
@@ -18,6 +20,7 @@ export interface InitRequest {
   readonly network: Cidr | undefined;
   readonly controlPlanes: number;
   readonly kubeVersion: string;
+  readonly platform: Platform;
 }
 
 /** Directories that kplay keeps or reads beside an inventory. */
@@ -63,5 +66,12 @@ export const initRequest = (name: string, hosts: number, options: InitOptions): 
   const network = options.network?.includes('/') ? parseCidr(options.network) : undefined;
   if (options.network !== undefined && network === undefined)
     throw usage(`--network ${options.network} is not an IPv4 CIDR`, 'give one such as 10.0.0.0/24');
-  return { name, vip, network, controlPlanes, kubeVersion: kubeVersionOf(options.kubeVersion) };
+  return {
+    name,
+    vip,
+    network,
+    controlPlanes,
+    kubeVersion: kubeVersionOf(options.kubeVersion),
+    platform: planPlatform(name, options.platform),
+  };
 };

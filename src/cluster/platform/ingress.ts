@@ -9,6 +9,8 @@ export interface IngressFacts {
   readonly clusterHosts: readonly string[];
   /** Of the hosts and the other VIPs. */
   readonly usedAddresses: readonly string[];
+  /** `ingress_address` is in MetalLB's pool. */
+  readonly usesMetallb: boolean;
   readonly apiPorts: readonly number[];
   /** Those of `ingress_certificate` and `ingress_key` that are set, and the files among them. */
   readonly tlsPaths: readonly string[];
@@ -31,6 +33,10 @@ export const ingressProblems = (settings: Settings, facts: IngressFacts): Proble
     ...problemIf(
       Object.keys(fieldsOf(tcp)).some(port => reserved.includes(integerOf(port))),
       `ingress_tcp cannot use the reserved ports ${reserved.join(', ')}`,
+    ),
+    ...problemIf(
+      facts.usesMetallb && Object.keys(fieldsOf(tcp)).length > 0,
+      'ingress_tcp needs an ingress_address outside metallb_addresses. With MetalLB, give each TCP Service the type LoadBalancer',
     ),
     ...problemIf(
       facts.tlsPaths.length > 0 && facts.tlsFiles.length < 2,

@@ -4,6 +4,7 @@ import {
   FILE_NAMES,
   IMAGE_NAMES,
   OPTIONAL_PROJECTS,
+  PLATFORM_PROJECTS,
   fileVersionOf,
   imageOf,
   isOptional,
@@ -21,10 +22,11 @@ export interface Contents {
 }
 
 /**
- * The table of artifacts, for the versions of Kubernetes among `words` or the default one. An optional project may take minutes to
- * compile, so it is served only if `words` names it. Fails with E_USAGE.
+ * The table of artifacts, for the versions of Kubernetes among the words or the default one. An optional project may take minutes to
+ * compile, so it is served only if a word names it; `platform` names all of the platform's. Fails with E_USAGE.
  */
-export const contentsFor = (words: readonly string[]): Contents => {
+export const contentsFor = (typed: readonly string[]): Contents => {
+  const words = typed.flatMap((word): readonly string[] => (word === 'platform' ? PLATFORM_PROJECTS : [word]));
   const requested = words.filter(word => !OPTIONAL_PROJECTS.some(project => project === word));
   const isServed = (name: ImageName | FileName): boolean => words.includes(projectOf(name)) || !isOptional(name);
   const wrong = requested.find(version => !/^v?1\.\d+\.\d+$/.test(version));

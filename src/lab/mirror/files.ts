@@ -6,6 +6,7 @@ import type { Architecture, FileName } from '../../cluster/artifacts/table.ts';
 import { ARCHITECTURES, releaseFileOf } from '../../cluster/artifacts/table.ts';
 import { cached, keyOf } from '../images/cache.ts';
 import type { Lab } from '../lab.ts';
+import { contour } from '../platform/ingress.ts';
 import { run } from '../run.ts';
 import { isNative } from './architecture.ts';
 import { ciliumChart } from './cilium.ts';
@@ -58,6 +59,7 @@ const RECIPES: Readonly<Record<FileName, FileRecipe>> = {
   },
   'cilium-chart': { programs: version => [ciliumChart(version)], archive: () => ({ directory: '.', member: 'cilium' }) },
   'metallb-manifest': { programs: version => [{ name: 'metallb-native.yaml', go: metallb(version) }] },
+  'contour-crds': { programs: version => [{ name: '01-crds.yaml', go: contour(version) }] },
   helm: {
     programs: () => [helm],
     archive: architecture => ({ directory: `linux-${architecture}`, member: `linux-${architecture}`, documents: ['LICENSE', 'README.md'] }),

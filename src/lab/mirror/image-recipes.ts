@@ -1,46 +1,10 @@
 import type { ImageName, Versions } from '../../cluster/artifacts/table.ts';
 import { FLANNEL_PROGRAMS, corednsPrograms, etcdPrograms } from '../kubernetes/programs.ts';
 import { ciliumAgentPrograms, ciliumOperatorPrograms } from './cilium.ts';
-import type { KubernetesProgram, Program } from './programs.ts';
+import { type Base, DISTROLESS, type ImageRecipe, ROOT } from './image-shape.ts';
+import { PLATFORM_RECIPES } from './platform.ts';
+import type { KubernetesProgram } from './programs.ts';
 import { isPrebuilt, kubernetesProgram, metallb, NETWORK_POLICIES, programsIn, utilities } from './programs.ts';
-
-/** An image's bottom layer. Without packages it has no executable at all. */
-export interface Base {
-  /** Packages of Debian 13, unpacked with their dependencies. */
-  readonly packages?: readonly string[];
-  /** The only executables of those packages that are kept. `busybox` brings its applets. */
-  readonly tools?: readonly string[];
-  /** New paths of tools, by their path in the package. */
-  readonly moves?: Readonly<Record<string, string>>;
-  /** Targets of symbolic links, by path. */
-  readonly links?: Readonly<Record<string, string>>;
-  /** Without users there is no /etc/passwd, as in an image `FROM scratch`. */
-  readonly users?: readonly { readonly name: string; readonly id: number; readonly home: string }[];
-}
-
-/** The shape of an upstream image, as its Dockerfile has it. */
-export interface ImageRecipe {
-  readonly base: Base;
-  /** By path. */
-  readonly programs?: Readonly<Record<string, Program>>;
-  readonly scripts?: Readonly<Record<string, string>>;
-  readonly directories?: readonly string[];
-  /** The program that has the file capability to bind ports below 1024. */
-  readonly bindsLowPorts?: string;
-  /** The program that has the set-user-ID bit. */
-  readonly setuid?: string;
-  /** Fields of the OCI image configuration. */
-  readonly config: {
-    readonly Entrypoint?: readonly string[];
-    readonly Cmd?: readonly string[];
-    readonly User?: string;
-    readonly WorkingDir?: string;
-    readonly StopSignal?: string;
-  };
-}
-
-const ROOT = { name: 'root', id: 0, home: '/root' };
-export const DISTROLESS: Base = { users: [ROOT, { name: 'nonroot', id: 65532, home: '/home/nonroot' }] };
 
 // Upstream has a wrapper that picks the backend which the host uses. Every lab host uses nft.
 const IPTABLES_LINKS = Object.fromEntries(
@@ -160,6 +124,7 @@ const RECIPES: Readonly<Record<ImageName, (versions: Versions) => Promise<ImageR
     directories: ['/uploads'],
     config: { Entrypoint: ['/agnhost'], Cmd: ['pause'] },
   }),
+  ...PLATFORM_RECIPES,
 };
 
 export const imageRecipeOf = (name: ImageName, versions: Versions): Promise<ImageRecipe> => RECIPES[name](versions);

@@ -7,7 +7,7 @@ import { hasManifest, pushBlob, pushManifest } from '../images/push.ts';
 import type { Lab } from '../lab.ts';
 import { SYSTEM_PATH } from '../run.ts';
 import { isNative } from './architecture.ts';
-import type { ImageRecipe } from './image-recipes.ts';
+import type { ImageRecipe } from './image-shape.ts';
 import type { Layer } from './layers.ts';
 import { layersOf, placeholderLayer } from './layers.ts';
 

@@ -9,7 +9,7 @@ import { unpackWithDependencies } from '../images/archive.ts';
 import { cached, keyOf } from '../images/cache.ts';
 import type { Lab } from '../lab.ts';
 import { run } from '../run.ts';
-import type { Base, ImageRecipe } from './image-recipes.ts';
+import type { Base, ImageRecipe } from './image-shape.ts';
 import { pathOf } from './programs.ts';
 
 /** A gzipped layer in the cache. */

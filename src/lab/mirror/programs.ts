@@ -4,15 +4,22 @@ import type { CondaPackage } from '../images/conda.ts';
 import { condaPrograms } from '../images/conda.ts';
 import type { GoPrograms } from '../images/go.ts';
 import { goPrograms } from '../images/go.ts';
+import { type WheelProgram, wheelProgram } from '../images/wheel.ts';
 import { KUBERNETES, sourceOf } from '../kubernetes/programs.ts';
 import type { Lab } from '../lab.ts';
 
 /** One executable, and where the lab gets it. */
-export type Program = { readonly name: string } & ({ readonly go: GoPrograms } | { readonly conda: CondaPackage });
+export type Program = { readonly name: string } & (
+  | { readonly go: GoPrograms }
+  | { readonly conda: CondaPackage }
+  | { readonly wheel: WheelProgram }
+);
 
 /** Its path in the cache. Fetches or compiles it if it is not there. */
 export const pathOf = async (lab: Lab, program: Program, progress: (line: string) => void): Promise<string> =>
-  join(await ('go' in program ? goPrograms(lab, program.go, progress) : condaPrograms(lab, program.conda, progress)), program.name);
+  'wheel' in program
+    ? wheelProgram(lab, program.name, program.wheel, progress)
+    : join(await ('go' in program ? goPrograms(lab, program.go, progress) : condaPrograms(lab, program.conda, progress)), program.name);
 
 export const programsIn = (go: GoPrograms): readonly Program[] => Object.keys(go.packages).map(name => ({ name, go }));
 

@@ -1,7 +1,14 @@
+import type { GoPrograms } from '../images/go.ts';
 import type { Recipe } from '../images/recipe.ts';
 import { BIN, BUSYBOX, goImage } from '../images/recipe.ts';
 
-const STATE = 'v2.20.0';
+const STATE = '2.20.0';
+
+export const kubeStateMetrics = (version: string): GoPrograms => ({
+  module: 'k8s.io/kube-state-metrics/v2',
+  version: `v${version}`,
+  packages: { 'kube-state-metrics': 'k8s.io/kube-state-metrics/v2' },
+});
 
 const debian = (name: string, suite: string, version: string, packages: readonly string[]): Recipe => ({
   ...BUSYBOX,
@@ -32,11 +39,7 @@ export const METRICS: readonly Recipe[] = [
   nodeExporter('bookworm', '1.5.0'),
   nodeExporter('trixie', '1.9.0'),
   {
-    ...goImage('kube-state-metrics', STATE, {
-      module: 'k8s.io/kube-state-metrics/v2',
-      version: STATE,
-      packages: { 'kube-state-metrics': 'k8s.io/kube-state-metrics/v2' },
-    }),
+    ...goImage('kube-state-metrics', `v${STATE}`, kubeStateMetrics(STATE)),
     links: { '/kube-state-metrics': `${BIN}/kube-state-metrics` },
   },
 ];

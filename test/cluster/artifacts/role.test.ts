@@ -16,7 +16,12 @@ import { KUBERNETES, OTHER, OWN, PAUSE, Project, role } from './_project.ts';
 import { LOGIN, startProxy } from './_servers.ts';
 
 /** The cluster needs every artifact of the table but Cilium's. */
-const EVERYTHING = { kube_network: 'flannel', metallb_addresses: ['10.0.0.200'], kube_needs_helm: true };
+const EVERYTHING = {
+  kube_network: 'flannel',
+  metallb_addresses: ['10.0.0.200'],
+  kube_needs_helm: true,
+  platform_parts: ['addons', 'ingress', 'metrics'],
+};
 
 describe('the lock file', () => {
   test('records each artifact once for all hosts, and a moved tag does not change it', async () => {
@@ -34,7 +39,7 @@ describe('the lock file', () => {
     expect(lock.files[manifest]).toBe(digestOf(mirror.content.get(manifest.replace('https:/', '/cache'))!));
     expect([Object.keys(lock.images).length, Object.keys(lock.files).length]).toEqual([
       IMAGE_NAMES.length - 2,
-      (FILE_NAMES.length - 1) * 2 - 1,
+      (FILE_NAMES.length - 1) * 2 - 2,
     ]);
     expect(lock.images[PAUSE]).toBe(digest);
     expect(lock.files[releaseFileOf('kubelet', KUBERNETES, OTHER).url]).toBe(digestOf(kubelet));
@@ -109,7 +114,7 @@ describe('release files', () => {
 
   test('are unpacked into a directory of programs, once, and the login does not follow the redirect', async () => {
     const project = await Project.start();
-    const releases = FILE_NAMES.filter(name => !['cilium-chart', 'metallb-manifest'].includes(name)).map(
+    const releases = FILE_NAMES.filter(name => !['cilium-chart', 'metallb-manifest', 'contour-crds'].includes(name)).map(
       name => [name, fileVersionOf(name, DEFAULT_VERSIONS)] as const,
     );
     const tasks = [

@@ -1,6 +1,7 @@
 import { DEFAULT_VERSIONS } from '../../../src/cluster/artifacts/table.ts';
 import type { Lab } from '../../../src/lab/lab.ts';
-import { DISTROLESS, type ImageRecipe, imageRecipeOf } from '../../../src/lab/mirror/image-recipes.ts';
+import { imageRecipeOf } from '../../../src/lab/mirror/image-recipes.ts';
+import { DISTROLESS, type ImageRecipe } from '../../../src/lab/mirror/image-shape.ts';
 import { buildImage, pushIndexedImage } from '../../../src/lab/mirror/images.ts';
 import type { Program } from '../../../src/lab/mirror/programs.ts';
 import { registryOriginOf } from '../../../src/lab/mirror/server.ts';

@@ -27,7 +27,10 @@ const layoutOf = (hosts: readonly SurveyedHost[], options: InitOptions = {}) =>
 
 /** The written inventory as kplay reads it. */
 const written = (hosts: readonly SurveyedHost[], options: InitOptions = {}, connection = {}, appended = '') => {
-  const entries = parseIni(inventoryText('prod', layoutOf(hosts, options), connection) + appended, 'prod');
+  const entries = parseIni(
+    inventoryText(initRequest('prod', hosts.length, options), layoutOf(hosts, options), connection) + appended,
+    'prod',
+  );
   const lines = entries.filter(entry => entry.kind === 'hosts');
   return {
     group: (name: string) => lines.filter(({ group }) => group === name).flatMap(({ names }) => names),
@@ -166,7 +169,7 @@ test('what a .gitignore lacks', () => {
 
 test('a login other than root becomes root on the hosts, and not on the controller', () => {
   const becomeGroups = (user: string): readonly string[] =>
-    parseIni(inventoryText('prod', layoutOf([server(1, { user })]), {}), 'prod').flatMap(entry =>
+    parseIni(inventoryText(initRequest('prod', 1, {}), layoutOf([server(1, { user })]), {}), 'prod').flatMap(entry =>
       entry.kind === 'var' && entry.name === 'ansible_become' ? [entry.group] : [],
     );
   expect([becomeGroups('root'), becomeGroups('ubuntu')]).toEqual([[], ['kube_hosts']]);

@@ -74,13 +74,22 @@ const NETWORK = { hosts: ['a'], usedAddresses: ['', '10.0.0.1'], tlsFiles: [] };
 cases(
   'ingress',
   split(ingressProblems),
-  { ...NETWORK, ingress_address: '10.0.0.2', ingress_domain: 'a.test', clusterHosts: ['a'], apiPorts: [6443], tlsPaths: [] },
+  {
+    ...NETWORK,
+    ingress_address: '10.0.0.2',
+    ingress_domain: 'a.test',
+    clusterHosts: ['a'],
+    usesMetallb: false,
+    apiPorts: [6443],
+    tlsPaths: [],
+  },
   [
     [{ ingress_address: '' }, 'Set ingress_address'],
     [{ ingress_address: '10.0.0.1' }, 'already used'],
     [{ ingress_domain: '' }, 'Set ingress_domain'],
     [{ hosts: ['b'] }, '[masters] or [nodes]: b'],
     [{ ingress_tcp: { 6443: 30_001 } }, 'reserved ports'],
+    [{ ingress_tcp: { 5432: 30_001 }, usesMetallb: true }, 'the type LoadBalancer'],
     [{ tlsPaths: ['/a'], tlsFiles: ['/a'] }, 'must both be files'],
   ],
 );

@@ -9,10 +9,12 @@ const recipeOf = (name: ImageName, kubernetes: string = DEFAULT_VERSIONS.kuberne
 const referencesFor = (...versions: readonly string[]): readonly string[] => contentsFor(versions).images.map(({ reference }) => reference);
 
 describe('contents of the mirror', () => {
-  test('are every image and file of the table, but Cilium, MetalLB and Helm only on request', () => {
-    expect(referencesFor('cilium', 'metallb')).toEqual(expect.arrayContaining(IMAGE_NAMES.map(name => imageOf(name, DEFAULT_VERSIONS))));
-    expect(contentsFor(['cilium', 'metallb', 'helm']).files.map(({ name }) => name)).toEqual(FILE_NAMES);
-    expect(JSON.stringify(contentsFor([]))).not.toMatch(/metallb-|"name":"cilium/);
+  test('are every image and file of the table, but Cilium, MetalLB, Helm and the platform only on request', () => {
+    expect(referencesFor('cilium', 'metallb', 'platform')).toEqual(
+      expect.arrayContaining(IMAGE_NAMES.map(name => imageOf(name, DEFAULT_VERSIONS))),
+    );
+    expect(contentsFor(['cilium', 'metallb', 'helm', 'platform']).files.map(({ name }) => name)).toEqual(FILE_NAMES);
+    expect(JSON.stringify(contentsFor([]))).not.toMatch(/metallb-|"name":"(cilium|contour)/);
     expect(contentsFor(['metallb']).files.map(({ name }) => name)).not.toContain('helm');
   });
   test('have each requested version once, with or without its v', () => {
@@ -46,6 +48,8 @@ describe("images have upstream's shape", () => {
     ['flannel', '/opt/bin/flanneld', ['/opt/bin/flanneld'], undefined],
     ['cilium', '/opt/cni/bin/cilium-cni', undefined, undefined],
     ['cilium-operator', '/usr/bin/cilium-operator-generic', undefined, undefined],
+    ['contour', '/bin/contour', undefined, undefined],
+    ['prometheus', '/bin/promtool', ['/bin/prometheus'], 'nobody'],
     ['agnhost', '/agnhost', ['/agnhost'], undefined],
   ] as const)('%s has %s', async ([name, path, entrypoint, user]) => {
     const { programs, config } = await recipeOf(name);

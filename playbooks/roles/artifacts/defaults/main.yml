@@ -14,4 +14,5 @@ artifact_bundle: ''
 artifacts_images: "{{ kube_needed_images | default(kube_upstream_images.values() | list) }}"
 artifacts_files: >-
   {{ ['containerd', 'runc', 'crictl', 'cni-plugins', 'kubelet', 'kubectl']
-  + (['cilium-chart'] if kube_has_cilium else []) + (['metallb-manifest'] if kube_has_metallb else []) + (['helm'] if kube_needs_helm else []) }}
+  + (['cilium-chart'] if kube_has_cilium else []) + (['metallb-manifest'] if kube_has_metallb else []) + (['helm'] if kube_needs_helm else [])
+  + (['contour-crds'] if kube_needs_contour_crds else []) }}

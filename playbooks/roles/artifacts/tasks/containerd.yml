@@ -1,9 +1,5 @@
-- name: Configure containerd's registry mirrors and CA
-  containerd_hosts:
-    images: "{{ artifacts_images }}"
-    except: "{{ artifacts_other_registries }}"
-    sources: "{{ artifacts_sources }}"
-  when: kube_upstream | bool
+- name: Configure containerd's registries
+  import_tasks: registries.yml
 
 # The caller restarts containerd, after a daemon-reload, if artifacts_containerd is changed.
 - name: Configure containerd

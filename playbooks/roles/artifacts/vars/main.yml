@@ -17,4 +17,4 @@ artifacts_direct:
 
 # Registries whose hosts.toml the roles runtime and registry write.
 artifacts_other_registries: >-
-  {{ [(registry | default('')).split('/') | first] + ([registry_endpoint] + registry_mirrors | default({}) | list if platform_secret | default('') != '' else []) }}
+  {{ [(registry | default('')).split('/') | first] + ([registry_endpoint] + registry_mirrors | default({}) | list if registry_address and platform_secret | default('') else []) }}

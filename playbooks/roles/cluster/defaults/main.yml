@@ -93,3 +93,37 @@ registry_port: 10500
 registry_endpoint: "{{ registry_name }}:{{ registry_port }}"
 # The controller manager and the scheduler use the local API server, which is never older than they are.
 kube_local_server: "https://127.0.0.1:{{ kube_api_port }}"
+
+# What the platform's parts run. These are here and not in their roles, because the lock file and bundles include them.
+# Any of metrics-server, node-problem-detector and dashboard. An add-on that is taken off the list is uninstalled.
+addons: [metrics-server, node-problem-detector]
+# kplay ships no dashboard image.
+addons_dashboard_image: ''
+# A template with the objects of a third-party ingress controller.
+ingress_controller: ''
+# A file with Contour's CRDs, for an installation that has kplay's own subset of them (kube_defaults 1).
+ingress_definitions: ''
+addons_metrics_server_version: "{{ kube_default_versions['metrics-server'] if kube_upstream else '0.8.1' }}"
+addons_metrics_server_image: >-
+  {{ kube_upstream_images['metrics-server'] if kube_upstream else registry ~ '/root/metrics-server:v' ~ addons_metrics_server_version }}
+addons_problem_detector_version: "{{ kube_default_versions['node-problem-detector'] if kube_upstream else '1.34.0' }}"
+addons_problem_detector_image: >-
+  {{ kube_upstream_images['node-problem-detector'] if kube_upstream else registry ~ '/root/node-problem-detector:v' ~ addons_problem_detector_version }}
+ingress_contour_version: "{{ kube_default_versions.contour if kube_upstream else '1.33.8' }}"
+ingress_contour_image: >-
+  {{ kube_upstream_images.contour if kube_upstream else registry ~ '/root/contour:v' ~ ingress_contour_version }}
+ingress_envoy_version: "{{ kube_default_versions.envoy if kube_upstream else '1.38.3' }}"
+ingress_envoy_image: >-
+  {{ kube_upstream_images.envoy if kube_upstream else registry ~ '/root/envoy:v' ~ ingress_envoy_version }}
+metrics_prometheus_version: "{{ kube_default_versions.prometheus if kube_upstream else '2.53.3' }}"
+metrics_prometheus_image: >-
+  {{ kube_upstream_images.prometheus if kube_upstream else registry ~ '/root/prometheus:v' ~ metrics_prometheus_version }}
+metrics_alertmanager_version: "{{ kube_default_versions.alertmanager if kube_upstream else '0.28.1' }}"
+metrics_alertmanager_image: >-
+  {{ kube_upstream_images.alertmanager if kube_upstream else registry ~ '/root/alertmanager:v' ~ metrics_alertmanager_version }}
+metrics_exporter_version: "{{ kube_default_versions['node-exporter'] if kube_upstream else '1.9.0' }}"
+metrics_exporter_image: >-
+  {{ kube_upstream_images['node-exporter'] if kube_upstream else registry ~ '/root/node-exporter:v' ~ metrics_exporter_version }}
+metrics_state_version: "{{ kube_default_versions['kube-state-metrics'] if kube_upstream else '2.20.0' }}"
+metrics_state_image: >-
+  {{ kube_upstream_images['kube-state-metrics'] if kube_upstream else registry ~ '/root/kube-state-metrics:v' ~ metrics_state_version }}

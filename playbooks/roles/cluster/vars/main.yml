@@ -5,7 +5,19 @@ kube_signs_csrs: "{{ kube_csr_signing | bool and kube_pattern != 'adopted' }}"
 kube_file_mode: "{{ '0600' if kube_is_hardened else '0644' }}"
 kube_chosen_versions: >-
   {{ artifact_versions | combine({'kubernetes': kube_release} if kube_version is defined else {},
-  {'etcd': hostvars[kube_etcd_host].etcd_version | regex_replace('-[0-9]+$')} if hostvars[kube_etcd_host].etcd_version is defined else {}) }}
+  {'etcd': hostvars[kube_etcd_host].etcd_version | regex_replace('-[0-9]+$')} if hostvars[kube_etcd_host].etcd_version is defined else {},
+  kube_platform_versions if kube_parts else {}) }}
+kube_default_versions: "{{ artifact_versions | kplay.cluster.versions }}"
+kube_parts: "{{ platform_parts | default([]) }}"
+kube_platform_versions:
+  metrics-server: "{{ addons_metrics_server_version }}"
+  node-problem-detector: "{{ addons_problem_detector_version }}"
+  contour: "{{ ingress_contour_version }}"
+  envoy: "{{ ingress_envoy_version }}"
+  prometheus: "{{ metrics_prometheus_version }}"
+  alertmanager: "{{ metrics_alertmanager_version }}"
+  node-exporter: "{{ metrics_exporter_version }}"
+  kube-state-metrics: "{{ metrics_state_version }}"
 # The variables of etcd may be set for [etcds] alone.
 kube_etcd_host: "{{ inventory_hostname if 'etcds' in group_names else groups['etcds'] | default([]) | first | default(inventory_hostname) }}"
 # The version of each project, and upstream's image of each component (src/cluster/artifacts/table.ts).
@@ -19,10 +31,27 @@ kube_images: >-
 kube_needed_images: >-
   {{ [hostvars[kube_etcd_host].etcd_image | default(kube_upstream_images.etcd), runtime_pause_image, kube_web_image]
   + ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'] | map('extract', kube_images) | list
-  + kube_layers | select('in', kube_layer_images) | map('extract', kube_layer_images) | flatten + kube_addon_images }}
+  + kube_layers | select('in', kube_layer_images) | map('extract', kube_layer_images) | flatten + kube_addon_images
+  + kube_part_images }}
+# The images that this host pulls for pods that it may have to run.
 kube_addon_images: >-
   {{ ([policies_image] if kube_has_policies else []) + ([cilium_image, cilium_operator_image] if kube_has_cilium else [])
-  + ([metallb_controller_image, metallb_speaker_image] if kube_has_metallb else []) + kube_chart_images }}
+  + ([metallb_controller_image, metallb_speaker_image] if kube_has_metallb else []) + kube_platform_pod_images }}
+kube_platform_pod_images: >-
+  {{ (addons | select('in', kube_addons) | map('extract', kube_addons) | select | list if 'addons' in kube_parts else [])
+  + ([ingress_contour_image] + ([ingress_envoy_image] if inventory_hostname in kube_ingress_hosts else []) if kube_has_contour else [])
+  + ([metrics_state_image] if 'metrics' in kube_parts else []) + kube_chart_images }}
+# The platform's images that only some hosts run.
+kube_part_images: >-
+  {{ ([loadbalancer_haproxy_image] if 'ingress' in kube_parts else []) + ([ingress_envoy_image] if kube_has_contour else [])
+  + ([metrics_prometheus_image, metrics_alertmanager_image, metrics_exporter_image] if 'metrics' in kube_parts else []) }}
+kube_addons:
+  metrics-server: "{{ addons_metrics_server_image }}"
+  node-problem-detector: "{{ addons_problem_detector_image }}"
+  dashboard: "{{ addons_dashboard_image }}"
+kube_has_contour: "{{ 'ingress' in kube_parts and not ingress_controller }}"
+kube_needs_contour_crds: "{{ kube_upstream and kube_has_contour and not ingress_definitions }}"
+kube_ingress_hosts: "{{ groups['ingresses'] | default(groups['masters'], true) }}"
 kube_chart_images: "{{ platform_charts | default([], true) | map(attribute='images', default=[]) | flatten | unique | list }}"
 kube_layer_images:
   loadbalancer: "{{ loadbalancer_haproxy_image }}"
@@ -39,10 +68,14 @@ kube_upstream_programs:
   coredns: /coredns
   flanneld: /opt/bin/flanneld
   haproxy: /usr/local/sbin/haproxy
+  prometheus: /bin/prometheus
+  alertmanager: /bin/alertmanager
 # An absolute path, because sudo's PATH lacks /usr/local/bin on RHEL.
 kube_ctr: "{{ '/usr/local/bin/ctr' if kube_upstream else 'ctr' }} --namespace k8s.io"
-# The platform's parts need Docker in every deployment mode.
-runtime_has_docker: "{{ not kube_upstream or kube_pattern in ['docker', 'systemd-docker'] or platform_parts | default([]) | length > 0 }}"
+# Some of the platform's parts need Docker in every deployment mode.
+runtime_has_docker: >-
+  {{ not kube_upstream or kube_pattern in ['docker', 'systemd-docker']
+  or kube_parts | intersect(['storage', 'registry', 'logs', 'delivery']) | length > 0 }}
 # Behind a stub resolver on the loopback, systemd-resolved and NetworkManager keep the real DNS servers in a file of their own.
 kube_resolver_probe: grep -s nameserver /etc/resolv.conf /run/systemd/resolve/resolv.conf /run/NetworkManager/no-stub-resolv.conf || true
 # Marks a host that has kube_defaults 2.

@@ -17,14 +17,6 @@ ingress_key: ''
 ingress_days: 365
 ingress_renew_days: 90
 
-# A template with the objects of a third-party ingress controller.
-ingress_controller: ''
-# Contour's upstream CRDs (examples/contour/01-crds.yaml), for fields that kplay's CRDs lack.
-ingress_definitions: ''
-ingress_contour_version: 1.33.8
-ingress_contour_image: "{{ registry }}/root/contour:v{{ ingress_contour_version }}"
-ingress_envoy_version: 1.38.3
-ingress_envoy_image: "{{ registry }}/root/envoy:v{{ ingress_envoy_version }}"
 ingress_envoy_threads: 2
 # The memory limit of each Contour and each Envoy.
 ingress_memory: 512Mi

@@ -1,6 +1,7 @@
 # HAProxy balances over all Envoys, so the VIP does not move when an Envoy is replaced or fails.
 - name: Manage the ingress load balancer without cluster guards
   guard: none
+  when: ingress_balancer_tasks == 'absent' or not ingress_uses_metallb
   block:
     - name: Install or remove HAProxy and keepalived for the ingress
       include_role:
@@ -27,4 +28,4 @@
     host: "{{ ingress_address }}"
     port: 80
     timeout: 60
-  when: ingress_balancer_tasks == 'main' and not ansible_check_mode
+  when: ingress_balancer_tasks == 'main' and not ingress_uses_metallb and not ansible_check_mode

@@ -11,6 +11,7 @@
       'cluster_hosts': groups['masters'] + groups['nodes'] | default([]),
       'used_addresses': [kube_vip, registry_address] + groups['all']
       + groups['all'] | map('extract', hostvars) | map(attribute='ansible_host', default='') | list,
+      'uses_metallb': ingress_uses_metallb,
       'api_ports': [kube_api_port, kube_vip_port],
       'tls_paths': [ingress_certificate, ingress_key] | select | list,
       'tls_files': [ingress_certificate, ingress_key] | select | select('file') | list,

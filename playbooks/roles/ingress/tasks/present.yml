@@ -57,6 +57,26 @@
       loop_control:
         label: "{{ item.file }}"
 
+- name: Fetch Contour's CRDs
+  delegate_to: "{{ cluster_master }}"
+  run_once: true
+  when: kube_needs_contour_crds
+  block:
+    - name: Download Contour's CRDs
+      import_role:
+        name: artifacts
+        tasks_from: file
+      vars:
+        artifacts_file: contour-crds
+        artifacts_version: "{{ kube_versions.contour }}"
+
+    # In check mode a new file has not been downloaded.
+    - name: Read Contour's CRDs
+      slurp:
+        src: "{{ artifacts_downloaded.path }}/contour-crds"
+      register: ingress_crds
+      when: not (ansible_check_mode and artifacts_downloaded is changed)
+
 - name: Apply the ingress controller
   k8s_set:
     name: platform-ingress
@@ -67,3 +87,25 @@
     wait_timeout: "{{ platform_timeout }}"
   delegate_to: "{{ cluster_master }}"
   run_once: true
+  when: not kube_needs_contour_crds or ingress_crds is not skipped
+
+- name: Check that MetalLB has assigned the ingress address
+  delegate_to: "{{ cluster_master }}"
+  run_once: true
+  when: ingress_uses_metallb and kube_has_contour and not ansible_check_mode
+  block:
+    - name: Wait until Envoy's Service has its address
+      k8s_info:
+        kind: Service
+        name: envoy
+        namespace: kplay-ingress
+      register: ingress_service
+      until: ingress_address in ingress_service.resources[0].status.loadBalancer.ingress | default([]) | map(attribute='ip')
+      retries: 60
+      delay: 1
+  rescue:
+    - name: Report that the ingress has no address
+      fail:
+        msg: >-
+          MetalLB has not assigned {{ ingress_address }} to the Service kplay-ingress/envoy. Run site.yaml if metallb_addresses has changed.
+          If another Service has the address, choose a free one. `kubectl describe service -n kplay-ingress envoy` shows the cause

@@ -7,4 +7,6 @@
   include_tasks: balancer.yml
   vars:
     ingress_balancer_tasks: absent
-  when: ingress_dir_stat.stat.exists and ('ingress' in platform_removed_parts or inventory_hostname not in ingress_hosts)
+  when:
+    - ingress_dir_stat.stat.exists
+    - "'ingress' in platform_removed_parts or inventory_hostname not in ingress_hosts or ingress_uses_metallb"

@@ -43,12 +43,3 @@ metrics_prometheus_port: 9090
 metrics_alertmanager_port: 9093
 metrics_gossip_port: 9094
 metrics_exporter_port: 9100
-
-metrics_prometheus_version: 2.53.3
-metrics_alertmanager_version: 0.28.1
-metrics_exporter_version: 1.9.0
-metrics_state_version: 2.20.0
-metrics_prometheus_image: "{{ registry }}/root/prometheus:v{{ metrics_prometheus_version }}"
-metrics_alertmanager_image: "{{ registry }}/root/alertmanager:v{{ metrics_alertmanager_version }}"
-metrics_exporter_image: "{{ registry }}/root/node-exporter:v{{ metrics_exporter_version }}"
-metrics_state_image: "{{ registry }}/root/kube-state-metrics:v{{ metrics_state_version }}"

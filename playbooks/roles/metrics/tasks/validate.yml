@@ -46,7 +46,7 @@
       another metrics_*_port. Nothing was changed
     quiet: true
   vars:
-    metrics_host_problems: "{{ metrics_probe.stdout_lines | select('match', 'lacks |has ') | list }}"
+    metrics_host_problems: "{{ metrics_probe.stdout_lines | select('match', 'lacks |has ') | difference([] if runtime_has_docker else ['lacks docker']) }}"
 
 - name: Check that the host has enough memory for Prometheus
   assert:

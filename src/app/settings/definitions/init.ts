@@ -16,6 +16,11 @@ export const newCluster = group(
     },
     network: { type: type.text, flag: '--network <cidr>', help: 'network for cluster traffic (default: the network of the VIP)' },
     kubeVersion: { type: type.text, flag: '--kube-version <version>', help: 'Kubernetes version (default: the newest supported)' },
+    platform: {
+      type: type.list,
+      flag: '--platform <parts>',
+      help: 'platform parts to add, separated by commas: addons, ingress, metrics; a secret for them is encrypted with the vault password',
+    },
     directory: { type: type.path, flag: '--directory <directory>', help: 'directory for the inventory (default: inventories)' },
   },
   'Cluster:',

@@ -1,0 +1,160 @@
+import { readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
+import { changedBy, everywhere, LAB, lab, NETWORK, NEW, OLD, on, type Run, told } from '../cluster/_cluster.ts';
+import {
+  addressOf,
+  expectConverged,
+  expectReady,
+  init,
+  INVENTORY,
+  kubectl,
+  MINUTES,
+  mirror,
+  run,
+  set,
+  succeeds,
+} from '../cluster/_servers.ts';
+import { apply, HOSTS, LONG, startServers } from '../cluster/network/_helpers.ts';
+import { alertCases } from './_alert-cases.ts';
+import { eventually } from './_objects.ts';
+import { withVars } from './_platform.ts';
+import { receiver, WEBHOOK } from './_receiver.ts';
+import { INGRESS, visit } from './_visitors.ts';
+
+const VAULT = ['--vault-password-file', join(LAB, 'vault-password')];
+const PARTS = ['addons', 'ingress', 'metrics'];
+
+const platform = (...args: readonly string[]): Promise<Run> => succeeds('platform.yaml', ...VAULT, ...args);
+const expectPlatformConverged = async (): Promise<void> => expect(changedBy(await platform())).toEqual([]);
+
+/** The labels of the series that the Prometheus on h2 finds. */
+const query = async (expression: string): Promise<readonly Readonly<Record<string, string>>[]> => {
+  const url = `http://${addressOf('h2')}:9090/api/v1/query?query=${encodeURIComponent(expression)}`;
+  const { data } = JSON.parse(await on('h2', `curl -fsS -K /etc/kplay-metrics/login -K - <<'END'\nurl = ${url}\nEND`)) as {
+    data: { result: { metric: Record<string, string> }[] };
+  };
+  return data.result.map(({ metric }) => metric);
+};
+
+const expectAllPartsWork = (): Promise<void> =>
+  eventually(async () => {
+    expect((await visit('shop', '/echo?msg=open')).page).toBe('open');
+    expect((await kubectl('top nodes --no-headers')).match(/^h\d +\d+m/gm)).toHaveLength(HOSTS.length);
+    expect(await kubectl(`get nodes -o jsonpath='{..conditions[?(@.type=="KernelDeadlock")].status}'`)).toBe('False False False');
+    expect((await query('count by (job) (up)')).map(({ job }) => job).toSorted()).toEqual(
+      'alertmanager apiserver cadvisor kube-state-metrics kubelet node pods prometheus'.split(' '),
+    );
+    expect(await query('up == 0 or kplay_check_ok{check!="disks"} == 0 or prometheus_rule_evaluation_failures_total > 0')).toEqual([]);
+    expect(await query('kube_node_info')).toHaveLength(HOSTS.length);
+  });
+
+describe.runIf(process.env['KPLAY_LAB'])("the platform on upstream's images, on a hardened cluster that kplay init made", () => {
+  beforeAll(async () => {
+    await lab('up', '3', '--kind', 'debian13');
+    writeFileSync(VAULT[1]!, 'vault\n', { mode: 0o600 });
+    await init(
+      [
+        ...HOSTS.map(host => `root@${addressOf(host)}`),
+        '--control-planes',
+        '1',
+        '--kube-version',
+        OLD,
+        '--platform',
+        PARTS.join(),
+        ...VAULT,
+      ],
+      [...(await mirror(OLD, NEW, 'platform', 'metallb')), 'etcd_version=3.6.16', `pki_dir=${LAB}/pki`, 'kube_tenants={"shop": {}}'],
+    );
+    // As if the parts were added later, so that platform.yaml has to lock and pull their images.
+    await succeeds('site.yaml', ...withVars({ platform_parts: [] }));
+  }, 120 * MINUTES);
+  afterAll(() => lab('down'), 5 * MINUTES);
+  const webhook = receiver();
+
+  test('asks for the variables that init left empty', LONG, async () => {
+    expect(told(await run('platform.yaml', ...VAULT, '--check'))).toContain('Set ingress_address');
+    set(...Object.entries(INGRESS).map(pair => pair.join('=')), `metrics_webhook=${WEBHOOK}`, 'metrics_interval=10', 'metrics_delay=30');
+    // The disk and the CPUs are the machine's, which has other work.
+    set('metrics_disk_percent=99', 'metrics_warning_delay=1200', '[ingresses]', 'h2', 'h3', '[all:vars]');
+  });
+
+  test('is previewed, and installed from locked images without Docker', LONG, async () => {
+    expect(changedBy(await platform('--check', '--diff'))).not.toEqual([]);
+    await platform();
+    await expectPlatformConverged();
+    await expectConverged();
+    const { images } = JSON.parse(readFileSync(join(dirname(INVENTORY), '.prod.lock.json'), 'utf8')) as { images: object };
+    const running = (await kubectl(`get pods -A -o jsonpath='{..spec..image}'`)).split(' ');
+    const inUnits = ['prometheus', 'alertmanager', 'node-exporter'].map(name => expect.stringContaining(`quay.io/prometheus/${name}:`));
+    expect(Object.keys(images)).toEqual(expect.arrayContaining([...running, ...inUnits]));
+    expect(await everywhere(HOSTS, 'command -v docker || true')).toEqual(['', '', '']);
+    expect(await on('h1', 'ctr -n k8s.io images ls -q')).not.toMatch(/envoy|prometheus\/prometheus/);
+  });
+
+  test('serves, measures and monitors a tenant', LONG, async () => {
+    await startServers(['shop']);
+    // agnhost's page is empty, and has no Content-Type.
+    await kubectl(`annotate pods -n shop --all prometheus.io/scrape=true prometheus.io/port=8080 prometheus.io/path=/readyz`);
+    await apply({
+      apiVersion: 'projectcontour.io/v1',
+      kind: 'HTTPProxy',
+      metadata: { name: 'shop', namespace: 'shop' },
+      spec: {
+        virtualhost: { fqdn: `shop.${INGRESS.ingress_domain}`, tls: { secretName: 'kplay-ingress/site' } },
+        // Only Contour's own CRDs have this field.
+        routes: [{ services: [{ name: 'web', port: 8080 }], ipAllowPolicy: [{ cidr: `${NETWORK}.1/32`, source: 'Peer' }] }],
+      },
+    });
+    await expectAllPartsWork();
+    await eventually(async () => expect(await query('up{namespace="shop"} == 1')).toHaveLength(2));
+  });
+
+  test('has rules that raise the same alerts as with Prometheus 2', LONG, async () => {
+    writeFileSync(join(LAB, 'hosts/h2/root/root/cases.json'), alertCases('/etc/kplay-metrics/prometheus/rules.yml'));
+    expect(await on('h2', '/opt/kplay-metrics/prometheus:*/bin/promtool test rules /root/cases.json')).toContain('SUCCESS');
+  });
+
+  test('delivers an alert', LONG, async () => {
+    await kubectl('create deployment broken -n shop --image=registry.k8s.io/pause:none');
+    const firing = (): readonly unknown[] => webhook.firing().map(({ labels }) => [labels['alertname'], labels['name']]);
+    await eventually(async () => expect(firing()).toEqual([['ApplicationDown', 'broken']]));
+    await kubectl('delete deployment broken -n shop');
+  });
+
+  test("moves the ingress to an address of MetalLB's pool, where it still sees the client's address", LONG, async () => {
+    set(`metallb_addresses=["${INGRESS.ingress_address}"]`);
+    await succeeds('site.yaml');
+    await platform('--tags', 'ingress');
+    expect(await everywhere(['h2', 'h3'], 'pidof haproxy keepalived || true')).toEqual(['', '']);
+    await expectAllPartsWork();
+    await expectPlatformConverged();
+  });
+
+  test('works and is converged after an upgrade', LONG, async () => {
+    set(`kube_version=${NEW}`);
+    await succeeds('upgrade.yaml', '-e', 'upgrade_soak=0');
+    await expectAllPartsWork();
+    await expectPlatformConverged();
+  });
+
+  test('works and is converged after a power failure of all hosts', LONG, async () => {
+    const boots = (): Promise<readonly string[]> => everywhere(HOSTS, 'cut -d " " -f 22 /proc/1/stat');
+    const before = await boots();
+    await Promise.allSettled(HOSTS.map(host => on(host, 'setsid -f reboot -nff')));
+    await vi.waitFor(async () => expect((await boots()).filter(at => before.includes(at))).toEqual([]), {
+      timeout: 3 * MINUTES,
+      interval: 2000,
+    });
+    await expectReady(HOSTS, 10 * MINUTES);
+    await expectAllPartsWork();
+    await expectPlatformConverged();
+  });
+
+  test('is removed', LONG, async () => {
+    await kubectl('delete httpproxy shop -n shop');
+    await platform(...withVars({ platform_parts: [], remove: PARTS.join() }));
+    expect(await kubectl('get namespaces,crds,clusterroles,apiservices -o name')).not.toMatch(/kplay-(addons|ingress|metrics)|contour/);
+    expect(await on('h2', 'pidof prometheus alertmanager node_exporter envoy || true')).toBe('');
+  });
+});
