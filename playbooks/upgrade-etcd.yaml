@@ -20,7 +20,7 @@
         tasks_from: snapshot
       when: etcd_needs_upgrade and inventory_hostname == ansible_play_hosts[0]
 
-# Each etcd member waits seven seconds for its clients when it stops. The workers use that time.
+# The graceful shutdown of each etcd member takes seven seconds, in which the workers can pull their image.
 - name: Start the workers' download
   hosts: masters:nodes
   gather_facts: false

@@ -12,6 +12,8 @@ const FEATURES: Readonly<Record<string, Feature>> = {
   etcdutl: { component: 'etcd', since: '3.6' },
   // MutatingAdmissionPolicy needs no feature gate.
   'mutating-policies': { component: 'Kubernetes', since: '1.36' },
+  // A scrape needs a known Content-Type, unless its job has a fallback_scrape_protocol.
+  'scrape-fallback': { component: 'Prometheus', since: '3.0' },
 };
 
 const MINOR_ONLY = /^v?(\d+\.\d+)$/;

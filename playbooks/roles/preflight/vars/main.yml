@@ -40,7 +40,7 @@ preflight_cluster:
   metallb_addresses: "{{ metallb_addresses }}"
   etcd_tls: "{{ hostvars[groups['etcds'] | default([]) | first | default(inventory_hostname)].etcd_tls | default(kube_etcd_scheme == 'https') }}"
   registry: "{{ registry | default('') }}"
-  registry_scheme: "{{ runtime_registry_scheme | default('https' if platform_secret | default('') and registry | default('') == registry_endpoint else 'http') }}"
+  registry_scheme: "{{ runtime_registry_scheme | default('https' if registry | default('') == registry_endpoint and platform_secret | default('') else 'http') }}"
   etcds: "{{ groups['etcds'] | default([]) }}"
   masters: "{{ groups['masters'] | default([]) }}"
   nodes: "{{ groups['nodes'] | default([]) }}"
