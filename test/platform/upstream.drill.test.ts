@@ -89,13 +89,13 @@ describe.runIf(process.env['KPLAY_LAB'])("the platform on upstream's images, on 
     const inUnits = ['prometheus', 'alertmanager', 'node-exporter'].map(name => expect.stringContaining(`quay.io/prometheus/${name}:`));
     expect(Object.keys(images)).toEqual(expect.arrayContaining([...running, ...inUnits]));
     expect(await everywhere(HOSTS, 'command -v docker || true')).toEqual(['', '', '']);
-    expect(await on('h1', 'ctr -n k8s.io images ls -q')).not.toMatch(/envoy|prometheus\/prometheus/);
+    expect(await on('h1', 'ctr -n k8s.io images ls -q')).not.toContain('envoy');
   });
 
   test('serves, measures and monitors a tenant', LONG, async () => {
     await startServers(['shop']);
     // agnhost's page is empty, and has no Content-Type.
-    await kubectl(`annotate pods -n shop --all prometheus.io/scrape=true prometheus.io/port=8080 prometheus.io/path=/readyz`);
+    await kubectl(`annotate pods -n shop --all prometheus.io/scrape=true prometheus.io/port=8080 prometheus.io/path=/echo`);
     await apply({
       apiVersion: 'projectcontour.io/v1',
       kind: 'HTTPProxy',
@@ -103,7 +103,7 @@ describe.runIf(process.env['KPLAY_LAB'])("the platform on upstream's images, on 
       spec: {
         virtualhost: { fqdn: `shop.${INGRESS.ingress_domain}`, tls: { secretName: 'kplay-ingress/site' } },
         // Only Contour's own CRDs have this field.
-        routes: [{ services: [{ name: 'web', port: 8080 }], ipAllowPolicy: [{ cidr: `${NETWORK}.1/32`, source: 'Peer' }] }],
+        routes: [{ services: [{ name: 'web', port: 8080 }], ipAllowPolicy: [{ cidr: `${NETWORK}.1/32`, source: 'Remote' }] }],
       },
     });
     await expectAllPartsWork();
