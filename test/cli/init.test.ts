@@ -62,7 +62,15 @@ describe.skipIf(!canRunSshd)('with a host', () => {
     const master = /^\[masters\]\n(\S+)/m;
     const vault = ['--vault-password-file', 'password'];
     const render = (name: string, ...args: readonly string[]) =>
-      kplay(cwd, ['render', 't', '-i', `inventories/${name}`, '--host', master.exec(readFileSync(join(cwd, 'inventories', name), 'utf8'))![1]!, ...args]);
+      kplay(cwd, [
+        'render',
+        't',
+        '-i',
+        `inventories/${name}`,
+        '--host',
+        master.exec(readFileSync(join(cwd, 'inventories', name), 'utf8'))![1]!,
+        ...args,
+      ]);
     const secrets = [];
     for (const name of ['prod', 'test-1']) {
       const { code, stdout } = await init(cwd, name, '--platform', 'metrics,ingress,metrics', ...vault);
@@ -79,7 +87,10 @@ describe.skipIf(!canRunSshd)('with a host', () => {
       code: 1,
       stderr: expect.stringContaining('already exists'),
     });
-    expect(await init(cwd, 'plain', '--platform', 'addons')).toMatchObject({ code: 0 });
+    expect(await init(cwd, 'plain', '--platform', 'addons,storage')).toMatchObject({
+      code: 0,
+      stdout: expect.stringContaining('set [cephs] and ceph_devices in the inventory'),
+    });
     expect(readdirSync(join(cwd, 'inventories/group_vars'))).toHaveLength(2);
   });
 

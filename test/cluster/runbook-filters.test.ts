@@ -160,6 +160,8 @@ test("an adopted host's expiring certificates are reissued with their subjects, 
 });
 
 test('running versions', () => {
+  expect(filter('image', 'envoy', 'v1.2.3')).toBe('docker.io/envoyproxy/envoy:distroless-v1.2.3');
+  expect(() => filter('image', 'nginx', '1')).toThrow("nginx is not one of upstream's images");
   expect(filter('image_versions', ['r:5000/etcd:v3.5.16-0', 'r/etcd:latest', 'r:5000/etcd'])).toEqual(['3.5.16']);
   const isNext = (wanted: string): Plain => filter('is_next_minor', wanted, ['1.34.4', '1.33.13']);
   expect(['1.33.14', '1.34.4', '1.35.0'].map(isNext)).toEqual([false, true, false]);

@@ -1,6 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
+import { DEFAULT_VERSIONS, imageOf } from '../../src/cluster/artifacts/table.ts';
 import { changedBy, everywhere, LAB, lab, NETWORK, NEW, OLD, on, type Run, told } from '../cluster/_cluster.ts';
 import {
   addressOf,
@@ -18,15 +19,26 @@ import {
 import { apply, HOSTS, LONG, startServers } from '../cluster/network/_helpers.ts';
 import { alertCases } from './_alert-cases.ts';
 import { eventually } from './_objects.ts';
-import { withVars } from './_platform.ts';
+import { FRUGAL_CEPH, withVars } from './_platform.ts';
 import { receiver, WEBHOOK } from './_receiver.ts';
+import { commit, DELIVERY, push, SOURCE } from './_shop.ts';
 import { INGRESS, visit } from './_visitors.ts';
 
 const VAULT = ['--vault-password-file', join(LAB, 'vault-password')];
-const PARTS = ['addons', 'ingress', 'metrics'];
+const WITHOUT_DOCKER = ['addons', 'ingress', 'metrics'];
+const PARTS = [...WITHOUT_DOCKER, 'storage', 'registry', 'delivery'];
+const REGISTRY = `${NETWORK}.102:10500`;
+const DELIVERY_VARS = {
+  delivery_dir: DELIVERY.delivery_dir,
+  delivery_authorized_keys: DELIVERY.delivery_authorized_keys,
+  delivery_command: [resolve('bin/kplay'), 'run', ...VAULT],
+  app_stacks: { pages: { ...DELIVERY.app_stacks.pages, image: imageOf('busybox', DEFAULT_VERSIONS) } },
+  apps: { shop: { stack: 'pages', source: 'mounted', replicas: 1, soak: 1, volume: { path: '/data', size: '1Gi' } } },
+};
 
 const platform = (...args: readonly string[]): Promise<Run> => succeeds('platform.yaml', ...VAULT, ...args);
 const expectPlatformConverged = async (): Promise<void> => expect(changedBy(await platform())).toEqual([]);
+const setJson = (vars: object): void => set(...Object.entries(vars).map(([name, value]) => `${name}=${JSON.stringify(value)}`));
 
 /** The labels of the series that the Prometheus on h2 finds. */
 const query = async (expression: string): Promise<readonly Readonly<Record<string, string>>[]> => {
@@ -49,9 +61,16 @@ const expectAllPartsWork = (): Promise<void> =>
     expect(await query('kube_node_info')).toHaveLength(HOSTS.length);
   });
 
+const expectShopWorks = (page: string): Promise<void> =>
+  eventually(async () => {
+    expect((await visit('shop-prod')).page).toBe(page);
+    expect((await visit('shop-prod', '/data/orders')).page).toBe('42');
+    expect(await on('h1', `curl -fsSk https://${REGISTRY}/v2/_catalog`)).toContain('apps/shop');
+  });
+
 describe.runIf(process.env['KPLAY_LAB'])("the platform on upstream's images, on a hardened cluster that kplay init made", () => {
   beforeAll(async () => {
-    await lab('up', '3', '--kind', 'debian13');
+    await lab('up', '4', '--kind', 'debian13');
     writeFileSync(VAULT[1]!, 'vault\n', { mode: 0o600 });
     await init(
       [
@@ -73,7 +92,9 @@ describe.runIf(process.env['KPLAY_LAB'])("the platform on upstream's images, on 
   const webhook = receiver();
 
   test('asks for the variables that init left empty', LONG, async () => {
-    expect(told(await run('platform.yaml', ...VAULT, '--check'))).toContain('Set ingress_address');
+    for (const [part, problem] of Object.entries({ storage: '[cephs]', registry: 'Set registry_address', ingress: 'Set ingress_address' }))
+      expect(told(await run('platform.yaml', ...VAULT, '--check', '--tags', part))).toContain(problem);
+    setJson({ platform_parts: WITHOUT_DOCKER });
     set(...Object.entries(INGRESS).map(pair => pair.join('=')), `metrics_webhook=${WEBHOOK}`, 'metrics_interval=10', 'metrics_delay=30');
     // The disk and the CPUs are the machine's, which has other work.
     set('metrics_disk_percent=99', 'metrics_warning_delay=1200', '[ingresses]', 'h2', 'h3', '[all:vars]');
@@ -131,30 +152,75 @@ describe.runIf(process.env['KPLAY_LAB'])("the platform on upstream's images, on 
     await expectPlatformConverged();
   });
 
+  test('adds storage, with a Ceph host outside the cluster, and a registry on it', LONG, async () => {
+    set('[cephs]', 'h2', 'h3', `h4 ansible_host=${addressOf('h4')}`, '[registries]', 'h2', 'h3', '[builders]', 'h3', '[all:vars]');
+    set(`registry_address=${NETWORK}.102`, 'registry_volume=/mnt/cephfs/registry', 'ceph_osd_memory=1G', 'platform_timeout=600');
+    setJson({
+      platform_parts: PARTS,
+      ceph_files: { '/srv/osd': '10G' },
+      ceph_config: { ...FRUGAL_CEPH, mds_beacon_grace: 60 },
+      registry_users: { builder: 'pushes the images' },
+      ...DELIVERY_VARS,
+    });
+    await succeeds('site.yaml', ...VAULT);
+    await platform();
+    await expectPlatformConverged();
+    expect(await on('h4', 'kplay-ceph ceph osd versions')).toMatch(/tentacle.*: 3/);
+    const { images } = JSON.parse(readFileSync(join(dirname(INVENTORY), '.prod.lock.json'), 'utf8')) as { images: object };
+    const inDocker = (await on('h2', `docker images --format '{{.Repository}}:{{.Tag}}'`)).split('\n');
+    expect(Object.keys(images).map(name => name.replace('docker.io/library/', ''))).toEqual(expect.arrayContaining(inDocker));
+  });
+
+  test('builds and deploys a commit, with a volume', LONG, async () => {
+    const version = await commit('winter');
+    expect(await push()).toContain(`shop ${version} runs in prod`);
+    await kubectl(`exec -n prod deployment/shop -- sh -c 'echo 42 >/data/orders && sync /data/orders'`);
+    await expectShopWorks('winter');
+  });
+
+  test('copies images, and deletes those that nothing uses', LONG, async () => {
+    const version = await commit('spring');
+    await succeeds('build.yaml', ...VAULT, ...withVars({ app: 'shop', source: SOURCE }));
+    await succeeds('images.yaml', ...VAULT, ...withVars({ to: `${REGISTRY}/copy`, images: 'apps/shop' }));
+    await succeeds('registry-gc.yaml', ...VAULT, ...withVars({ registry_keep: { '*': 1 } }));
+    const tags = async (name: string): Promise<unknown> =>
+      JSON.parse(await on('h1', `curl -fsSk https://${REGISTRY}/v2/${name}/tags/list`));
+    expect(await tags('apps/shop')).toMatchObject({ tags: { length: 2 } });
+    expect(await tags('copy/apps/shop')).toMatchObject({ tags: expect.arrayContaining([version]) });
+  });
+
   test('works and is converged after an upgrade', LONG, async () => {
     set(`kube_version=${NEW}`);
-    await succeeds('upgrade.yaml', '-e', 'upgrade_soak=0');
+    await succeeds('upgrade.yaml', ...VAULT, '-e', 'upgrade_soak=0');
+    await expectShopWorks('winter');
     await expectAllPartsWork();
     await expectPlatformConverged();
   });
 
   test('works and is converged after a power failure of all hosts', LONG, async () => {
-    const boots = (): Promise<readonly string[]> => everywhere(HOSTS, 'cut -d " " -f 22 /proc/1/stat');
+    const all = [...HOSTS, 'h4'] as const;
+    const boots = (): Promise<readonly string[]> => everywhere(all, 'cut -d " " -f 22 /proc/1/stat');
     const before = await boots();
-    await Promise.allSettled(HOSTS.map(host => on(host, 'setsid -f reboot -nff')));
+    await Promise.allSettled(all.map(host => on(host, 'setsid -f reboot -nff')));
     await vi.waitFor(async () => expect((await boots()).filter(at => before.includes(at))).toEqual([]), {
       timeout: 3 * MINUTES,
       interval: 2000,
     });
     await expectReady(HOSTS, 10 * MINUTES);
+    await expectShopWorks('winter');
     await expectAllPartsWork();
     await expectPlatformConverged();
   });
 
   test('is removed', LONG, async () => {
     await kubectl('delete httpproxy shop -n shop');
-    await platform(...withVars({ platform_parts: [], remove: PARTS.join() }));
-    expect(await kubectl('get namespaces,crds,clusterroles,apiservices -o name')).not.toMatch(/kplay-(addons|ingress|metrics)|contour/);
-    expect(await on('h2', 'pidof prometheus alertmanager node_exporter envoy || true')).toBe('');
+    await succeeds('deploy.yaml', ...VAULT, ...withVars({ app: 'shop', state: 'absent', with_data: true }));
+    // The registry's images are on the storage.
+    await platform(...withVars({ platform_parts: ['storage'], remove: PARTS.filter(part => part !== 'storage').join() }));
+    await platform(...withVars({ platform_parts: [], remove: 'storage' }));
+    expect(await kubectl('get namespaces,crds,clusterroles,apiservices -o name')).not.toMatch(
+      /kplay-(addons|ingress|metrics|storage)|contour/,
+    );
+    expect(await on('h2', 'pidof prometheus alertmanager node_exporter envoy registry redis-server ceph-osd ceph-fuse || true')).toBe('');
   });
 });

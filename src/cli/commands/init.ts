@@ -89,8 +89,8 @@ const summary = (file: string, { hosts, kubeVersion, vip }: Layout, hasWarnings:
   ].join('\n');
 };
 
-const platformSummary = (file: string, { blanks }: Platform, options: readonly string[]): string => {
-  const required = blanks.filter(({ isRequired }) => isRequired).map(({ name }) => name);
-  const first = required.length === 0 ? '' : `set ${required.join(' and ')} in the inventory, and `;
+const platformSummary = (file: string, { groups, blanks }: Platform, options: readonly string[]): string => {
+  const required = [...groups.map(({ name }) => `[${name}]`), ...blanks.filter(({ isRequired }) => isRequired).map(({ name }) => name)];
+  const first = required.length === 0 ? '' : `set ${new Intl.ListFormat('en-GB').format(required)} in the inventory, and `;
   return `Then ${first}install the platform:\n${sh`  kplay run -i ${file} ${options} platform.yaml`}\n`;
 };

@@ -17,6 +17,12 @@ const PLATFORM_VERSIONS = {
   alertmanager: '0.34.2',
   'node-exporter': '1.12.1',
   'kube-state-metrics': '2.20.0',
+  ceph: '20.2.5',
+  'local-path-provisioner': '0.0.37',
+  registry: '3.1',
+  redis: '8.2',
+  crane: '0.21.6',
+  busybox: '1.37',
 } as const;
 export type PlatformProject = keyof typeof PLATFORM_VERSIONS;
 export const PLATFORM_PROJECTS = Object.keys(PLATFORM_VERSIONS) as readonly PlatformProject[];
@@ -99,6 +105,12 @@ const IMAGES = {
     repository: 'registry.k8s.io/kube-state-metrics/kube-state-metrics',
     tagPrefix: 'v',
   },
+  ceph: { project: 'ceph', repository: 'quay.io/ceph/ceph', tagPrefix: 'v' },
+  'local-path-provisioner': { project: 'local-path-provisioner', repository: 'docker.io/rancher/local-path-provisioner', tagPrefix: 'v' },
+  registry: { project: 'registry', repository: 'docker.io/library/registry', tagPrefix: '' },
+  redis: { project: 'redis', repository: 'docker.io/library/redis', tagPrefix: '' },
+  crane: { project: 'crane', repository: 'gcr.io/go-containerregistry/crane', tagPrefix: 'v' },
+  busybox: { project: 'busybox', repository: 'docker.io/library/busybox', tagPrefix: '' },
 } as const satisfies Readonly<Record<string, ImageSource>>;
 export type ImageName = keyof typeof IMAGES;
 export const IMAGE_NAMES = Object.keys(IMAGES) as readonly ImageName[];

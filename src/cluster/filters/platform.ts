@@ -97,6 +97,7 @@ export const platformFilters: Filters = {
     adminHost: text,
     adminKeyring: text,
     version: text,
+    isVersionChosen: boolean,
     monitors: value,
     managers: value,
     disks: z.array(z.array(value)),

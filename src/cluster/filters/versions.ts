@@ -1,4 +1,4 @@
-import { IMAGE_NAMES, imageOf, versionsWith } from '../artifacts/table.ts';
+import { IMAGE_NAMES, imageOf, projectOf, versionsWith } from '../artifacts/table.ts';
 import { supports } from '../features.ts';
 import { versionMismatch } from '../versions/mismatch.ts';
 import { imageVersions, isNextMinor } from '../versions/running.ts';
@@ -6,6 +6,7 @@ import { checkSkew, checkUpgrade, refusalText, type Violation } from '../version
 import { dictOf } from '../../ansible/value/dict.ts';
 import type { Value } from '../../ansible/value/value.ts';
 import { type Filters, defineFilter } from '../../ansible/template/filters/define.ts';
+import { KplayError } from '../../model/errors.ts';
 import { entriesOf, textOf, textsOf } from './arguments.ts';
 
 const versionsOf = (overrides: Value): ReturnType<typeof versionsWith> =>
@@ -16,6 +17,15 @@ const refusalOf = (violation: Violation | undefined): string => (violation === u
 /** Versions of artifacts, and the upgrade and version skew policy. A refusal is empty text if there is none. */
 export const versionFilters: Filters = {
   image_versions: defineFilter([], images => [...imageVersions(textsOf(images))]),
+  image: defineFilter(
+    ['version'],
+    (input, [version = '']) => {
+      const name = IMAGE_NAMES.find(one => one === input);
+      if (name === undefined) throw new KplayError('E_ARGS', `${textOf(input)} is not one of upstream's images`);
+      return imageOf(name, versionsWith({ [projectOf(name)]: textOf(version) }));
+    },
+    1,
+  ),
   images: defineFilter([], input => {
     const versions = versionsOf(input);
     return dictOf(IMAGE_NAMES.map(name => [name, imageOf(name, versions)]));

@@ -27,21 +27,17 @@ const commented = (comment: string, variables: Variables): readonly string[] => 
 };
 
 // A Node's name has no underscore, so no host has the group's name.
-const BECOME = `# Tasks on these hosts run as root. In [all:vars] this would apply to the controller too.
+const becomeSection = (groups: string): string => `# Tasks on these hosts run as root. In [all:vars] this would apply to the controller too.
 [kube_hosts:children]
-masters
-etcds
-nodes
+${groups}
 
 [kube_hosts:vars]
 ansible_become=true
 `;
 
-const secretSection = (group: string): string => `# group_vars/${group}.yml has their platform_secret.
+const secretSection = (group: string, groups: string): string => `# group_vars/${group}.yml has their platform_secret.
 [${group}:children]
-masters
-etcds
-nodes
+${groups}
 `;
 
 const platformLines = ({ parts, blanks }: Platform): readonly string[] =>
@@ -50,7 +46,7 @@ const platformLines = ({ parts, blanks }: Platform): readonly string[] =>
     : [
         '# What platform.yaml installs.',
         `platform_parts=${JSON.stringify(parts)}`,
-        ...blanks.flatMap(({ name, comment }) => commented(comment, { [name]: '' })),
+        ...blanks.flatMap(({ name, comment, isList }) => [`# ${comment}`, `${name}=${isList ? '[]' : '""'}`]),
       ];
 
 /**
@@ -70,6 +66,7 @@ export const inventoryText = ({ name, platform }: InitRequest, layout: Layout, c
     return [host.name, ...assignments(variables, quote)].join(' ');
   };
   const controlPlane = hosts.filter(host => host.isControlPlane);
+  const groups = ['masters', 'etcds', 'nodes', ...platform.groups.map(group => group.name)].join('\n');
   return [
     `# Kubernetes cluster ${name}, written by kplay init. A host's name here is its Node name.`,
     '# node_address is its address in the cluster, where that is not ansible_host.',
@@ -86,8 +83,9 @@ export const inventoryText = ({ name, platform }: InitRequest, layout: Layout, c
     '[nodes]',
     ...hosts.filter(host => host.isWorker).map(host => (host.isControlPlane ? host.name : definition(host))),
     '',
-    ...(hosts.every(({ user }) => user === 'root') ? [] : [BECOME]),
-    ...(platform.secretGroup === undefined ? [] : [secretSection(platform.secretGroup)]),
+    ...platform.groups.map(group => `# ${group.comment}\n[${group.name}]\n`),
+    ...(hosts.every(({ user }) => user === 'root') ? [] : [becomeSection(groups)]),
+    ...(platform.secretGroup === undefined ? [] : [secretSection(platform.secretGroup, groups)]),
     '[all:vars]',
     ...commented("The set of defaults: upstream's images and release files, static pods on containerd.", {
       kube_defaults: layout.defaults,

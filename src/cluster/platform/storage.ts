@@ -42,6 +42,8 @@ export interface CephFacts {
   readonly adminHost: string;
   readonly adminKeyring: string;
   readonly version: string;
+  /** False for the default of `kube_defaults: 2`, which a migrated cluster gets without asking for it. */
+  readonly isVersionChosen: boolean;
   readonly monitors: unknown;
   readonly managers: unknown;
   /** For each host, its `ceph_devices` and `ceph_files`. */
@@ -55,7 +57,7 @@ export interface CephFacts {
 /** Ceph supports upgrades from its two previous releases. */
 const MOST_RELEASES_AHEAD = 2;
 
-const upgradeProblems = ({ hosts, playHosts, states, version }: CephFacts): Problems => {
+const upgradeProblems = ({ hosts, playHosts, states, version, isVersionChosen }: CephFacts): Problems => {
   const running = Math.max(0, ...Object.values(states).map(({ release }) => release));
   const ahead = integerOf(version.split('.')[0]) - running;
   if (running === 0 || ahead === 0) return [];
@@ -63,6 +65,8 @@ const upgradeProblems = ({ hosts, playHosts, states, version }: CephFacts): Prob
     return [
       `Cannot change Ceph ${running} to ${version}: Ceph cannot be downgraded, and upgrades at most two releases. Change ceph_version`,
     ];
+  if (!isVersionChosen)
+    return [`The cluster runs Ceph ${running}, and an upgrade cannot be undone. Set ceph_version to the running version, or to ${version}`];
   const leftOut = missingFrom(playHosts, hosts);
   return problemIf(leftOut.length > 0, `A Ceph upgrade needs all hosts of [cephs], but this run leaves out ${leftOut.join(', ')}`);
 };

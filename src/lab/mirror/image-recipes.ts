@@ -1,7 +1,7 @@
 import type { ImageName, Versions } from '../../cluster/artifacts/table.ts';
 import { FLANNEL_PROGRAMS, corednsPrograms, etcdPrograms } from '../kubernetes/programs.ts';
 import { ciliumAgentPrograms, ciliumOperatorPrograms } from './cilium.ts';
-import { type Base, DISTROLESS, type ImageRecipe, ROOT } from './image-shape.ts';
+import { alpineWith, type Base, DISTROLESS, type ImageRecipe, ROOT } from './image-shape.ts';
 import { PLATFORM_RECIPES } from './platform.ts';
 import type { KubernetesProgram } from './programs.ts';
 import { isPrebuilt, kubernetesProgram, metallb, NETWORK_POLICIES, programsIn, utilities } from './programs.ts';
@@ -16,12 +16,6 @@ const DISTROLESS_IPTABLES: Base = {
   tools: ['dash', 'sh', 'xtables-nft-multi', 'nft', 'ipset', 'kmod', 'modprobe'],
   links: IPTABLES_LINKS,
 };
-
-const alpineWith = (packages: readonly string[], tools: readonly string[]): Base => ({
-  users: [ROOT],
-  packages: ['busybox-static', ...packages],
-  tools: ['busybox', ...tools],
-});
 
 const kubernetesImage = async (name: KubernetesProgram, version: string): Promise<ImageRecipe> => ({
   // conda-forge links against the C library.

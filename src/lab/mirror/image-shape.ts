@@ -2,10 +2,14 @@ import type { Program } from './programs.ts';
 
 /** An image's bottom layer. Without packages it has no executable at all. */
 export interface Base {
-  /** Packages of Debian 13, unpacked with their dependencies. */
+  /** Debian's packages, unpacked with their dependencies. */
   readonly packages?: readonly string[];
+  /** `trixie` by default. */
+  readonly suite?: string;
   /** The only executables of those packages that are kept. `busybox` brings its applets. */
   readonly tools?: readonly string[];
+  /** Upstream's base is a whole distribution, so all executables and data files are kept. */
+  readonly isWhole?: boolean;
   /** New paths of tools, by their path in the package. */
   readonly moves?: Readonly<Record<string, string>>;
   /** Targets of symbolic links, by path. */
@@ -37,3 +41,9 @@ export interface ImageRecipe {
 
 export const ROOT = { name: 'root', id: 0, home: '/root' };
 export const DISTROLESS: Base = { users: [ROOT, { name: 'nonroot', id: 65532, home: '/home/nonroot' }] };
+
+export const alpineWith = (packages: readonly string[], tools: readonly string[]): Base => ({
+  users: [ROOT],
+  packages: ['busybox-static', ...packages],
+  tools: ['busybox', ...tools],
+});

@@ -59,11 +59,13 @@ const TAR_OPTIONS = [
 ];
 
 const layOutBase = async (lab: Lab, base: Base, root: string, progress: (line: string) => void): Promise<void> => {
-  const { packages, tools = [], moves = {}, links = {}, users = [] } = base;
+  const { packages, suite = 'trixie', isWhole, tools = [], moves = {}, links = {}, users = [] } = base;
   if (packages) {
     progress(`unpacking ${packages.join(', ')} (once)`);
-    await unpackWithDependencies(lab, 'trixie', packages, root);
-    await keepOnly(tools, root);
+    await unpackWithDependencies(lab, suite, packages, root);
+    await mergeUsr(root);
+    for (const path of ['var', isWhole ? 'usr/share/doc' : 'usr/share']) await rm(join(root, path), { recursive: true, force: true });
+    if (!isWhole) await keepOnly(tools, root);
   }
   for (const [from, to] of Object.entries(moves)) await rename(join(root, from), await withParent(root, to));
   for (const [path, target] of Object.entries(links)) {
@@ -81,13 +83,16 @@ const layOutBase = async (lab: Lab, base: Base, root: string, progress: (line: s
   await writeFile(join(root, 'etc/group'), users.map(({ name, id }) => `${name}:x:${id}:\n`).join(''));
 };
 
-/** Removes every other executable that the packages brought, and their documentation. */
-const keepOnly = async (tools: readonly string[], root: string): Promise<void> => {
-  for (const path of ['usr/share', 'var', 'bin', 'sbin', 'lib', 'lib64']) await rm(join(root, path), { recursive: true, force: true });
+const mergeUsr = async (root: string): Promise<void> => {
   for (const name of ['bin', 'sbin', 'lib', 'lib64']) {
+    await rm(join(root, name), { recursive: true, force: true });
     makeDirectory(join(root, 'usr', name));
     await symlink(join('usr', name), join(root, name));
   }
+};
+
+/** Removes every other executable that the packages brought. */
+const keepOnly = async (tools: readonly string[], root: string): Promise<void> => {
   const found = new Set<string>();
   for (const directory of ['usr/bin', 'usr/sbin'])
     for (const name of await readdir(join(root, directory))) {

@@ -3,7 +3,9 @@ import type { GoPrograms } from '../images/go.ts';
 import { METRICS_SERVER, PROBLEM_DETECTOR } from '../platform/addons.ts';
 import { contour, ENVOY } from '../platform/ingress.ts';
 import { kubeStateMetrics } from '../platform/metrics.ts';
-import { type Base, DISTROLESS, type ImageRecipe, ROOT } from './image-shape.ts';
+import { CRANE_PACKAGE } from '../platform/registry.ts';
+import { PROVISIONER } from '../platform/storage.ts';
+import { alpineWith, type Base, DISTROLESS, type ImageRecipe, ROOT } from './image-shape.ts';
 import { programsIn } from './programs.ts';
 
 const programsAt = (directory: string, go: GoPrograms): NonNullable<ImageRecipe['programs']> =>
@@ -31,6 +33,24 @@ const prometheusProject = (name: string, version: string, packages: Readonly<Rec
 const prometheusModuleVersion = (version: string): string => {
   const [major, minor = '', patch] = version.split('.');
   return `0.${major}${minor.padStart(2, '0')}.${patch}`;
+};
+
+/** Debian's testing suite has Ceph 20. Upstream's base is CentOS Stream, whose sh is bash. */
+const CEPH_BASE: Base = {
+  users: [ROOT, { name: 'ceph', id: 167, home: '/var/lib/ceph' }],
+  suite: 'forky',
+  packages: [
+    ...['mon', 'mgr', 'mds', 'osd', 'fuse'].map(name => `ceph-${name}=20.2.*`),
+    ...'attr bash coreutils gawk grep mount sed'.split(' '),
+  ],
+  isWhole: true,
+  links: { '/usr/bin/sh': 'bash', '/usr/bin/awk': 'gawk' },
+};
+
+const DISTRIBUTION: GoPrograms = {
+  module: 'github.com/distribution/distribution/v3',
+  version: 'v3.1.5',
+  packages: { registry: 'github.com/distribution/distribution/v3/cmd/registry' },
 };
 
 /** The images of the platform's parts. The web interfaces of Prometheus and Alertmanager are not in their Go modules. */
@@ -69,4 +89,33 @@ export const PLATFORM_RECIPES: Readonly<Record<PlatformProject, (versions: Versi
     programs: programsAt('', kubeStateMetrics(versions['kube-state-metrics'])),
     config: { Entrypoint: ['/kube-state-metrics', '--port=8080', '--telemetry-port=8081'], User: 'nobody' },
   }),
+  ceph: async () => ({ base: CEPH_BASE, directories: ['/run/ceph', '/var/log/ceph'], config: { Cmd: ['/bin/bash'] } }),
+  'local-path-provisioner': async () => ({
+    base: {},
+    programs: programsAt('/usr/bin', PROVISIONER),
+    config: { Cmd: ['local-path-provisioner'] },
+  }),
+  // As in Alpine, /bin is a directory of its own: this layer's replaces the link of the base.
+  registry: async () => ({
+    base: alpineWith([], []),
+    programs: programsAt('/bin', DISTRIBUTION),
+    scripts: { '/bin/sh': '#!/usr/bin/sh\nexec /usr/bin/sh "$@"\n', '/entrypoint.sh': '#!/bin/sh\nexec registry serve "$@"\n' },
+    config: { Entrypoint: ['/entrypoint.sh'], Cmd: ['/etc/distribution/config.yml'] },
+  }),
+  redis: async () => ({
+    base: {
+      users: [ROOT, { name: 'redis', id: 999, home: '/data' }],
+      packages: ['redis-tools'],
+      tools: ['redis-check-rdb'],
+      // One executable, which acts by its name.
+      moves: { '/usr/bin/redis-check-rdb': '/usr/local/bin/redis-server' },
+    },
+    config: { Cmd: ['redis-server'], WorkingDir: '/data' },
+  }),
+  crane: async () => ({
+    base: { ...DISTROLESS, packages: ['libc6'] },
+    programs: { '/ko-app/crane': { name: 'crane', conda: CRANE_PACKAGE } },
+    config: { Entrypoint: ['/ko-app/crane'], User: '65532' },
+  }),
+  busybox: async () => ({ base: alpineWith([], []), config: { Cmd: ['sh'] } }),
 };

@@ -1,3 +1,4 @@
+import type { CondaPackage } from '../images/conda.ts';
 import type { Recipe } from '../images/recipe.ts';
 import { BIN, BUSYBOX } from '../images/recipe.ts';
 
@@ -26,12 +27,17 @@ const REDIS: Recipe = {
   command: ['/usr/bin/redis-server'],
 };
 
+export const CRANE_PACKAGE: CondaPackage = {
+  file: 'crane-0.21.6-hfc2019e_0',
+  sha256: '9ea6c7b64f5599813539a0c28f8a1359efe8fc05ac32fdc30793e0d5927d6ae9',
+};
+
 const CRANE: Recipe = {
   ...BUSYBOX,
   repository: 'root/crane',
   tag: '0.21.6',
   packages: [...BUSYBOX.packages, 'libc6'],
-  conda: { crane: { file: 'crane-0.21.6-hfc2019e_0', sha256: '9ea6c7b64f5599813539a0c28f8a1359efe8fc05ac32fdc30793e0d5927d6ae9' } },
+  conda: { crane: CRANE_PACKAGE },
   command: [`${BIN}/crane`],
 };
 

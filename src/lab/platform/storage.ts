@@ -1,7 +1,12 @@
+import type { GoPrograms } from '../images/go.ts';
 import type { Recipe } from '../images/recipe.ts';
 import { BUSYBOX, goImage } from '../images/recipe.ts';
 
-const PROVISIONER = 'v0.0.37';
+export const PROVISIONER: GoPrograms = {
+  module: 'github.com/rancher/local-path-provisioner',
+  version: 'v0.0.37',
+  packages: { 'local-path-provisioner': 'github.com/rancher/local-path-provisioner' },
+};
 
 /** All daemons and clients of Ceph; a container's command says which. */
 const ceph = (suite: string, version: string): Recipe => ({
@@ -19,11 +24,7 @@ export const STORAGE: readonly Recipe[] = [
   // This bcrypt cannot be loaded in a subinterpreter, and so no module of the manager could. Only the dashboard's passwords need it.
   { ...ceph('trixie', '18.2.7'), scripts: { '/usr/lib/python3/dist-packages/bcrypt/__init__.py': '' } },
   {
-    ...goImage('local-path-provisioner', PROVISIONER, {
-      module: 'github.com/rancher/local-path-provisioner',
-      version: PROVISIONER,
-      packages: { 'local-path-provisioner': 'github.com/rancher/local-path-provisioner' },
-    }),
+    ...goImage('local-path-provisioner', PROVISIONER.version, PROVISIONER),
     // setfattr gives a volume its quota.
     packages: [...BUSYBOX.packages, 'attr', 'libattr1', 'libc6'],
   },

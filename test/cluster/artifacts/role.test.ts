@@ -20,7 +20,7 @@ const EVERYTHING = {
   kube_network: 'flannel',
   metallb_addresses: ['10.0.0.200'],
   kube_needs_helm: true,
-  platform_parts: ['addons', 'ingress', 'metrics'],
+  platform_parts: ['addons', 'ingress', 'metrics', 'storage', 'registry', 'delivery'],
 };
 
 describe('the lock file', () => {

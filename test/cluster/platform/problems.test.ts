@@ -150,6 +150,7 @@ cases(
     adminHost: '',
     adminKeyring: 'admin.keyring',
     version: '18.2.7',
+    isVersionChosen: true,
     monitors: ['a'],
     managers: ['b'],
     disks: [
@@ -171,6 +172,8 @@ cases(
     [{ ...RUNNING, adminHost: '' }, 'No reachable host has admin.keyring'],
     [{ states: { a: { ...BARE, hasAnother: true }, b: BARE } }, 'a has a monitor of another Ceph cluster'],
     [{ ...RUNNING, version: '19.2.0' }, 'at most two releases'],
+    [{ ...RUNNING, isVersionChosen: false }, 'Set ceph_version to the running version, or to 18.2.7'],
+    [{ isVersionChosen: false }],
     [{ ...RUNNING, version: '15.2.0' }, 'cannot be downgraded'],
     [{ ...RUNNING, playHosts: ['a'] }, 'A Ceph upgrade needs all hosts of [cephs], but this run leaves out b'],
     [{ ...RUNNING, playHosts: ['a'], version: '16.2.15' }],

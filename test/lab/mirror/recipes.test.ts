@@ -50,13 +50,15 @@ describe("images have upstream's shape", () => {
     ['cilium-operator', '/usr/bin/cilium-operator-generic', undefined, undefined],
     ['contour', '/bin/contour', undefined, undefined],
     ['prometheus', '/bin/promtool', ['/bin/prometheus'], 'nobody'],
+    ['registry', '/bin/registry', ['/entrypoint.sh'], undefined],
+    ['crane', '/ko-app/crane', ['/ko-app/crane'], '65532'],
     ['agnhost', '/agnhost', ['/agnhost'], undefined],
   ] as const)('%s has %s', async ([name, path, entrypoint, user]) => {
     const { programs, config } = await recipeOf(name);
     expect(Object.keys(programs ?? {})).toContain(path);
     expect([config.Entrypoint, config.User]).toEqual([entrypoint, user]);
   });
-  test.for(['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'etcd', 'pause', 'coredns'] as const)(
+  test.for(['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'etcd', 'pause', 'coredns', 'local-path-provisioner'] as const)(
     '%s has no shell and no tool',
     async name => {
       for (const version of ['1.34.3', DEFAULT_VERSIONS.kubernetes]) {

@@ -4,7 +4,5 @@ revision: HEAD
 # The user who pushes. By default the first of registry_users; without users the push is anonymous.
 build_user: "{{ registry_users | default({}) | first | default('') }}"
 build_password: "{{ registry_users[build_user] }}"
-# With `source: mounted`, the built source is shipped in this minimal image.
-build_carrier_image: "{{ registry }}/root/busybox:1"
 # The timeout in seconds for the build, and again for the tests.
 build_timeout: 1800

@@ -34,6 +34,14 @@
     fail_msg: "{{ build_image }} is already in the registry and was built from another commit. Choose another version with -e version=TAG"
     quiet: true
 
+- name: Install the locked image that ships the source
+  include_role:
+    name: component
+    tasks_from: docker-image
+  vars:
+    component_image: "{{ build_carrier_image }}"
+  when: app_resolved.source == 'mounted' and kube_upstream and kube_has_runtime and build_carrier_image in kube_needed_images
+
 - name: Build and push the image
   include_tasks: image.yml
   when: build_existing.stdout == '' and not ansible_check_mode

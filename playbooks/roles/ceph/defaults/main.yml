@@ -1,6 +1,3 @@
-ceph_version: 18.2.7
-ceph_image: "{{ registry }}/root/ceph:v{{ ceph_version }}"
-
 # Set per host. Each gets one OSD: empty devices, preferably as /dev/disk/by-id/…, and files with their sizes, {/srv/osd: 20G}.
 ceph_devices: []
 ceph_files: {}

@@ -50,7 +50,7 @@ osd() {
   id=$(cat "$1/whoami")
   ceph osd info "osd.$id" | grep -qF "$(cat "$1/fsid")" || { echo "$(readlink "$1/block") has osd.$id on it, which is no longer in this Ceph cluster: wipe the disk" >&2; rm -r "$1"; exit 1; }
   ceph auth get "osd.$id" -o "$1/keyring"
-  if cmp -s "$1/fsid" "osd-$id/fsid"; then mv -T "$1/block" "osd-$id/block" && rm -r "$1"; else finish "$1" "osd-$id"; fi
+  if grep -qsxF "$(cat "$1/fsid")" "osd-$id/fsid"; then mv -T "$1/block" "osd-$id/block" && rm -r "$1"; else finish "$1" "osd-$id"; fi
 }
 
 # With the same uuid and key Ceph gives the same id again.

@@ -8,9 +8,11 @@
   when: group_names | intersect(['etcds', 'masters', 'nodes']) == []
 
 - name: Pull the Ceph image
-  docker_image:
-    name: "{{ ceph_image }}"
-    source: pull
+  include_role:
+    name: component
+    tasks_from: docker-image
+  vars:
+    component_image: "{{ ceph_image }}"
 
 - name: Create Ceph's directories
   file:

@@ -13,6 +13,7 @@
       'admin_host': ceph_admin_host,
       'admin_keyring': ceph_data ~ '/admin.keyring',
       'version': ceph_version,
+      'is_version_chosen': not kube_upstream or 'ceph_version' in hostvars[inventory_hostname] or 'ceph' in artifact_versions,
       'monitors': ceph_monitors,
       'managers': ceph_managers,
       'disks': ceph_hosts | map('extract', hostvars) | map(attribute='ceph_devices', default=[])

@@ -105,25 +105,58 @@ ingress_controller: ''
 ingress_definitions: ''
 addons_metrics_server_version: "{{ kube_default_versions['metrics-server'] if kube_upstream else '0.8.1' }}"
 addons_metrics_server_image: >-
-  {{ kube_upstream_images['metrics-server'] if kube_upstream else registry ~ '/root/metrics-server:v' ~ addons_metrics_server_version }}
+  {{ 'metrics-server' | kplay.cluster.image(addons_metrics_server_version) if kube_upstream
+  else registry ~ '/root/metrics-server:v' ~ addons_metrics_server_version }}
 addons_problem_detector_version: "{{ kube_default_versions['node-problem-detector'] if kube_upstream else '1.34.0' }}"
 addons_problem_detector_image: >-
-  {{ kube_upstream_images['node-problem-detector'] if kube_upstream else registry ~ '/root/node-problem-detector:v' ~ addons_problem_detector_version }}
+  {{ 'node-problem-detector' | kplay.cluster.image(addons_problem_detector_version) if kube_upstream
+  else registry ~ '/root/node-problem-detector:v' ~ addons_problem_detector_version }}
 ingress_contour_version: "{{ kube_default_versions.contour if kube_upstream else '1.33.8' }}"
 ingress_contour_image: >-
-  {{ kube_upstream_images.contour if kube_upstream else registry ~ '/root/contour:v' ~ ingress_contour_version }}
+  {{ 'contour' | kplay.cluster.image(ingress_contour_version) if kube_upstream
+  else registry ~ '/root/contour:v' ~ ingress_contour_version }}
 ingress_envoy_version: "{{ kube_default_versions.envoy if kube_upstream else '1.38.3' }}"
 ingress_envoy_image: >-
-  {{ kube_upstream_images.envoy if kube_upstream else registry ~ '/root/envoy:v' ~ ingress_envoy_version }}
+  {{ 'envoy' | kplay.cluster.image(ingress_envoy_version) if kube_upstream
+  else registry ~ '/root/envoy:v' ~ ingress_envoy_version }}
 metrics_prometheus_version: "{{ kube_default_versions.prometheus if kube_upstream else '2.53.3' }}"
 metrics_prometheus_image: >-
-  {{ kube_upstream_images.prometheus if kube_upstream else registry ~ '/root/prometheus:v' ~ metrics_prometheus_version }}
+  {{ 'prometheus' | kplay.cluster.image(metrics_prometheus_version) if kube_upstream
+  else registry ~ '/root/prometheus:v' ~ metrics_prometheus_version }}
 metrics_alertmanager_version: "{{ kube_default_versions.alertmanager if kube_upstream else '0.28.1' }}"
 metrics_alertmanager_image: >-
-  {{ kube_upstream_images.alertmanager if kube_upstream else registry ~ '/root/alertmanager:v' ~ metrics_alertmanager_version }}
+  {{ 'alertmanager' | kplay.cluster.image(metrics_alertmanager_version) if kube_upstream
+  else registry ~ '/root/alertmanager:v' ~ metrics_alertmanager_version }}
 metrics_exporter_version: "{{ kube_default_versions['node-exporter'] if kube_upstream else '1.9.0' }}"
 metrics_exporter_image: >-
-  {{ kube_upstream_images['node-exporter'] if kube_upstream else registry ~ '/root/node-exporter:v' ~ metrics_exporter_version }}
+  {{ 'node-exporter' | kplay.cluster.image(metrics_exporter_version) if kube_upstream
+  else registry ~ '/root/node-exporter:v' ~ metrics_exporter_version }}
 metrics_state_version: "{{ kube_default_versions['kube-state-metrics'] if kube_upstream else '2.20.0' }}"
 metrics_state_image: >-
-  {{ kube_upstream_images['kube-state-metrics'] if kube_upstream else registry ~ '/root/kube-state-metrics:v' ~ metrics_state_version }}
+  {{ 'kube-state-metrics' | kplay.cluster.image(metrics_state_version) if kube_upstream
+  else registry ~ '/root/kube-state-metrics:v' ~ metrics_state_version }}
+ceph_version: "{{ kube_default_versions.ceph if kube_upstream else '18.2.7' }}"
+ceph_image: >-
+  {{ 'ceph' | kplay.cluster.image(ceph_version) if kube_upstream
+  else registry ~ '/root/ceph:v' ~ ceph_version }}
+# Changing the image remounts CephFS on every node, and drains the nodes whose pods use it.
+storage_client_image: "{{ ceph_image }}"
+storage_provisioner_version: "{{ kube_default_versions['local-path-provisioner'] if kube_upstream else '0.0.37' }}"
+storage_provisioner_image: >-
+  {{ 'local-path-provisioner' | kplay.cluster.image(storage_provisioner_version) if kube_upstream
+  else registry ~ '/root/local-path-provisioner:v' ~ storage_provisioner_version }}
+registry_version: "{{ kube_default_versions.registry if kube_upstream else '2.8.3' }}"
+registry_image: >-
+  {{ 'registry' | kplay.cluster.image(registry_version) if kube_upstream
+  else registry ~ '/root/registry:' ~ registry_version }}
+registry_redis_version: "{{ kube_default_versions.redis if kube_upstream else '7.0.15' }}"
+registry_redis_image: >-
+  {{ 'redis' | kplay.cluster.image(registry_redis_version) if kube_upstream
+  else registry ~ '/root/redis:' ~ registry_redis_version }}
+# For images.yaml, on a host that has no crane executable.
+images_crane_version: "{{ kube_default_versions.crane if kube_upstream else '0.21.6' }}"
+images_crane_image: >-
+  {{ 'crane' | kplay.cluster.image(images_crane_version) if kube_upstream
+  else registry ~ '/root/crane:' ~ images_crane_version }}
+# With `source: mounted`, an application's built source is shipped in this minimal image.
+build_carrier_image: "{{ kube_upstream_images.busybox if kube_upstream else registry ~ '/root/busybox:1' }}"

@@ -6,18 +6,9 @@ kube_file_mode: "{{ '0600' if kube_is_hardened else '0644' }}"
 kube_chosen_versions: >-
   {{ artifact_versions | combine({'kubernetes': kube_release} if kube_version is defined else {},
   {'etcd': hostvars[kube_etcd_host].etcd_version | regex_replace('-[0-9]+$')} if hostvars[kube_etcd_host].etcd_version is defined else {},
-  kube_platform_versions if kube_parts else {}) }}
+  {'contour': ingress_contour_version} if kube_has_contour else {}) }}
 kube_default_versions: "{{ artifact_versions | kplay.cluster.versions }}"
 kube_parts: "{{ platform_parts | default([]) }}"
-kube_platform_versions:
-  metrics-server: "{{ addons_metrics_server_version }}"
-  node-problem-detector: "{{ addons_problem_detector_version }}"
-  contour: "{{ ingress_contour_version }}"
-  envoy: "{{ ingress_envoy_version }}"
-  prometheus: "{{ metrics_prometheus_version }}"
-  alertmanager: "{{ metrics_alertmanager_version }}"
-  node-exporter: "{{ metrics_exporter_version }}"
-  kube-state-metrics: "{{ metrics_state_version }}"
 # The variables of etcd may be set for [etcds] alone.
 kube_etcd_host: "{{ inventory_hostname if 'etcds' in group_names else groups['etcds'] | default([]) | first | default(inventory_hostname) }}"
 # The version of each project, and upstream's image of each component (src/cluster/artifacts/table.ts).
@@ -40,11 +31,15 @@ kube_addon_images: >-
 kube_platform_pod_images: >-
   {{ (addons | select('in', kube_addons) | map('extract', kube_addons) | select | list if 'addons' in kube_parts else [])
   + ([ingress_contour_image] + ([ingress_envoy_image] if inventory_hostname in kube_ingress_hosts else []) if kube_has_contour else [])
-  + ([metrics_state_image] if 'metrics' in kube_parts else []) + kube_chart_images }}
+  + ([metrics_state_image] if 'metrics' in kube_parts else []) + ([storage_provisioner_image, storage_client_image] if kube_storage else [])
+  + kube_chart_images }}
 # The platform's images that only some hosts run.
 kube_part_images: >-
   {{ ([loadbalancer_haproxy_image] if 'ingress' in kube_parts else []) + ([ingress_envoy_image] if kube_has_contour else [])
-  + ([metrics_prometheus_image, metrics_alertmanager_image, metrics_exporter_image] if 'metrics' in kube_parts else []) }}
+  + ([metrics_prometheus_image, metrics_alertmanager_image, metrics_exporter_image] if 'metrics' in kube_parts else [])
+  + ([ceph_image] if kube_storage and groups['cephs'] | default([]) else [])
+  + ([registry_image, registry_redis_image, loadbalancer_haproxy_image, images_crane_image] if 'registry' in kube_parts else [])
+  + ([build_carrier_image] if 'delivery' in kube_parts else []) }}
 kube_addons:
   metrics-server: "{{ addons_metrics_server_image }}"
   node-problem-detector: "{{ addons_problem_detector_image }}"
@@ -70,8 +65,11 @@ kube_upstream_programs:
   haproxy: /usr/local/sbin/haproxy
   prometheus: /bin/prometheus
   alertmanager: /bin/alertmanager
+  registry: /bin/registry
 # An absolute path, because sudo's PATH lacks /usr/local/bin on RHEL.
 kube_ctr: "{{ '/usr/local/bin/ctr' if kube_upstream else 'ctr' }} --namespace k8s.io"
+# Whether kplay installs containerd on this host, through which locked images arrive.
+kube_has_runtime: "{{ group_names | intersect(['etcds', 'masters', 'nodes', 'cephs', 'registries']) | length > 0 }}"
 # Some of the platform's parts need Docker in every deployment mode.
 runtime_has_docker: >-
   {{ not kube_upstream or kube_pattern in ['docker', 'systemd-docker']
@@ -157,8 +155,11 @@ component_unhealthy: "{{ (component_probe_result | default({})).stdout_lines | d
 kube_storage: "{{ 'storage' in platform_parts | default([]) }}"
 kube_cephfs: /mnt/cephfs
 kube_cephfs_dir: /etc/kplay-cephfs
+# With kube_defaults 2 the kubelet runs on the host, so storage changes no component.
+kube_mounts_storage: "{{ kube_storage and not kube_upstream }}"
 # The host paths that the kubelet and the controller manager need for block volumes. Requires tasks/modprobe.yml.
-kube_storage_reads: "{{ (['/sbin/modprobe'] if cluster_modprobe.stat.exists else []) + ['/lib/modules', '/dev'] if kube_storage else [] }}"
+kube_storage_reads: >-
+  {{ (['/sbin/modprobe'] if cluster_modprobe.stat.exists else []) + ['/lib/modules', '/dev'] if kube_mounts_storage else [] }}
 
 # The host that API requests are delegated to: a control plane node of this play, until tasks/api.yml has found one that is ready.
 cluster_master: "{{ (groups['masters'] | select('in', ansible_play_hosts) | list + groups['masters']) | first }}"

@@ -16,8 +16,8 @@
 - name: Pull the application's image
   shell: |
     for image in {{ ([deploy_image] + ([app_stack.image] if app_resolved.source == 'mounted' else [])) | map('quote') | join(' ') }}; do
-      [ -z "$(ctr --namespace k8s.io images ls -q name=="$image")" ] || continue
-      ctr --namespace k8s.io images pull --hosts-dir /etc/containerd/certs.d "$image" >/dev/null || exit
+      [ -z "$({{ kube_ctr }} images ls -q name=="$image")" ] || continue
+      {{ kube_ctr }} images pull --hosts-dir /etc/containerd/certs.d "$image" >/dev/null || exit
       echo "$image"
     done
   register: deploy_pull

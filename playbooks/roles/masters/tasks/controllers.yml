@@ -5,7 +5,7 @@
       include_role:
         name: cluster
         tasks_from: modprobe
-      when: kube_storage
+      when: kube_mounts_storage
 
     - name: Install kubectl
       include_tasks: kubectl.yml

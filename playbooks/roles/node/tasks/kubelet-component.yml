@@ -2,7 +2,7 @@
   include_role:
     name: cluster
     tasks_from: modprobe
-  when: kube_storage
+  when: kube_mounts_storage
 
 - name: Run the kubelet
   include_role:
@@ -16,7 +16,7 @@
     component_reads: "{{ ['/etc/machine-id', '/etc/os-release', '/etc/cni', kube_dir] + kube_storage_reads | difference(component_writes) }}"
     component_writes: [/sys, /dev, /run, /var/lib/containerd, /var/log/pods, /var/log/containers]
     # The kubelet bind-mounts subPaths itself. It gets the parent directory of CephFS, so that it sees each new mount.
-    component_shares: "{{ ['/var/lib/kubelet'] + ([kube_cephfs | dirname] if kube_storage else []) }}"
+    component_shares: "{{ ['/var/lib/kubelet'] + ([kube_cephfs | dirname] if kube_mounts_storage else []) }}"
     component_command:
       - "{{ '/opt/kplay/kubelet-' ~ kube_release if kube_upstream else '/usr/local/bin' }}/kubelet"
       - --config={{ kube_dir }}/kubelet.yaml

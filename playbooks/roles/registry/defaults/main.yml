@@ -20,10 +20,6 @@ registry_pinned: []
 # Kubeconfigs on the control plane nodes, one for each cluster that pulls from this registry.
 registry_kubeconfigs: ["{{ kube_dir }}/admin.conf"]
 
-registry_version: 2.8.3
-registry_image: "{{ registry }}/root/registry:{{ registry_version }}"
-registry_redis_version: 7.0.15
-registry_redis_image: "{{ registry }}/root/redis:{{ registry_redis_version }}"
 registry_redis_mb: 64
 # Seconds that requests get to finish when a registry restarts.
 registry_drain_seconds: 60

@@ -2,6 +2,8 @@
 # used.sh REGISTRY: the images that this host uses, a line each: `runs IMAGE` by the name that it was asked for, `keeps IMAGE` for its digests and for
 # what the registry itself runs. REGISTRY is where unpacked images came from. An engine that does not answer is a failure.
 set -e
+# sudo's PATH lacks it on RHEL.
+PATH=/usr/local/bin:$PATH
 if command -v docker >/dev/null; then
   containers=$(docker ps --all --quiet)
   for id in $containers; do

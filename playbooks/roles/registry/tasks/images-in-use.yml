@@ -1,6 +1,6 @@
 # Sets registry_running, the images that a restart would pull, and registry_used: those, their digests, and what a rollback needs.
 - name: List the images that the host uses
-  script: used.sh {{ registry | quote }}
+  script: used.sh {{ registry_of_cluster | quote }}
   register: registry_host_uses
   changed_when: false
   check_mode: false

@@ -27,10 +27,11 @@
   include_tasks: volume.yml
   when: registry_volume != ''
 
-- name: Install Docker on the registry host
+# site.yaml installs containerd on cluster hosts, under its guards.
+- name: Install the container runtime on the registry host
   include_role:
     name: runtime
-    tasks_from: docker
+    tasks_from: "{{ 'main' if kube_upstream and not registry_is_in_cluster else 'docker' }}"
   when: registry_owns_docker
 
 - name: Check the credentials for the S3 bucket
@@ -51,7 +52,7 @@
 
 - name: Trust the other registry hosts, to pull the registry's own images
   include_tasks: trust.yml
-  when: registry == registry_endpoint
+  when: registry_of_cluster == registry_endpoint
 
 - name: Fetch the registry's own images
   include_tasks: fetch-images.yml

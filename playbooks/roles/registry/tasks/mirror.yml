@@ -21,7 +21,7 @@
     component_reads: ["{{ registry_dir }}/{{ registry_component }}.yml", /etc/ssl/certs]
     component_writes: ["{{ registry_sockets }}", "{{ registry_state }}/{{ registry_component }}"]
     component_env: "{{ registry_env }}"
-    component_command: [registry, serve, "{{ registry_dir }}/{{ registry_component }}.yml"]
+    component_command: ["{{ kube_programs.registry }}", serve, "{{ registry_dir }}/{{ registry_component }}.yml"]
     component_stop_seconds: "{{ registry_drain_seconds | int + 5 }}"
     component_config: "{{ registry_written.checksum }}"
 

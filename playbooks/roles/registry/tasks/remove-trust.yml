@@ -18,5 +18,5 @@
     name: runtime
     tasks_from: registry
   when: >-
-    registry != registry_endpoint and '/etc/containerd/certs.d/' ~ registry ~ '/hosts.toml' in registry_trusted.stdout_lines
-    | difference(registry_trust)
+    registry_of_cluster != registry_endpoint and '/etc/containerd/certs.d/' ~ registry_of_cluster ~ '/hosts.toml'
+    in registry_trusted.stdout_lines | difference(registry_trust)

@@ -13,11 +13,9 @@ registry_address_text: >-
 registry_pattern: "{{ kube_pattern if kube_pattern in ['docker', 'systemd-docker'] else 'systemd' }}"
 # Docker does not retry a container whose volume is missing at its start. A systemd unit does.
 registry_server_pattern: "{{ 'systemd-docker' if registry_pattern == 'docker' and registry_volume else registry_pattern }}"
-registry_own_images:
-  - "{{ registry_image }}"
-  - "{{ registry_redis_image }}"
-  - "{{ loadbalancer_haproxy_image }}"
-  - "{{ loadbalancer_keepalived_image }}"
+registry_own_images: "{{ [registry_image, registry_redis_image, loadbalancer_haproxy_image, loadbalancer_keepalived_image] | select | list }}"
+# The registry of the user's own images. With kube_defaults 2 there may be none.
+registry_of_cluster: "{{ registry | default('') }}"
 
 registry_store: "{{ registry_volume or (registry_s3.endpoint | default('')).rstrip('/') ~ '/' ~ registry_s3.bucket | default('') }}"
 # Distinguishes the mounted volume from its empty mount point.
@@ -29,8 +27,10 @@ registry_mirror_components: "{{ registry_prefixes.values() | map('regex_replace'
 registry_ca_file: /etc/docker/certs.d/{{ registry_endpoint }}/kplay-registry.crt
 # Registry 3 exports traces by default.
 registry_env: { OTEL_TRACES_EXPORTER: none }
-registry_owns_docker: "{{ kube_pattern != 'adopted' or group_names | intersect(['etcds', 'masters', 'nodes']) | length == 0 }}"
+registry_is_in_cluster: "{{ group_names | intersect(['etcds', 'masters', 'nodes']) | length > 0 }}"
+registry_owns_docker: "{{ kube_pattern != 'adopted' or not registry_is_in_cluster }}"
 registry_source: "{{ registry_bundle }}"
+registry_locked: "{{ registry_needed | select('in', kube_needed_images) | list if kube_upstream and kube_has_runtime else [] }}"
 
 # The output lines of inspect.sh: for this host, and for all inspected hosts.
 registry_facts: "{{ registry_probe.stdout_lines }}"

@@ -5,10 +5,6 @@ storage_keyring: ''
 storage_filesystem: cephfs
 storage_path: /
 
-# Changing the image remounts CephFS on every node, and drains the nodes whose pods use it.
-storage_client_image: "{{ ceph_image }}"
-storage_provisioner_version: 0.0.37
-storage_provisioner_image: "{{ registry }}/root/local-path-provisioner:v{{ storage_provisioner_version }}"
 # Makes `cephfs` the default StorageClass.
 storage_is_default: true
 

@@ -35,7 +35,7 @@
 
     - name: Remove the storage mounts from the kubelet and the controller manager
       include_tasks: kubernetes.yml
-      when: kube_pattern != 'adopted'
+      when: kube_pattern != 'adopted' and not kube_upstream
 
 - name: Remove Ceph from its hosts
   include_role:

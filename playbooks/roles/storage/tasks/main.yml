@@ -17,7 +17,7 @@
 
 - name: Make CephFS available to Kubernetes
   include_tasks: kubernetes.yml
-  when: storage_login != '' and kube_pattern != 'adopted'
+  when: storage_login != '' and kube_pattern != 'adopted' and not kube_upstream
 
 # On a node without CephFS, a volume would silently be a directory on the local disk.
 - name: Check that the first storage run includes all nodes

@@ -1,7 +1,9 @@
 - name: Pull the CephFS client image
-  docker_image:
-    name: "{{ storage_client_image }}"
-    source: pull
+  include_role:
+    name: component
+    tasks_from: docker-image
+  vars:
+    component_image: "{{ storage_client_image }}"
 
 - name: Create the CephFS client directory
   file:

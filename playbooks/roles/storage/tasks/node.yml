@@ -11,8 +11,8 @@
   assert:
     that: storage_missing_tools.stdout == ''
     fail_msg: >-
-      {{ inventory_hostname }} cannot mount CephFS without {{ storage_missing_tools.stdout_lines | join(', ') }}. Install what is missing,
-      then run again
+      {{ inventory_hostname }} cannot mount CephFS without {{ storage_missing_tools.stdout_lines | join(', ') }}. Install what is missing
+      (site.yaml installs Docker), then run again
     quiet: true
 
 - name: Create the nodes' Ceph users

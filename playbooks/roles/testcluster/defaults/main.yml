@@ -8,7 +8,7 @@ testcluster_address: "{{ testcluster_pod.status.hostIP }}"
 
 testcluster_etcd_version: "{{ etcd_version | default(hostvars[groups['etcds'] | default(['localhost'], true) | first].etcd_version) }}"
 testcluster_etcd_image: >-
-  {{ ({'etcd': testcluster_etcd_version | default(kube_versions.etcd)} | kplay.cluster.images).etcd if kube_upstream
+  {{ 'etcd' | kplay.cluster.image(testcluster_etcd_version | default(kube_versions.etcd)) if kube_upstream
   else registry ~ '/root/etcd:' ~ testcluster_etcd_version }}
 testcluster_kwok_image: "{{ 'registry.k8s.io/kwok' if kube_upstream else registry ~ '/root' }}/kwok:v0.8.0"
 # The stages are files/kwok-stages.yaml, mounted from a ConfigMap.
