@@ -10,6 +10,7 @@ export const DEBIAN_13 = 'trixie';
 /** What runbooks install from a distribution. tar and gzip are essential packages, so every system has them. */
 export const MIRRORED_PACKAGES = [
   'keepalived',
+  'e2fsprogs',
   'curl',
   'iptables',
   'nftables',

@@ -10,6 +10,7 @@ host_package_names:
     nft: nftables
     nsenter: util-linux
     pidof: sysvinit-utils
+    chattr: e2fsprogs
     ss: iproute2
     sysctl: procps
   dnf:
@@ -25,6 +26,7 @@ host_package_names:
     nft: nftables
     nsenter: util-linux
     pidof: procps-ng
+    chattr: e2fsprogs
     ss: iproute
     sysctl: procps-ng
 

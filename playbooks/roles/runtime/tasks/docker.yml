@@ -1,4 +1,4 @@
-# daemon.json is written before Docker is installed, so that its first start reads it. A running Docker is reloaded,
+# daemon.json and the drop-in are written before Docker is installed, so that its first start reads them. A running Docker is reloaded,
 # which does not affect containers.
 - name: Read Docker's daemon.json
   slurp:
@@ -25,13 +25,6 @@
         mode: '0644'
       register: runtime_written
 
-- name: Install Docker
-  include_role:
-    name: host
-    tasks_from: packages
-  vars:
-    host_programs: [dockerd, docker, containerd, iptables, curl]
-
 - name: Create the drop-in directory of the Docker unit
   file:
     path: /etc/systemd/system/docker.service.d
@@ -50,6 +43,13 @@
       Restart=always
       RestartSec=2
     mode: '0644'
+
+- name: Install Docker
+  include_role:
+    name: host
+    tasks_from: packages
+  vars:
+    host_programs: [dockerd, docker, containerd, iptables, curl]
 
 - name: Start and enable containerd and Docker
   systemd:
