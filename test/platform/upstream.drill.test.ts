@@ -173,8 +173,8 @@ describe.runIf(process.env['KPLAY_LAB'])("the platform on upstream's images, on 
 
   test('builds and deploys a commit, with a volume', LONG, async () => {
     const version = await commit('winter');
-    expect(await push()).toContain(`shop ${version} runs in prod`);
-    await kubectl(`exec -n prod deployment/shop -- sh -c 'echo 42 >/data/orders && sync /data/orders'`);
+    expect(await push()).toContain(`shop ${version} runs in ${INVENTORY}`);
+    await kubectl(`exec -n prod deployment/shop-blue -- sh -c 'echo 42 >/data/orders && sync /data/orders'`);
     await expectShopWorks('winter');
   });
 
