@@ -158,7 +158,7 @@ createrepo_c --quiet .`);
     const version = "rpm -q --queryformat '%{VERSION}' containerd.io";
     expect(await h1(`dnf -qy upgrade >/dev/null && ${version}`)).toMatch(/^1\./);
     expect(await changed({ role: 'runtime/find-updates', that: "runtime_outdated == ['containerd.io']" })).toBe(0);
-    expect(await changed({ role: 'runtime/find-updates runtime/patched', that: 'runtime_outdated == []' })).toBe(1);
+    expect(await changed({ role: 'runtime/find-updates runtime/upgrade-packages', that: 'runtime_outdated == []' })).toBe(1);
     expect(await h1(version)).toBe('99');
   });
 
