@@ -62,7 +62,8 @@ describe.runIf(process.env['KPLAY_LAB'])('a dual-stack cluster with Cilium', () 
       nodeAffinity: { required: { nodeSelectorTerms } },
     };
     await apply({ apiVersion: 'v1', kind: 'PersistentVolume', metadata: { name: 'local' }, spec });
-    const { outcomes } = await succeeds('verify.yaml', '-e', 'verify_storage_class=local');
+    const { outcomes } = await run('verify.yaml', '-e', 'verify_storage_class=local');
+    expect(outcomes.filter(({ status }) => /ignored|failed/.test(status)).map(({ result }) => JSON.stringify(result))).toEqual([]);
     expect(JSON.stringify(outcomes)).toContain('10 checks passed on h1, h2, h3. Skipped: none.');
   });
 

@@ -1,8 +1,12 @@
 # Checks that API servers at kube_version are compatible with the running kubelets and etcd.
+# After a restart of etcd, the load balancer needs a few seconds to see that the API servers are ready again.
 - name: Get the versions of the kubelets
   k8s_info:
     kind: Node
   register: masters_nodes
+  until: masters_nodes is succeeded
+  retries: 30
+  delay: 1
   delegate_to: "{{ cluster_running.keys() | first }}"
   run_once: true
   check_mode: false

@@ -113,6 +113,6 @@
         index_var: verify_index
       register: verify_policy
       until: verify_policy is succeeded
-      retries: 10
+      retries: 20
       delay: 1
       changed_when: false
