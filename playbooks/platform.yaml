@@ -16,7 +16,7 @@
 - name: Download the platform's images
   hosts: "{{ ['etcds', 'masters', 'nodes'] | select('in', groups) | join(':') or '!all' }}"
   gather_facts: false
-  tags: [storage, registry, ingress, addons, metrics, delivery, charts]
+  tags: [storage, registry, ingress, addons, metrics, logs, delivery, charts]
   roles:
     - platform
   tasks:

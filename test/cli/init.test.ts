@@ -21,7 +21,6 @@ test.for([
   [['prod', '127.0.0.1:1', '--kube-version', '1.20.0'], 'is not a supported Kubernetes release'],
   [['prod', '127.0.0.1:1', 'ops@127.0.0.1:1'], '127.0.0.1:1 is given more than once'],
   [['prod', '127.0.0.1:1', '--platform', 'addons,metric'], 'did you mean "metrics"'],
-  [['prod', '127.0.0.1:1', '--platform', 'logs'], 'needs images of your own'],
   [['prod', '127.0.0.1:70000'], 'is not a valid host'],
   [['prod', 'root:hunter2@127.0.0.1'], "'root:…@127.0.0.1' is not a valid host"],
 ] as const)('init %j is refused', async ([args, why]) => {

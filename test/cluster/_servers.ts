@@ -22,6 +22,10 @@ export const CONTAINER_SETTINGS = readFileSync('demo/containers.ini', 'utf8').tr
 /** Later lines of [all:vars] replace earlier ones. */
 export const set = (...lines: readonly string[]): void => appendFileSync(INVENTORY, `${lines.join('\n')}\n`);
 
+/** INI values are Python literals. */
+export const setJson = (vars: object): void =>
+  set(...Object.entries(vars).map(([name, value]) => `${name}=${JSON.stringify(value).replaceAll(':false', ':False')}`));
+
 /** `kplay init`, then the lines that the lab needs. */
 export const init = async (args: readonly string[], lines: readonly string[]): Promise<void> => {
   const login = ['--private-key', `${LAB}/id_ed25519`, '--ssh-common-args', `-o UserKnownHostsFile=${LAB}/known_hosts`];

@@ -1,30 +1,31 @@
-import { copyFileSync, existsSync, renameSync } from 'node:fs';
-import { join } from 'node:path';
+import { copyFileSync, renameSync, writeFileSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { DEFAULT_VERSIONS, imageOf } from '../../src/cluster/artifacts/table.ts';
+import { changedBy, crowd, everywhere, HOSTS, LAB, lab, NEW, OLD, on, phases, type Run, typed } from '../cluster/_cluster.ts';
 import {
-  changedBy,
-  command,
-  crowd,
-  everywhere,
-  HOSTS,
-  inventory,
-  kplayOn,
+  addressOf,
+  expectReady,
+  init,
+  INVENTORY,
   kubectl,
-  LAB,
-  lab,
-  on,
-  phases,
-  type Run,
-  SCRATCH,
-  told,
-} from '../cluster/_cluster.ts';
+  MINUTES,
+  mirror,
+  run,
+  set,
+  setJson,
+  succeeds,
+  VIP,
+} from '../cluster/_servers.ts';
 import { ALL_PARTS, PARTS } from './_all-parts.ts';
+import { FRUGAL_LOGS } from './_logs.ts';
 import { eventually, pullPlug } from './_objects.ts';
-import { expectRefusal, MINUTES, twice, withVars } from './_platform.ts';
+import { expectRefusal, withVars } from './_platform.ts';
 import { receiver, WEBHOOK } from './_receiver.ts';
-import { commit, push, SOURCE, writeFiles } from './_shop.ts';
+import { commit, push, SOURCE } from './_shop.ts';
 import { visit, visitsDuring } from './_visitors.ts';
 
+const VAULT = ['--vault-password-file', join(LAB, 'vault-password')];
 const ENVIRONMENTS = ['sit', 'uat', 'prod'];
 const GROUPS = { cephs: 'h4 h5 h6', registries: 'h4 h6', ingresses: 'h2 h3', log_brokers: 'h4', log_stores: 'h5', builders: 'h5' };
 /** Six hosts on one machine keep each other waiting. */
@@ -35,7 +36,10 @@ const VARS = {
   loadbalancer_check_seconds: 20,
   loadbalancer_advert_seconds: 2,
   ...ALL_PARTS,
-  platform_secret: 'known to all who read the tests',
+  ...FRUGAL_LOGS,
+  etcd_version: '3.6.16',
+  app_stacks: { pages: { ...ALL_PARTS.app_stacks.pages, image: imageOf('busybox', DEFAULT_VERSIONS) } },
+  delivery_command: [resolve('bin/kplay'), 'run', ...VAULT],
   platform_timeout: 900,
   ceph_files: { '/srv/osd': '10G' },
   metrics_webhook: WEBHOOK,
@@ -44,6 +48,7 @@ const VARS = {
   apps: {
     shop: {
       stack: 'pages',
+      source: 'mounted',
       strategy: 'blue-green',
       replicas: 1,
       gate: '/checkout',
@@ -54,7 +59,8 @@ const VARS = {
   },
 };
 
-const kplay = (...args: readonly string[]): Promise<Run> => kplayOn(join(SCRATCH, 'prod'), ...args);
+const kplay = (...args: readonly string[]): Promise<Run> => succeeds(...args, ...VAULT);
+const command = (...args: readonly string[]): ReturnType<typeof typed> => typed(...args, '-i', INVENTORY, ...VAULT);
 const step = async (what: string, work: () => Promise<unknown>): Promise<void> => {
   const from = performance.now();
   await work();
@@ -65,85 +71,79 @@ const megabytes = async (): Promise<string> =>
   (await everywhere(HOSTS, `cat /proc/[0-9]*/smaps_rollup 2>/dev/null | awk '/^Pss:/ { sum += $2 } END { print int(sum / 1024) }'`)).join(
     ' + ',
   );
-const stored = (secret: string): Promise<string> =>
-  on(
-    'h1',
-    `pki=/etc/kubernetes/pki/etcd; docker exec etcd etcdctl --cacert $pki/ca.crt --cert $pki/peer.crt --key $pki/peer.key get /registry/secrets/default/${secret}`,
-  );
+const startHosts = (): Promise<string> => lab('up', '6', '--kind', 'debian13');
+
+const expectLogLine = (text: string): Promise<void> =>
+  eventually(async () => {
+    const { stdout, stderr } = await command('logs', 'shop', '-n', 'prod', '--grep', text);
+    expect([stdout, stderr]).toEqual([expect.stringContaining(text), '']);
+  });
+/** The log search warns unless every node's collector is delivering. */
+const expectWorkingAndConverged = async (): Promise<void> => {
+  await expectReady(HOSTS, 10 * MINUTES);
+  await eventually(async () => {
+    expect([(await visit('shop-prod')).page, (await visit('shop-prod', '/data/orders')).page]).toEqual(['spring', '42']);
+    expect(await on('h1', `curl -fsSk https://${VARS.registry_address}:10500/v2/_catalog`)).toContain('apps/shop');
+    expect((await kubectl('top nodes --no-headers')).match(/^h\d +\d+m/gm)).toHaveLength(HOSTS.length);
+  });
+  await expectLogLine('the shop opens with winter');
+  expect(changedBy(await kplay('platform.yaml'))).toEqual([]);
+};
 
 describe.runIf(process.env['KPLAY_LAB'])('the case study: all of the platform on six hosts', { timeout: 40 * MINUTES }, () => {
-  const wasUp = existsSync(LAB);
   beforeAll(async () => {
-    const sections = Object.entries(GROUPS).map(([name, hosts]) => `[${name}]\n${hosts.replaceAll(' ', '\n')}\n`);
-    for (const name of ENVIRONMENTS)
-      copyFileSync(
-        inventory(text => text + sections.join('')),
-        join(SCRATCH, name),
-      );
-    writeFiles(SCRATCH, { 'group_vars/all.json': JSON.stringify(VARS) });
-    await lab('up', '6', '--docker');
-    for (const set of ['kubernetes', ...PARTS]) await lab('images', set);
+    await startHosts();
+    writeFileSync(VAULT[1]!, 'vault\n', { mode: 0o600 });
+    const options = ['--vip', VIP, '--kube-version', OLD, '--platform', PARTS.join(), ...VAULT];
+    await init([...HOSTS.map(host => `root@${addressOf(host)}`), ...options], await mirror(OLD, NEW, 'platform'));
+    set(...Object.entries(GROUPS).flatMap(([name, hosts]) => [`[${name}]`, ...hosts.split(' ')]), '[all:vars]');
+    setJson(VARS);
+    for (const name of ['sit', 'uat']) copyFileSync(INVENTORY, join(dirname(INVENTORY), name));
   }, 120 * MINUTES);
-  afterAll(() => (wasUp ? undefined : lab('down')), 5 * MINUTES);
+  afterAll(() => lab('down'), 5 * MINUTES);
   const webhook = receiver();
 
   test('a cluster', async () => {
-    await step('site.yaml', async () => expect(told(await kplay('site.yaml'))).toBe(''));
+    await kplay('site.yaml');
     console.log(`memory: ${await megabytes()} MB`);
   });
 
-  test('its Secrets are encrypted, and a controller without the key is refused', async () => {
-    await kubectl('create secret generic early --from-literal=word=hush-hush');
-    expect(await stored('early')).toContain('hush-hush');
-    await twice('encrypt.yaml', () => kplay('encrypt.yaml'));
-    expect(await stored('early')).toContain('k8s:enc:secretbox');
-    expect(atob(await kubectl(`get secret early -o jsonpath='{.data.word}'`))).toBe('hush-hush');
+  test('a controller without the key of its Secrets is refused', async () => {
     const key = join(VARS.pki_dir, 'encryption');
     renameSync(key, `${key}.away`);
-    const refused = await kplay('site.yaml');
+    const refused = await run('site.yaml', ...VAULT);
     renameSync(`${key}.away`, key);
     expectRefusal(refused, 'The API servers encrypt Secrets');
   });
 
-  test('everything on', async () => {
-    const first = await kplay('platform.yaml');
-    console.log(`platform.yaml: ${first.seconds.toFixed(0)} s at load ${crowd().toFixed(1)} a core: ${phases(first)}`);
-    expect(told(first)).toBe('');
+  test("everything on, from upstream's images", async () => {
+    console.log(phases(await kplay('platform.yaml')));
     console.log(`memory: ${await megabytes()} MB`);
+    const inPods = (await kubectl(`get pods -A -o jsonpath='{..spec..image}'`)).split(' ');
+    const inDocker = (await everywhere(HOSTS, `docker ps --format '{{.Image}}'`)).join('\n').split('\n').filter(Boolean);
+    expect([...inPods, ...inDocker].filter(image => !/^((registry\.k8s|gcr|ghcr|quay|docker)\.io\/|\w+:)/.test(image))).toEqual([]);
   });
 
-  test('a second run changes nothing, and converge finds no drift', async () => {
-    const again = await kplay('platform.yaml');
-    console.log(`again: ${again.seconds.toFixed(0)} s: ${phases(again)}`);
-    expect([told(again), changedBy(again)]).toEqual(['', []]);
-    await step('converge', async () => expect(await command('converge', 'site.yaml', 'platform.yaml')).toMatchObject({ rc: 0 }));
-  });
+  test('converge finds no drift', () =>
+    step('converge', async () => expect(await command('converge', 'site.yaml', 'platform.yaml')).toMatchObject({ rc: 0 })));
 
   test('a commit becomes an image, runs in sit, uat and prod, and is reached by its name', async () => {
     await kubectl('label node h6 shop=open');
     const version = await commit('winter');
-    await step('push', async () => expect(await push()).toContain(`shop ${version} runs in prod`));
+    await step('push', async () => expect(await push()).toContain(`shop ${version} runs in ${INVENTORY}`));
     for (const name of ENVIRONMENTS) expect((await visit(`shop-${name}`)).page).toBe('winter');
     expect(await kubectl(`get pods -n prod -o jsonpath='{..image}'`)).toContain(`${VARS.registry_address}:10500/apps/shop:${version}`);
   });
 
   test('it goes blue-green under load, and no request fails', async () => {
     const spring = withVars({ app: 'shop', version: await commit('spring'), source: SOURCE });
-    await step('build.yaml', async () => expect(told(await kplay('build.yaml', ...spring))).toBe(''));
-    const { failures, pages } = await visitsDuring('shop-prod', () =>
-      step('deploy.yaml', async () => expect(told(await kplay('deploy.yaml', ...spring))).toBe('')),
-    );
+    await kplay('build.yaml', ...spring);
+    const { failures, pages } = await visitsDuring('shop-prod', () => kplay('deploy.yaml', ...spring));
     expect([failures, pages[0], pages.at(-1)]).toEqual([[], 'winter', 'spring']);
     console.log((await command('status', '--apps')).stdout);
   });
 
-  test('its log line is found in the store', () =>
-    step('search', () =>
-      eventually(async () => {
-        const { stdout, stderr } = await command('logs', 'shop', '-n', 'prod', '--grep', 'opens with spring');
-        expect([stdout, stderr]).toEqual([expect.stringContaining('the shop opens with spring'), '']);
-      }),
-    ));
+  test('its log line is found in the store', () => step('search', () => expectLogLine('the shop opens with spring')));
 
   test('its node dies, and while no other may run it its alert is delivered', async () => {
     await kubectl(`exec -n prod deployment/shop-green -- sh -c 'echo 42 >/data/orders && sync /data/orders'`);
@@ -156,8 +156,34 @@ describe.runIf(process.env['KPLAY_LAB'])('the case study: all of the platform on
 
   test('its volume survives the node', () =>
     step('fence.yaml, until it answers', async () => {
-      await kubectl('label node h1 shop=open');
-      expect(told(await kplay('fence.yaml', '-e', 'lost=h6'))).toBe('');
+      await kubectl('label node h5 shop=open');
+      await kplay('fence.yaml', '-e', 'lost=h6');
       expect((await eventually(() => visit('shop-prod', '/data/orders'))).page).toBe('42');
     }));
+
+  test('the node returns', async () => {
+    await startHosts();
+    await expectReady(HOSTS, 10 * MINUTES);
+    await kplay('platform.yaml', '--tags', 'storage');
+  });
+
+  test('the platform works and is converged after an upgrade', async () => {
+    set(`kube_version=${NEW}`);
+    await kplay('upgrade.yaml', '-e', 'upgrade_soak=0');
+    await expectWorkingAndConverged();
+  });
+
+  test('and after a control plane node with the ingress is replaced', async () => {
+    await lab('down', 'h2');
+    await startHosts();
+    await kplay('replace.yaml', '-e', 'lost=h2');
+    await kplay('platform.yaml');
+    await expectWorkingAndConverged();
+  });
+
+  test('and after a power failure of all hosts', async () => {
+    await Promise.all(HOSTS.map(pullPlug));
+    await startHosts();
+    await step('recovery', expectWorkingAndConverged);
+  });
 });

@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync, symlinkSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
-import { parseAllDocuments } from 'yaml';
+import { parse, parseAllDocuments } from 'yaml';
 import { folder, kplay } from '../cli/_kplay.ts';
 
 const ROLE = resolve('playbooks/roles/logs');
@@ -33,7 +33,7 @@ const decoded = (base64: string): string => Buffer.from(base64, 'base64').toStri
 
 test('collector and indexer pass their own tests', () => {
   const { status, stderr } = spawnSync('/usr/bin/python3', ['-B', '-m', 'unittest', 'discover', '-s', 'test/platform/logs'], {
-    env: { PYTHONPATH: join(ROLE, 'files') },
+    env: { PYTHONPATH: join(ROLE, 'files/python') },
     encoding: 'utf8',
   });
   expect(status, stderr).toBe(0);
@@ -86,4 +86,59 @@ test('all that cannot work is refused at once', async () => {
 test('it does nothing until it is asked for', async () => {
   const ran = await kplay(folder({ hosts: 'a ansible_connection=local\n' }), ['run', '-i', 'hosts', 'platform-logs.yaml']);
   expect(ran).toMatchObject({ code: 0, stderr: '', stdout: expect.stringContaining('ok=0') });
+});
+
+const UPSTREAM = { kube_defaults: 2 };
+const configOf = (secret: { data: Record<string, string> }) => parse(decoded(secret.data['config.yaml']!), { merge: true });
+
+test("with upstream's images and no Kafka, collectors send to the indexers", async () => {
+  const all = await objects({ ...UPSTREAM, logs_brokers: [] });
+  expect(configOf(all['Secret collector']).exporters).toMatchObject({
+    otlp_grpc: { endpoint: 'indexer.kplay-logs.svc.cluster.local:4317' },
+  });
+  expect(Object.keys(configOf(all['Secret indexer']).receivers)).toEqual(['otlp']);
+  expect(all).toHaveProperty('Service indexer');
+  expect(JSON.stringify(all)).not.toMatch(/\.py|broker|root\/|docker"/);
+});
+
+test("the OpenTelemetry Collector gets the user's Kafka and OpenSearch, and expands nothing in their passwords", async () => {
+  const password = 'hush ${env:HOME} "\'\\: #é\n---';
+  const all = await objects({
+    ...UPSTREAM,
+    logs_brokers: [],
+    logs_stores: [],
+    logs_kafka: {
+      'bootstrap.servers': 'a:9093, b:9093',
+      'security.protocol': 'SASL_SSL',
+      'ssl.ca.pem': 'CA',
+      'sasl.mechanisms': 'SCRAM-SHA-512',
+      'sasl.username': 'logs',
+      'sasl.password': password,
+    },
+    logs_opensearch: { url: 'https://search/os', ca: 'its CA', user: 'a', password: 'b' },
+  });
+  const kafka = {
+    brokers: ['a:9093', 'b:9093'],
+    tls: { ca_pem: 'CA' },
+    auth: { sasl: { mechanism: 'SCRAM-SHA-512', username: 'logs', password: password.replace('$', '$$$$') } },
+  };
+  expect(configOf(all['Secret collector']).exporters.kafka).toMatchObject(kafka);
+  expect(configOf(all['Secret indexer'])).toMatchObject({
+    receivers: { 'kafka/otlp': kafka, 'kafka/json': kafka },
+    exporters: {
+      opensearch: { http: { endpoint: 'https://search/os', tls: { ca_pem: 'its CA' }, headers: { Authorization: 'Basic YTpi' } } },
+    },
+  });
+  expect(decoded(all['Secret indexer'].data['curl.conf'])).toBe(
+    'cacert = /etc/logs/curl-cacert.pem\nheader = "Authorization: Basic YTpi"\n',
+  );
+  expect(JSON.stringify(all)).not.toMatch(/hush|YTpi"/);
+});
+
+test.for([
+  [{ logs_brokers: [], logs_kafka: { 'bootstrap.servers': 'a', 'linger.ms': 5 } }, 'Remove linger.ms'],
+  [{ logs_brokers: [], logs_kafka: { 'bootstrap.servers': 'a', 'security.protocol': 'sasl_ssl' } }, 'must be one of PLAIN'],
+  [{ logs_brokers: [], logs_collector: { image: 'fluentd' } }, 'one host or three. For'],
+] as const)("with upstream's images, %j is refused", async ([vars, why]) => {
+  expect(await run({ ...UPSTREAM, ...vars })).toMatchObject({ code: 2, stdout: expect.stringContaining(why) });
 });

@@ -23,6 +23,10 @@ const PLATFORM_VERSIONS = {
   redis: '8.2',
   crane: '0.21.6',
   busybox: '1.37',
+  kafka: '4.4.0',
+  opensearch: '2.19.6',
+  'opentelemetry-collector': '0.146.1',
+  curl: '8.23.0',
 } as const;
 export type PlatformProject = keyof typeof PLATFORM_VERSIONS;
 export const PLATFORM_PROJECTS = Object.keys(PLATFORM_VERSIONS) as readonly PlatformProject[];
@@ -111,6 +115,14 @@ const IMAGES = {
   redis: { project: 'redis', repository: 'docker.io/library/redis', tagPrefix: '' },
   crane: { project: 'crane', repository: 'gcr.io/go-containerregistry/crane', tagPrefix: 'v' },
   busybox: { project: 'busybox', repository: 'docker.io/library/busybox', tagPrefix: '' },
+  kafka: { project: 'kafka', repository: 'docker.io/apache/kafka', tagPrefix: '' },
+  opensearch: { project: 'opensearch', repository: 'docker.io/opensearchproject/opensearch', tagPrefix: '' },
+  'opentelemetry-collector': {
+    project: 'opentelemetry-collector',
+    repository: 'docker.io/otel/opentelemetry-collector-contrib',
+    tagPrefix: '',
+  },
+  curl: { project: 'curl', repository: 'quay.io/curl/curl', tagPrefix: '' },
 } as const satisfies Readonly<Record<string, ImageSource>>;
 export type ImageName = keyof typeof IMAGES;
 export const IMAGE_NAMES = Object.keys(IMAGES) as readonly ImageName[];

@@ -2,6 +2,7 @@ import * as z from 'zod';
 import { addonProblems } from '../platform/addons.ts';
 import { applicationProblems, deliveryProblems, deploymentProblems, manifestProblems } from '../platform/applications.ts';
 import { ingressProblems } from '../platform/ingress.ts';
+import { curlFiles, kafkaClient, openSearchClient } from '../platform/log-clients.ts';
 import { logsProblems, metricsProblems } from '../platform/observability.ts';
 import { platformProblems } from '../platform/parts.ts';
 import { imageCopyProblems, isRegistryV2, registryHostProblems, registryProblems } from '../platform/registry.ts';
@@ -12,6 +13,7 @@ import { trafficProblems } from '../platform/traffic.ts';
 import { fieldsOf, integerOf, isSet, textOf } from '../variables/loose.ts';
 import { evaluationError, requireDefined } from '../../ansible/value/errors.ts';
 import { toPlain } from '../../ansible/value/plain.ts';
+import { fromPlain } from '../../ansible/value/value.ts';
 import { str } from '../../ansible/value/repr.ts';
 import type { Filter } from '../../ansible/template/evaluation.ts';
 import { defineFilter, type Filters } from '../../ansible/template/filters/define.ts';
@@ -113,12 +115,16 @@ export const platformFilters: Filters = {
     delay: integer,
     prometheusBytes: integer,
   })),
-  logs_problems: ofSettings(logsProblems, ({ texts, integer }) => ({
+  logs_problems: ofSettings(logsProblems, ({ texts, integer, boolean }) => ({
     brokers: texts,
     stores: texts,
     maxStores: integer,
     clusterHosts: texts,
+    isUpstream: boolean,
   })),
+  kafka_client: defineFilter([], input => fromPlain(kafkaClient(toPlain(input)))),
+  opensearch_client: defineFilter([], input => fromPlain(openSearchClient(toPlain(input)))),
+  curl_files: defineFilter([], input => fromPlain(curlFiles(toPlain(input)))),
   application_problems: ofFacts(applicationProblems, ({ value, text, texts, boolean }) => ({
     name: text,
     version: value,

@@ -1,6 +1,5 @@
 import { KplayError } from '../../model/errors.ts';
 import { didYouMean } from '../../model/text/nearest.ts';
-import { PLATFORM_PARTS } from '../variables/platform.ts';
 
 /** A variable that only the user can fill in. */
 export interface Blank {
@@ -22,7 +21,6 @@ interface Part {
   readonly blanks: readonly Blank[];
 }
 
-/** The parts that run on upstream's images. */
 const PARTS: Readonly<Record<string, Part>> = {
   storage: {
     hasPasswords: false,
@@ -64,6 +62,14 @@ const PARTS: Readonly<Record<string, Part>> = {
     hasPasswords: true,
     blanks: [{ name: 'metrics_webhook', comment: 'The URL that receives alerts. Without one, nobody is notified.', isRequired: false }],
   },
+  logs: {
+    hasPasswords: false,
+    groups: [
+      { name: 'log_stores', comment: 'Nodes that run OpenSearch: one, or three to tolerate the loss of one.' },
+      { name: 'log_brokers', comment: 'Nodes that run Kafka: one or three. A small cluster needs none.' },
+    ],
+    blanks: [],
+  },
   delivery: { hasPasswords: false, groups: [{ name: 'builders', comment: 'Workers that build images.' }], blanks: [] },
 };
 
@@ -80,10 +86,6 @@ export interface Platform {
 export const planPlatform = (cluster: string, typed: readonly string[] = []): Platform => {
   const known = Object.keys(PARTS);
   const wrong = typed.find(name => !known.includes(name));
-  if (wrong !== undefined && PLATFORM_PARTS.includes(wrong))
-    throw new KplayError('E_USAGE', `--platform ${wrong}: this part needs images of your own`, {
-      hint: 'add it to platform_parts later, as docs/guides/platform/README.md describes',
-    });
   if (wrong !== undefined)
     throw new KplayError('E_USAGE', `--platform ${wrong}: unknown part`, { hint: didYouMean(wrong, known) ?? `use ${known.join(', ')}` });
   const chosen = Object.entries(PARTS).filter(([name]) => typed.includes(name));

@@ -1,5 +1,5 @@
 import * as z from 'zod';
-import { type Line, type Query, timeOf } from './line.ts';
+import { keyOf, type Line, type Query, timeOf } from './line.ts';
 import type { StoreAccess } from './store-access.ts';
 
 const document = z.object({
@@ -23,6 +23,9 @@ const PAGE = 500;
 const PULSE = { term: { stream: 'pulse' } };
 /** The maximum delay with which one indexer's lines become visible after another's later lines. */
 const OVERTAKING_MS = 30_000;
+
+/** The ID of a file's line from the collector of kube_defaults 1. Its successor reads the files again, and stores them under other IDs. */
+const PYTHON_ID = /^[\da-f]{20}-[\da-f]{10}-/;
 
 /** Reads the lines that match a query from the log store. */
 export class StoredLines {
@@ -78,10 +81,16 @@ export class StoredLines {
 
   async #newest(filters: readonly object[], most: number): Promise<readonly Line[]> {
     const lines: Line[] = [];
+    /** For each line, whether its first copy came from the collector of kube_defaults 1. */
+    const origins = new Map<string, boolean>();
     for await (const one of this.#backwards(filters)) {
       this.#seen.set(one.id, one.indexed);
       this.#newestMs = Math.max(this.#newestMs, one.indexed);
-      if (one.message.includes(this.#query.grep)) lines.push(lineOf(one));
+      if (!one.message.includes(this.#query.grep)) continue;
+      const [line, isPython] = [lineOf(one), PYTHON_ID.test(one.id)];
+      if (origins.get(keyOf(line)) === !isPython) continue;
+      origins.set(keyOf(line), isPython);
+      lines.push(line);
       if (lines.length >= most) break;
     }
     return lines.toReversed();

@@ -1,4 +1,5 @@
 import { fieldsOf, isSet, textOf } from '../variables/loose.ts';
+import { KAFKA_PROPERTIES, kafkaClient, SASL_MECHANISMS } from './log-clients.ts';
 import { missingFrom, problemIf, type Problems, settingProblems, type Settings } from './settings.ts';
 
 export interface MetricsFacts {
@@ -32,15 +33,40 @@ export interface LogsFacts {
   readonly stores: readonly string[];
   readonly maxStores: number;
   readonly clusterHosts: readonly string[];
+  /** The collectors and indexers are OpenTelemetry Collectors. */
+  readonly isUpstream: boolean;
 }
 
-const kafkaProblems = (external: unknown, { brokers }: LogsFacts): Problems =>
-  isSet(external)
-    ? problemIf(
+const translationProblems = (properties: unknown): Problems => {
+  const unknown = missingFrom(KAFKA_PROPERTIES, Object.keys(fieldsOf(properties)));
+  const mechanism = kafkaClient(properties).auth?.sasl.mechanism;
+  return [
+    ...problemIf(
+      unknown.length > 0,
+      `With kube_defaults 2, logs_kafka takes only ${KAFKA_PROPERTIES.join(', ')}. Remove ${unknown.join(', ')}`,
+    ),
+    ...problemIf(
+      mechanism !== undefined && !SASL_MECHANISMS.includes(mechanism),
+      `With kube_defaults 2, sasl.mechanism in logs_kafka must be one of ${SASL_MECHANISMS.join(', ')}`,
+    ),
+  ];
+};
+
+const kafkaProblems = ({ logs_kafka: external, logs_collector: collector }: Settings, { brokers, isUpstream }: LogsFacts): Problems => {
+  if (isSet(external))
+    return [
+      ...problemIf(
         brokers.length > 0 || !('bootstrap.servers' in fieldsOf(external)),
         'For an external Kafka, logs_kafka needs bootstrap.servers, and [log_brokers] must be empty',
-      )
-    : problemIf(![1, 3].includes(brokers.length), '[log_brokers] must have one host or three. For an external Kafka, set logs_kafka');
+      ),
+      ...(isUpstream ? translationProblems(external) : []),
+    ];
+  const canDoWithout = isUpstream && !isSet(collector);
+  return problemIf(
+    ![1, 3].includes(brokers.length) && !(canDoWithout && brokers.length === 0),
+    `[log_brokers] must have one host or three${canDoWithout ? ', or none' : ''}. For an external Kafka, set logs_kafka`,
+  );
+};
 
 const openSearchProblems = (external: unknown, { stores, maxStores }: LogsFacts): Problems =>
   isSet(external)
@@ -54,10 +80,10 @@ const openSearchProblems = (external: unknown, { stores, maxStores }: LogsFacts)
       );
 
 export const logsProblems = (settings: Settings, facts: LogsFacts): Problems => {
-  const { logs_kafka: kafka, logs_opensearch: openSearch, logs_collector: collector } = settings;
+  const { logs_opensearch: openSearch, logs_collector: collector } = settings;
   const outside = missingFrom(facts.clusterHosts, [...facts.brokers, ...facts.stores]);
   return [
-    ...kafkaProblems(kafka, facts),
+    ...kafkaProblems(settings, facts),
     ...openSearchProblems(openSearch, facts),
     ...problemIf(outside.length > 0, `The hosts of [log_brokers] and [log_stores] must be in [masters] or [nodes]: ${outside.join(', ')}`),
     ...settingProblems(settings),

@@ -68,7 +68,7 @@ export const logsVariables = (type: VariableTypes): Variables => {
   const positive: VariableType = { ...printed(type.positive.expected, /^[1-9]\d*$/), kind: 'number' };
   const size = printed('a size such as 500M or 10G', /^[1-9]\d*[MGT]$/);
   return {
-    logs_brokers: variable(type.list('hosts', type.text), 'The nodes that run Kafka: one or three.', {
+    logs_brokers: variable(type.list('hosts', type.text), 'The nodes that run Kafka: one or three, or with `kube_defaults=2` none.', {
       default: 'the group `log_brokers`',
     }),
     logs_stores: variable(type.list('hosts', type.text), 'The nodes that run OpenSearch: one to nine.', {
@@ -94,7 +94,9 @@ export const logsVariables = (type: VariableTypes): Variables => {
     logs_haproxy_image: variable(type.image, 'The image of the HAProxy in front of OpenSearch.', {
       default: '`loadbalancer_haproxy_image`',
     }),
-    logs_shipper_image: variable(type.image, 'The image of the collectors and indexers.'),
+    logs_shipper_image: variable(type.image, 'With `kube_defaults=1`, the image of the collectors and indexers.'),
+    logs_agent_image: variable(type.image, 'With `kube_defaults=2`, the image of the collectors and indexers.'),
+    logs_curl_image: variable(type.image, 'With `kube_defaults=2`, the image of the sidecar that applies the retention.'),
     logs_name: variable(
       printed('a name of lowercase letters, digits and -, starting with a letter', /^[a-z][a-z0-9-]*$/),
       'The name of the topic, and the prefix of the indices.',

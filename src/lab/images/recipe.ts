@@ -1,4 +1,4 @@
-import { chmod, copyFile, cp, readdir, rename, rm, symlink, writeFile } from 'node:fs/promises';
+import { chmod, copyFile, readdir, rename, rm, symlink, writeFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { makeDirectory } from '../../model/files/make-directory.ts';
 import type { Package } from './archive.ts';
@@ -12,8 +12,8 @@ import type { Image } from './image.ts';
 import { packImage, readImage, writeImage } from './image.ts';
 import type { Lab } from '../lab.ts';
 import { exists } from '../prerequisites.ts';
-import type { Artifact } from './maven.ts';
-import { mavenJars } from './maven.ts';
+import type { Jars } from './maven.ts';
+import { copyJars } from './maven.ts';
 import { run } from '../run.ts';
 import type { WheelProgram } from './wheel.ts';
 import { wheelProgram } from './wheel.ts';
@@ -39,8 +39,7 @@ export interface Recipe {
   readonly wheels?: Readonly<Record<string, WheelProgram>>;
   /** Programs of this machine, into /usr/local/bin. The tag has to say which version they are. */
   readonly copied?: readonly string[];
-  /** Artifacts of Maven Central, by the directory that gets their jars and those that they need. */
-  readonly jars?: Readonly<Record<string, readonly Artifact[]>>;
+  readonly jars?: Jars;
   /** Empty ones. */
   readonly folders?: readonly string[];
   /** Targets of symbolic links, by path. */
@@ -84,8 +83,7 @@ export const imageOf = async (lab: Lab, recipe: Recipe, progress: (line: string)
     await (recipe.isWhole ? unpackWithDependencies : unpackPackages)(lab, recipe.suite, recipe.packages, root);
     await layOut(root, recipe);
     for (const path of [...programs, ...(recipe.copied ?? [])]) await copyFile(path, join(root, 'usr/local/bin', basename(path)));
-    for (const [path, artifacts] of Object.entries(recipe.jars ?? {}))
-      await cp(await mavenJars(lab, artifacts, progress), join(root, path), { recursive: true });
+    await copyJars(lab, recipe.jars ?? {}, root, progress);
     await writeImage(await packImage(root, recipe.command, scratch, recipe.entrypoint), directory);
   });
   return readImage(path);

@@ -1,3 +1,4 @@
+import type { Jars } from '../images/maven.ts';
 import type { Program } from './programs.ts';
 
 /** An image's bottom layer. Without packages it has no executable at all. */
@@ -23,6 +24,7 @@ export interface ImageRecipe {
   readonly base: Base;
   /** By path. */
   readonly programs?: Readonly<Record<string, Program>>;
+  readonly jars?: Jars;
   readonly scripts?: Readonly<Record<string, string>>;
   readonly directories?: readonly string[];
   /** The program that has the file capability to bind ports below 1024. */

@@ -7,6 +7,7 @@ import { digestOf } from '../../cluster/artifacts/reference.ts';
 import { KplayError } from '../../model/errors.ts';
 import { unpackWithDependencies } from '../images/archive.ts';
 import { cached, keyOf } from '../images/cache.ts';
+import { copyJars } from '../images/maven.ts';
 import type { Lab } from '../lab.ts';
 import { run } from '../run.ts';
 import type { Base, ImageRecipe } from './image-shape.ts';
@@ -107,9 +108,10 @@ const keepOnly = async (tools: readonly string[], root: string): Promise<void> =
 };
 
 const layOutTop = async (lab: Lab, recipe: ImageRecipe, root: string, progress: (line: string) => void): Promise<void> => {
-  const { programs = {}, scripts = {}, directories = [], bindsLowPorts, setuid } = recipe;
+  const { programs = {}, jars = {}, scripts = {}, directories = [], bindsLowPorts, setuid } = recipe;
   for (const [path, program] of Object.entries(programs))
     await cp(await pathOf(lab, program, progress), await withParent(root, path), { recursive: true });
+  await copyJars(lab, jars, root, progress);
   for (const [path, text] of Object.entries(scripts)) await writeFile(await withParent(root, path), text, { mode: 0o755 });
   for (const path of directories) makeDirectory(join(root, path));
   if (setuid !== undefined) await chmod(join(root, setuid), 0o4755);

@@ -6,6 +6,7 @@ import { kubeStateMetrics } from '../platform/metrics.ts';
 import { CRANE_PACKAGE } from '../platform/registry.ts';
 import { PROVISIONER } from '../platform/storage.ts';
 import { alpineWith, type Base, DISTROLESS, type ImageRecipe, ROOT } from './image-shape.ts';
+import { collector, kafkaImage, openSearchImage } from './logs.ts';
 import { programsIn } from './programs.ts';
 
 const programsAt = (directory: string, go: GoPrograms): NonNullable<ImageRecipe['programs']> =>
@@ -117,5 +118,13 @@ export const PLATFORM_RECIPES: Readonly<Record<PlatformProject, (versions: Versi
     programs: { '/ko-app/crane': { name: 'crane', conda: CRANE_PACKAGE } },
     config: { Entrypoint: ['/ko-app/crane'], User: '65532' },
   }),
+  kafka: async ({ kafka }) => kafkaImage(kafka),
+  opensearch: async ({ opensearch }) => openSearchImage(opensearch),
+  'opentelemetry-collector': async () => ({
+    base: {},
+    programs: programsAt('', await collector()),
+    config: { Entrypoint: ['/otelcol-contrib'], Cmd: ['--config', '/etc/otelcol-contrib/config.yaml'], User: '10001:10001' },
+  }),
+  curl: async () => ({ base: alpineWith(['curl'], ['curl']), config: { Entrypoint: ['/entrypoint.sh'], Cmd: ['curl'], User: '100' } }),
   busybox: async () => ({ base: alpineWith([], []), config: { Cmd: ['sh'] } }),
 };

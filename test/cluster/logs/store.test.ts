@@ -30,3 +30,18 @@ test("a user's own store is asked page by page until the very text is found; its
   expect(asked[1]).toMatchObject([expect.stringContaining('/os/logs-2*/_search'), 'Basic YTpi', { search_after: [TIME, '499'] }]);
   await expect(store.history()).rejects.toThrow('HTTP 503 all shards failed');
 });
+
+test('a line that both generations of collectors have stored is shown once, and a repeated line twice', async () => {
+  const python = (offset: number): string => `${'a'.repeat(20)}-000000000${offset}-0000abcd-00`;
+  const documents = [
+    [python(2), 'twice'],
+    [python(1), 'twice'],
+    [python(0), 'once'],
+    ['0123456789abcdef-18a-0000000002', 'twice'],
+    ['0123456789abcdef-18a-0000000001', 'twice'],
+    ['0123456789abcdef-18a-0000000000', 'once'],
+  ].map(([id, message]) => ({ _source: { '@timestamp': TIME, id, indexed: 1, message } }));
+  const access = { hasPulse: false, search: async () => ({ hits: { hits: documents } }), [Symbol.dispose]: () => undefined };
+  const lines = await new StoredLines(access, { grep: '', since: timeAt(0), tail: 10 }).history();
+  expect(lines.map(({ message }) => message)).toEqual(['once', 'twice', 'twice']);
+});

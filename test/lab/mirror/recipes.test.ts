@@ -52,6 +52,7 @@ describe("images have upstream's shape", () => {
     ['prometheus', '/bin/promtool', ['/bin/prometheus'], 'nobody'],
     ['registry', '/bin/registry', ['/entrypoint.sh'], undefined],
     ['crane', '/ko-app/crane', ['/ko-app/crane'], '65532'],
+    ['opentelemetry-collector', '/otelcol-contrib', ['/otelcol-contrib'], '10001:10001'],
     ['agnhost', '/agnhost', ['/agnhost'], undefined],
   ] as const)('%s has %s', async ([name, path, entrypoint, user]) => {
     const { programs, config } = await recipeOf(name);

@@ -160,3 +160,18 @@ images_crane_image: >-
   else registry ~ '/root/crane:' ~ images_crane_version }}
 # With `source: mounted`, an application's built source is shipped in this minimal image.
 build_carrier_image: "{{ kube_upstream_images.busybox if kube_upstream else registry ~ '/root/busybox:1' }}"
+# The nodes that run Kafka (none, one or three) and OpenSearch (one to nine). Their data is on local disks.
+logs_brokers: "{{ groups['log_brokers'] | default([]) }}"
+logs_stores: "{{ groups['log_stores'] | default([]) }}"
+logs_kafka_version: "{{ kube_default_versions.kafka if kube_upstream else '4.4.0' }}"
+logs_kafka_image: >-
+  {{ 'kafka' | kplay.cluster.image(logs_kafka_version) if kube_upstream
+  else registry ~ '/root/kafka:' ~ logs_kafka_version }}
+logs_opensearch_version: "{{ kube_default_versions.opensearch if kube_upstream else '2.19.6' }}"
+logs_opensearch_image: >-
+  {{ 'opensearch' | kplay.cluster.image(logs_opensearch_version) if kube_upstream
+  else registry ~ '/root/opensearch:' ~ logs_opensearch_version }}
+logs_haproxy_image: "{{ loadbalancer_haproxy_image }}"
+# With kube_defaults 2: the collectors and indexers, and the indexers' sidecar that applies the retention.
+logs_agent_image: "{{ kube_upstream_images['opentelemetry-collector'] }}"
+logs_curl_image: "{{ kube_upstream_images.curl }}"

@@ -32,14 +32,20 @@ kube_platform_pod_images: >-
   {{ (addons | select('in', kube_addons) | map('extract', kube_addons) | select | list if 'addons' in kube_parts else [])
   + ([ingress_contour_image] + ([ingress_envoy_image] if inventory_hostname in kube_ingress_hosts else []) if kube_has_contour else [])
   + ([metrics_state_image] if 'metrics' in kube_parts else []) + ([storage_provisioner_image, storage_client_image] if kube_storage else [])
-  + kube_chart_images }}
+  + (kube_logs_images if 'logs' in kube_parts and kube_upstream else []) + kube_chart_images }}
 # The platform's images that only some hosts run.
 kube_part_images: >-
   {{ ([loadbalancer_haproxy_image] if 'ingress' in kube_parts else []) + ([ingress_envoy_image] if kube_has_contour else [])
   + ([metrics_prometheus_image, metrics_alertmanager_image, metrics_exporter_image] if 'metrics' in kube_parts else [])
   + ([ceph_image] if kube_storage and groups['cephs'] | default([]) else [])
   + ([registry_image, registry_redis_image, loadbalancer_haproxy_image, images_crane_image] if 'registry' in kube_parts else [])
+  + ((kube_broker_images if logs_brokers else []) + (kube_store_images if logs_stores else []) if 'logs' in kube_parts else [])
   + ([build_carrier_image] if 'delivery' in kube_parts else []) }}
+kube_logs_images: >-
+  {{ [logs_agent_image, logs_curl_image] + (kube_broker_images if inventory_hostname in logs_brokers else [])
+  + (kube_store_images if inventory_hostname in logs_stores else []) }}
+kube_broker_images: ["{{ logs_kafka_image }}"]
+kube_store_images: ["{{ logs_opensearch_image }}", "{{ logs_haproxy_image }}"]
 kube_addons:
   metrics-server: "{{ addons_metrics_server_image }}"
   node-problem-detector: "{{ addons_problem_detector_image }}"
@@ -73,7 +79,7 @@ kube_has_runtime: "{{ group_names | intersect(['etcds', 'masters', 'nodes', 'cep
 # Some of the platform's parts need Docker in every deployment mode.
 runtime_has_docker: >-
   {{ not kube_upstream or kube_pattern in ['docker', 'systemd-docker']
-  or kube_parts | intersect(['storage', 'registry', 'logs', 'delivery']) | length > 0 }}
+  or kube_parts | intersect(['storage', 'registry', 'delivery']) | length > 0 }}
 # Behind a stub resolver on the loopback, systemd-resolved and NetworkManager keep the real DNS servers in a file of their own.
 kube_resolver_probe: grep -s nameserver /etc/resolv.conf /run/systemd/resolve/resolv.conf /run/NetworkManager/no-stub-resolv.conf || true
 # Marks a host that has kube_defaults 2.

@@ -14,5 +14,6 @@
     recreate: "{{ component_force_restart }}"
     settle: "{{ component_settle_seconds }}"
   vars:
-    component_run_options: -d --restart=always
+    # The log collector knows a container by its tag.
+    component_run_options: -d --restart=always{{ ' --log-opt tag=' ~ component_name if kube_upstream else '' }}
   register: component_run

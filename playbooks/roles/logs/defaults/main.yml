@@ -1,6 +1,3 @@
-# The nodes that run Kafka (one or three) and OpenSearch (one to nine). Their data is on local disks.
-logs_brokers: "{{ groups['log_brokers'] | default([]) }}"
-logs_stores: "{{ groups['log_stores'] | default([]) }}"
 # The parent directory of kplay-logs on each node.
 logs_under: /var/lib
 # Docker's data-root.
@@ -24,12 +21,7 @@ logs_indexers: 2
 logs_broker_settings: {}
 logs_store_settings: {}
 
-logs_kafka_version: 4.4.0
-logs_opensearch_version: 2.19.6
-logs_kafka_image: "{{ registry }}/root/kafka:{{ logs_kafka_version }}"
-logs_opensearch_image: "{{ registry }}/root/opensearch:{{ logs_opensearch_version }}"
-logs_haproxy_image: "{{ loadbalancer_haproxy_image }}"
-# Any image with at least Python 3.11, confluent-kafka on librdkafka 2.8, and journalctl.
+# For kube_defaults 1: any image with at least Python 3.11, confluent-kafka on librdkafka 2.8, and journalctl.
 logs_shipper_image: "{{ registry }}/root/log-shipper:13"
 
 # The name of the topic, and the prefix of the indices (NAME-YYYY.MM.DD).

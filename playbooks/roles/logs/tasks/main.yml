@@ -36,6 +36,13 @@
     state: directory
     mode: '0700'
 
+- name: Hand over from the collectors of kube_defaults 1
+  import_tasks: drain-spools.yml
+  delegate_to: "{{ cluster_master }}"
+  run_once: true
+  any_errors_fatal: true
+  when: kube_upstream
+
 - name: Apply Kafka, OpenSearch, the indexers and the collectors
   k8s_set:
     name: platform-logs

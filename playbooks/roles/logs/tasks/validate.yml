@@ -16,6 +16,7 @@
       'stores': logs_stores,
       'max_stores': logs_max_stores,
       'cluster_hosts': logs_hosts,
+      'is_upstream': kube_upstream,
       }) }}
   run_once: true
   any_errors_fatal: true

@@ -11,6 +11,13 @@ logs_uid: 1000
 logs_identities: [broker, store, collector, indexer, reader]
 # The prefix of NAME.crt and NAME.key on the controller.
 logs_pki: "{{ pki_dir }}/logs-"
-logs_sans:
+logs_sans: "{{ logs_server_names | dict2items | rejectattr('key', 'eq', 'indexer' if logs_has_kafka else '') | items2dict }}"
+logs_server_names:
   broker: ["DNS:brokers.{{ logs_domain }}", "DNS:*.brokers.{{ logs_domain }}"]
   store: ["DNS:store.{{ logs_domain }}"]
+  indexer: ["DNS:indexer.{{ logs_domain }}"]
+
+logs_has_kafka: "{{ logs_brokers | length > 0 or logs_kafka | default({}, true) | length > 0 }}"
+# OpenTelemetry collectors send batches. The topic logs_name has one JSON line for each message.
+logs_otlp_topic: "{{ logs_name }}-otlp"
+logs_fields: [id, host, app, namespace, pod, container, stream]

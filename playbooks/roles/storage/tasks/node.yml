@@ -1,7 +1,7 @@
 - name: Look for the prerequisites of a CephFS mount
   guard: none
   shell: |
-    for program in docker chattr; do command -v $program >/dev/null || echo $program; done
+    for program in docker {{ '' if kube_upstream else 'chattr' }}; do command -v $program >/dev/null || echo $program; done
     [ -c /dev/fuse ] || echo /dev/fuse
   register: storage_missing_tools
   changed_when: false

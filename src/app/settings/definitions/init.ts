@@ -19,7 +19,7 @@ export const newCluster = group(
     platform: {
       type: type.list,
       flag: '--platform <parts>',
-      help: 'platform parts to add, separated by commas: storage, registry, ingress, addons, metrics, delivery; a secret for them is encrypted with the vault password',
+      help: 'platform parts to add, separated by commas: storage, registry, ingress, addons, metrics, logs, delivery',
     },
     directory: { type: type.path, flag: '--directory <directory>', help: 'directory for the inventory (default: inventories)' },
   },
