@@ -26,6 +26,8 @@ import { commit, push, SOURCE } from './_shop.ts';
 import { visit, visitsDuring } from './_visitors.ts';
 
 const VAULT = ['--vault-password-file', join(LAB, 'vault-password')];
+const INVENTORIES = dirname(INVENTORY);
+/** Namespaces of one cluster, each with an inventory. */
 const ENVIRONMENTS = ['sit', 'uat', 'prod'];
 const GROUPS = { cephs: 'h4 h5 h6', registries: 'h4 h6', ingresses: 'h2 h3', log_brokers: 'h4', log_stores: 'h5', builders: 'h5' };
 /** Six hosts on one machine keep each other waiting. */
@@ -98,13 +100,14 @@ describe.runIf(process.env['KPLAY_LAB'])('the case study: all of the platform on
     await init([...HOSTS.map(host => `root@${addressOf(host)}`), ...options], await mirror(OLD, NEW, 'platform'));
     set(...Object.entries(GROUPS).flatMap(([name, hosts]) => [`[${name}]`, ...hosts.split(' ')]), '[all:vars]');
     setJson(VARS);
-    for (const name of ['sit', 'uat']) copyFileSync(INVENTORY, join(dirname(INVENTORY), name));
+    for (const name of ['sit', 'uat']) copyFileSync(INVENTORY, join(INVENTORIES, name));
   }, 120 * MINUTES);
   afterAll(() => lab('down'), 5 * MINUTES);
   const webhook = receiver();
 
   test('a cluster', async () => {
     await kplay('site.yaml');
+    for (const name of ['sit', 'uat']) copyFileSync(join(INVENTORIES, '.prod.lock.json'), join(INVENTORIES, `.${name}.lock.json`));
     console.log(`memory: ${await megabytes()} MB`);
   });
 
@@ -130,7 +133,7 @@ describe.runIf(process.env['KPLAY_LAB'])('the case study: all of the platform on
   test('a commit becomes an image, runs in sit, uat and prod, and is reached by its name', async () => {
     await kubectl('label node h6 shop=open');
     const version = await commit('winter');
-    await step('push', async () => expect(await push()).toContain(`shop ${version} runs in ${INVENTORY}`));
+    await step('push', async () => expect(await push()).toMatch(new RegExp(`shop ${version} runs in \\S*prod`)));
     for (const name of ENVIRONMENTS) expect((await visit(`shop-${name}`)).page).toBe('winter');
     expect(await kubectl(`get pods -n prod -o jsonpath='{..image}'`)).toContain(`${VARS.registry_address}:10500/apps/shop:${version}`);
   });

@@ -17,7 +17,7 @@ import {
   SCRATCH,
   told,
 } from '../cluster/_cluster.ts';
-import { kubectl, MINUTES, mirror } from '../cluster/_servers.ts';
+import { CONTAINER_SETTINGS, kubectl, MINUTES, mirror } from '../cluster/_servers.ts';
 import { ALL_PARTS } from './_all-parts.ts';
 import { FRUGAL_LOGS, logsOf } from './_logs.ts';
 import { applyByHand, eventually, REGISTRY } from './_objects.ts';
@@ -139,7 +139,7 @@ describe.runIf(process.env['KPLAY_LAB'])('a platform that 87b601c5 has installed
       { kube_defaults: 2, coredns_forward: [`${NETWORK}.1`], ceph_version: '20.2.5' },
       ...sources,
       'runtime_registry_scheme=http',
-      'etcd_version=3.5.35',
+      ...CONTAINER_SETTINGS,
     );
     await kplay('migrate.yaml', ...ALONE);
 

@@ -54,7 +54,7 @@ const headersOf = ({ user, password = '' }: StoreAccess): Readonly<Record<string
 /** `logs_opensearch` as HTTP settings of the Collector's OpenSearch exporter. */
 export const openSearchClient = (given: unknown): Fields => {
   const access: StoreAccess = textsOf(given);
-  return { endpoint: access.url, tls: tlsOf(access.ca, access.cert, access.key), headers: headersOf(access) };
+  return { endpoint: access.url ?? '', tls: tlsOf(access.ca, access.cert, access.key), headers: headersOf(access) };
 };
 
 /** `logs_opensearch` as curl.conf and the files in /etc/logs that it names. */

@@ -190,7 +190,7 @@ cases('metrics', split(metricsProblems), { servers: ['a'], monitoredNodes: ['a']
   [{ delay: 59 }, 'at least twice'],
 ]);
 
-cases('logs', split(logsProblems), { brokers: ['a'], stores: ['b'], maxStores: 1, clusterHosts: ['a', 'b'] }, [
+cases('logs', split(logsProblems), { brokers: ['a'], stores: ['b'], maxStores: 1, isUpstream: false, clusterHosts: ['a', 'b'] }, [
   [{ brokers: ['a', 'b'] }, 'one host or three'],
   [{ brokers: [], logs_kafka: { 'bootstrap.servers': 'k:9092' } }],
   [{ logs_kafka: { 'bootstrap.servers': 'k:9092' } }, '[log_brokers] must be empty'],

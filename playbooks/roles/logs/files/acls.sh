@@ -2,7 +2,7 @@
 # Lets collectors write to the topics, and closes everything else. $1: the domain of the brokers' names. The rest: the topics.
 # Kafka is open to all holders of a certificate until its first ACLs, because a collector drops lines that it is not authorized to write.
 set -eu
-server=$HOSTNAME.$1:9092
+server=$(uname -n).$1:9092
 shift
 trap exit TERM
 
