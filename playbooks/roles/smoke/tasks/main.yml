@@ -4,7 +4,7 @@
     force_conflicts: true
     wait: true
     wait_sleep: 1
-    wait_timeout: 120
+    wait_timeout: 300
   run_once: true
   delegate_to: "{{ cluster_master }}"
 
