@@ -19,13 +19,14 @@
   delay: 1
   when: "'proxy' in kube_layers"
 
+# After a reboot, they wait for the pod network, and Cilium can take more than a minute to start.
 - name: Wait until the node's DaemonSet pods are ready
   k8s_info:
     kind: Pod
     field_selectors: ["spec.nodeName={{ node_name }}", status.phase!=Succeeded, status.phase!=Failed]
   register: node_pods
   until: node_pods.resources | kplay.cluster.unready_daemonset_pods | length == 0
-  retries: 60
+  retries: 300
   delay: 1
   delegate_to: "{{ cluster_master }}"
 
