@@ -56,7 +56,7 @@ done
 
 # Before Linux 6.6 Cilium's programs are tc filters. One that outlives its pinned maps drops the packets of its interface, so without tc
 # the maps stay until the next boot.
-if [ -d /sys/fs/bpf/cilium ] && command -v tc >/dev/null; then
+if [ -n "$(ls -d /sys/fs/bpf/cilium /sys/fs/bpf/tc/globals/cilium_* 2>/dev/null)" ] && command -v tc >/dev/null; then
   for device in /sys/class/net/*; do
     for hook in ingress egress; do
       for priority in $(tc filter show dev "${device##*/}" "$hook" 2>/dev/null | sed -n 's/.* pref \([0-9]*\) .* cil_.*/\1/p'); do
