@@ -1,9 +1,22 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { DEFAULT_VERSIONS, imageOf } from '../../src/cluster/artifacts/table.ts';
-import { changedBy, everywhere, LAB, lab, NETWORK, OLD, on, type Run, told } from '../cluster/_cluster.ts';
-import { addressOf, expectConverged, init, INVENTORY, kubectl, MINUTES, mirror, run, set, setJson, succeeds } from '../cluster/_servers.ts';
+import { changedBy, everywhere, LAB, lab, NETWORK, NEW, OLD, on, type Run, told } from '../cluster/_cluster.ts';
+import {
+  addressOf,
+  expectConverged,
+  expectReady,
+  init,
+  INVENTORY,
+  kubectl,
+  MINUTES,
+  mirror,
+  run,
+  set,
+  setJson,
+  succeeds,
+} from '../cluster/_servers.ts';
 import { apply, HOSTS, LONG, startServers } from '../cluster/network/_helpers.ts';
 import { alertCases } from './_alert-cases.ts';
 import { eventually } from './_objects.ts';
@@ -70,7 +83,7 @@ describe.runIf(process.env['KPLAY_LAB'])("the platform on upstream's images, on 
         PARTS.join(),
         ...VAULT,
       ],
-      [...(await mirror(OLD, 'platform', 'metallb')), 'etcd_version=3.6.16', `pki_dir=${LAB}/pki`, 'kube_tenants={"shop": {}}'],
+      [...(await mirror(OLD, NEW, 'platform', 'metallb')), 'etcd_version=3.6.16', `pki_dir=${LAB}/pki`, 'kube_tenants={"shop": {}}'],
     );
     // As if the parts were added later, so that platform.yaml has to lock and pull their images.
     await succeeds('site.yaml', ...withVars({ platform_parts: [] }));
@@ -174,6 +187,29 @@ describe.runIf(process.env['KPLAY_LAB'])("the platform on upstream's images, on 
       JSON.parse(await on('h1', `curl -fsSk https://${REGISTRY}/v2/${name}/tags/list`));
     expect(await tags('apps/shop')).toMatchObject({ tags: { length: 2 } });
     expect(await tags('copy/apps/shop')).toMatchObject({ tags: expect.arrayContaining([version]) });
+  });
+
+  test('works and is converged after an upgrade', LONG, async () => {
+    set(`kube_version=${NEW}`);
+    await succeeds('upgrade.yaml', ...VAULT, '-e', 'upgrade_soak=0');
+    await expectShopWorks('winter');
+    await expectAllPartsWork();
+    await expectPlatformConverged();
+  });
+
+  test('works and is converged after a power failure of all hosts', LONG, async () => {
+    const all = [...HOSTS, 'h4'] as const;
+    const boots = (): Promise<readonly string[]> => everywhere(all, 'cut -d " " -f 22 /proc/1/stat');
+    const before = await boots();
+    await Promise.allSettled(all.map(host => on(host, 'setsid -f reboot -nff')));
+    await vi.waitFor(async () => expect((await boots()).filter(at => before.includes(at))).toEqual([]), {
+      timeout: 3 * MINUTES,
+      interval: 2000,
+    });
+    await expectReady(HOSTS, 10 * MINUTES);
+    await expectShopWorks('winter');
+    await expectAllPartsWork();
+    await expectPlatformConverged();
   });
 
   test('is removed', LONG, async () => {
