@@ -20,7 +20,9 @@ const EVERYTHING = {
   kube_network: 'flannel',
   metallb_addresses: ['10.0.0.200'],
   kube_needs_helm: true,
-  platform_parts: ['addons', 'ingress', 'metrics', 'storage', 'registry', 'delivery'],
+  platform_parts: ['addons', 'ingress', 'metrics', 'storage', 'registry', 'logs', 'delivery'],
+  logs_brokers: ['a'],
+  logs_stores: ['a'],
 };
 
 describe('the lock file', () => {
