@@ -60,6 +60,15 @@ describe("a host's cluster address has one source", () => {
   });
 });
 
+test.for([
+  [['a', 'b'], 2, true],
+  [['b'], 2, false],
+  [['b'], 1, true],
+])('HAProxy for the API servers %s with kube_defaults=%i runs health checks: %s', async ([masters, defaults, isChecked]) => {
+  const config = await render('loadbalancer', 'haproxy.cfg.j2', { kube_masters: masters, kube_defaults: defaults });
+  expect(config.includes('default-server check')).toBe(isChecked);
+});
+
 test('etcd takes flags in Docker', async () => {
   const vars = { etcd_cluster_state: 'new', etcd_variant: 'docker', kube_flags: { etcd: { 'quota-backend-bytes': 8 } } };
   expect(await render('etcd', 'etcd-command.j2', vars)).toMatch(/-initial-cluster-state new --quota-backend-bytes=8\n/);

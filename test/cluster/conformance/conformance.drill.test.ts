@@ -50,7 +50,7 @@ describe.runIf(process.env['KPLAY_LAB'])(`Kubernetes ${DEFAULT_VERSIONS.kubernet
   afterAll(() => lab('down'), 5 * MINUTES);
 
   test.for([
-    // With more processes, two CPUs cannot answer HAProxy's health checks in time.
+    // With more processes, tests time out on two CPUs.
     ['parallel', 'Conformance && !Serial && !Disruptive', 6, 400],
     ['serial', 'Conformance && (Serial || Disruptive)', 1, 20],
   ] as const)('in the %s tests', { timeout: 180 * MINUTES }, async ([name, labels, processes, atLeast]) => {
