@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
+import { basicAuth } from '../../model/basic-auth.ts';
 import { checkLimit, LIMITS } from '../../model/limits/limits.ts';
 import type { Clock } from '../../model/clock.ts';
 import { KplayError } from '../../model/errors.ts';
@@ -27,7 +28,7 @@ export const download = async (url: string, around: FetchContext, headers: Reque
   if (url.startsWith('file:')) return readLocal(fileURLToPath(url));
   const address = withoutUrlCredentials(url);
   const login = urlCredentials(url);
-  const allHeaders = { ...headers, ...(login && { authorization: basicLogin(login.name, login.password) }) };
+  const allHeaders = { ...headers, ...(login && { authorization: basicAuth(login.name, login.password) }) };
   for (let asked = 0; ; asked += 1) {
     const { status, body } = await ask(address, allHeaders, around);
     if (status === 404) return undefined;
@@ -37,8 +38,6 @@ export const download = async (url: string, around: FetchContext, headers: Reque
     await around.clock.wait(waitMs, around.signal);
   }
 };
-
-export const basicLogin = (name: string, password: string): string => `Basic ${Buffer.from(`${name}:${password}`).toString('base64')}`;
 
 /** One request, with its redirects. A login is not handed on to another server. */
 export const ask = async (

@@ -1,9 +1,10 @@
 import * as z from 'zod';
+import { basicAuth } from '../../model/basic-auth.ts';
 import { checkLimit } from '../../model/limits/limits.ts';
 import { KplayError } from '../../model/errors.ts';
 import { parseJson } from '../../model/json.ts';
 import { urlCredentials, withoutUrlCredentials } from './url-credentials.ts';
-import { type FetchContext, ask, basicLogin, download } from './download.ts';
+import { type FetchContext, ask, download } from './download.ts';
 
 /** A Galaxy server, and how to log in there. */
 export interface ServerSettings {
@@ -193,7 +194,7 @@ export class GalaxyServer {
 
   async #logIn(): Promise<string | undefined> {
     const { token, username, password = '', authUrl, clientId = 'cloud-services' } = this.settings;
-    if (username !== undefined) return basicLogin(username, password);
+    if (username !== undefined) return basicAuth(username, password);
     if (token === undefined) return undefined;
     if (authUrl === undefined) return `Token ${token}`;
     const form = new URLSearchParams({ grant_type: 'refresh_token', client_id: clientId, refresh_token: token });

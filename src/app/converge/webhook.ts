@@ -1,4 +1,4 @@
-import { basicLogin } from '../../ansible/galaxy/download.ts';
+import { basicAuth } from '../../model/basic-auth.ts';
 import { KplayError } from '../../model/errors.ts';
 import { readPassword, refuseWorldReadable } from '../input/password.ts';
 
@@ -21,7 +21,7 @@ export const readWebhookUrl = (file: string): URL => {
 export const postJson = async (url: URL, body: object, signal = AbortSignal.timeout(TIMEOUT_MS)): Promise<string | undefined> => {
   const { username, password } = url;
   const { unescape } = process.getBuiltinModule('node:querystring');
-  const login = username + password === '' ? {} : { authorization: basicLogin(unescape(username), unescape(password)) };
+  const login = username + password === '' ? {} : { authorization: basicAuth(unescape(username), unescape(password)) };
   try {
     const response = await fetch(url.origin + url.pathname + url.search, {
       method: 'POST',

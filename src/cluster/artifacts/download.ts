@@ -1,6 +1,7 @@
 import type { IncomingHttpHeaders } from 'node:http';
 import type { Duplex } from 'node:stream';
 import type { SecureContext } from 'node:tls';
+import { basicAuth } from '../../model/basic-auth.ts';
 import { LIMITS } from '../../model/limits/limits.ts';
 import { HttpClient, type Origin } from '../../hosts/http/client.ts';
 import { KplayError } from '../../model/errors.ts';
@@ -34,7 +35,7 @@ const MAX_DOCUMENT_BYTES = 4 << 20;
 const REDIRECTS: ReadonlySet<number> = new Set([301, 302, 303, 307, 308]);
 
 export const basicAuthorization = (login: Login | undefined): string | undefined =>
-  login && `Basic ${Buffer.from(`${login.username}:${login.password}`).toString('base64')}`;
+  login && basicAuth(login.username, login.password);
 
 /** Without the query, where redirects carry signatures. */
 const shown = (url: URL): string => url.origin + url.pathname;

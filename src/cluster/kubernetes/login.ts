@@ -1,4 +1,5 @@
 import * as z from 'zod';
+import { basicAuth } from '../../model/basic-auth.ts';
 import type { Headers, Origin } from '../../hosts/http/client.ts';
 import type { ProbeKind } from '../../model/probe.ts';
 import { secret } from '../../hosts/probes/content.ts';
@@ -72,7 +73,7 @@ const readKeyPair = async (entry: KubeconfigEntry, given: User): Promise<Login['
 };
 
 const basicAuthHeader = ({ username, password = '' }: User): Headers =>
-  username === undefined ? {} : { authorization: `Basic ${Buffer.from(`${username}:${password}`).toString('base64')}` };
+  username === undefined ? {} : { authorization: basicAuth(username, password) };
 
 /** https://kubernetes.io/docs/reference/access-authn-authz/authentication/#user-impersonation */
 const impersonation = (entry: KubeconfigEntry, { as, 'as-uid': uid, 'as-groups': groups, 'as-user-extra': extra }: User): Headers => {

@@ -1,4 +1,5 @@
 import * as z from 'zod';
+import { basicAuth } from '../../model/basic-auth.ts';
 import { HttpClient } from '../../hosts/http/client.ts';
 import { Kubernetes, type ObjectRef } from '../kubernetes/client.ts';
 import type { ApiTunnel } from '../../model/api-tunnel.ts';
@@ -56,7 +57,7 @@ export const storeAt = (
   const port = Number(stated || (isSecure ? 443 : 80));
   const headers = {
     'content-type': 'application/json',
-    ...(user !== undefined && { authorization: `Basic ${Buffer.from(`${user}:${password}`).toString('base64')}` }),
+    ...(user !== undefined && { authorization: basicAuth(user, password) }),
   };
   const http = new HttpClient({ host, port, headers, ...(isSecure && { tls: { ca, cert, key } }) }, () =>
     tunnel.connect(address ?? host, port),

@@ -1,3 +1,4 @@
+import { basicAuth } from '../../model/basic-auth.ts';
 import type { Fields } from '../../model/json.ts';
 import { fieldsOf, textOf } from '../variables/loose.ts';
 
@@ -49,7 +50,7 @@ export const kafkaClient = (properties: unknown): KafkaClient => {
 
 type StoreAccess = Texts<'url' | 'ca' | 'cert' | 'key' | 'user' | 'password'>;
 const headersOf = ({ user, password = '' }: StoreAccess): Readonly<Record<string, string>> =>
-  user === undefined ? {} : { Authorization: `Basic ${Buffer.from(`${user}:${password}`).toString('base64')}` };
+  user === undefined ? {} : { Authorization: basicAuth(user, password) };
 
 /** `logs_opensearch` as HTTP settings of the Collector's OpenSearch exporter. */
 export const openSearchClient = (given: unknown): Fields => {

@@ -1,8 +1,9 @@
 import { randomBytes } from 'node:crypto';
+import { basicAuth } from '../../model/basic-auth.ts';
 import { raw, sh } from '../../hosts/shell/sh.ts';
 import type { Login } from './http-request.ts';
 
-export const basicAuthorization = ({ user, password }: Login): string => `Basic ${Buffer.from(`${user}:${password}`).toString('base64')}`;
+export const basicAuthorization = ({ user, password }: Login): string => basicAuth(user, password);
 
 /** Prints `login:password` for the machine in the variable `host`, or for the default entry (netrc(5)). */
 const NETRC_LOGIN = String.raw`

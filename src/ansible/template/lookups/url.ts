@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import { basicAuth } from '../../../model/basic-auth.ts';
 import type { NamedArguments } from '../../value/call.ts';
 import { evaluationError } from '../../value/errors.ts';
 import { str } from '../../value/repr.ts';
@@ -29,17 +30,15 @@ const optionsOf = (named: NamedArguments, { scope, io }: EvaluationContext): Loo
     ]),
   );
 
-const basic = (user: string, password: string): string => `Basic ${Buffer.from(`${user}:${password}`).toString('base64')}`;
-
 /** The Authorization header that is sent at once, or the one that answers a challenge. */
 const credentialsOf = (target: URL, options: LookupOptions, { io }: EvaluationContext): { first?: string; challenged?: string } => {
   const given = options.text('username');
   const [user, password] = given ? [given, options.text('password') ?? ''] : [target.username, target.password].map(decodeURIComponent);
-  if (user) return { [options.flag('force_basic_auth', false) ? 'first' : 'challenged']: basic(user, password ?? '') };
+  if (user) return { [options.flag('force_basic_auth', false) ? 'first' : 'challenged']: basicAuth(user, password ?? '') };
   const file = io.env('NETRC') ?? join(io.env('HOME') ?? '', '.netrc');
   const login =
     options.flag('use_netrc', true) && io.kind(file, true) === 'file' && netrcLogin(io.readFile(file).toString(), target.hostname);
-  return login ? { first: basic(login.user, login.password) } : {};
+  return login ? { first: basicAuth(login.user, login.password) } : {};
 };
 
 const connectionOf = (options: LookupOptions): Omit<WebRequest, 'url' | 'headers'> => ({
