@@ -13,6 +13,20 @@
         name: platform
         tasks_from: validate
 
+- name: Open the firewalls
+  hosts: "{{ ['etcds', 'masters', 'nodes', 'cephs', 'registries'] | select('in', groups) | join(':') or '!all' }}"
+  gather_facts: false
+  ignore_unreachable: true
+  tags: [storage, registry, ingress, metrics]
+  roles:
+    - platform
+  tasks:
+    - name: Open the platform's ports
+      include_role:
+        name: host
+        tasks_from: firewall
+      when: platform_managed_parts | length > 0 and (kube_upstream or host_firewall | default('keep') == 'open')
+
 - name: Download the platform's images
   hosts: "{{ ['etcds', 'masters', 'nodes'] | select('in', groups) | join(':') or '!all' }}"
   gather_facts: false

@@ -32,7 +32,7 @@
         tasks_from: checks
 
 - name: Open the firewalls
-  hosts: "etcds,masters,nodes,!{{ new | default('all') | replace(',', ',!') }}"
+  hosts: "{{ ['etcds', 'masters', 'nodes', 'cephs'] | select('in', groups) | join(',') }},!{{ new | default('all') | replace(',', ',!') }}"
   gather_facts: false
   ignore_unreachable: true
   tasks:

@@ -21,6 +21,19 @@ const CLUSTER: ClusterNetwork = {
   nodePorts: '30000-32767',
   podCidr: '10.244.0.0/16',
   serviceCidr: '10.96.0.0/16',
+  platform: {
+    cephs: [],
+    registries: [],
+    ingresses: [],
+    monitored: [],
+    metricsServers: [],
+    registryPort: '10500',
+    registryPeerPort: '10501',
+    ingressPorts: ['80', '443'],
+    metricsPorts: ['9090', '9093'],
+    gossipPort: '9094',
+    exporterPort: '9100',
+  },
 };
 const rulesOf = (host: string, cluster = CLUSTER): readonly string[] =>
   rulesFor(openingsOf(host, cluster), []).map(({ protocol, ports, source }) => `${ports}/${protocol} ${source}`);
@@ -50,6 +63,13 @@ describe('ports', () => {
   test('a control plane node adds the API, and VRRP from its peers', () => {
     expect(rulesOf('m1')).toEqual(['6443/tcp 0.0.0.0/0', '8443/tcp 0.0.0.0/0', '/vrrp 10.0.0.11', '/vrrp 10.0.0.12', ...rulesOf('n1')]);
     expect(rulesOf('m1', { ...CLUSTER, masters: ['m1'] }).join()).not.toContain('vrrp');
+  });
+
+  test('a host with several VIPs admits VRRP from the peers of each, once', () => {
+    const platform = { ...CLUSTER.platform, ingresses: ['m1', 'm2'], registries: ['m2', 'n1'] };
+    const vrrp = (host: string): readonly string[] => rulesOf(host, { ...CLUSTER, platform }).filter(rule => rule.includes('vrrp'));
+    expect(vrrp('m1')).toEqual(['/vrrp 10.0.0.11', '/vrrp 10.0.0.12']);
+    expect(vrrp('m2')).toEqual(['/vrrp 10.0.0.11', '/vrrp 10.0.0.12/31']);
   });
 
   test("layers that are not kplay's open nothing", () => {

@@ -35,6 +35,19 @@ const networkOf = (input: Value): ClusterNetwork => {
     nodePorts: text('nodePorts'),
     podCidr: text('podCidr'),
     serviceCidr: text('serviceCidr'),
+    platform: {
+      cephs: hostsOf('cephs'),
+      registries: hostsOf('registries'),
+      ingresses: hostsOf('ingresses'),
+      monitored: hostsOf('monitored'),
+      metricsServers: hostsOf('metricsServers'),
+      registryPort: text('registryPort'),
+      registryPeerPort: text('registryPeerPort'),
+      ingressPorts: list('ingressPorts'),
+      metricsPorts: list('metricsPorts'),
+      gossipPort: text('gossipPort'),
+      exporterPort: text('exporterPort'),
+    },
   };
 };
 

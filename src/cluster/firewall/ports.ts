@@ -19,6 +19,24 @@ export interface ClusterNetwork {
   readonly nodePorts: string;
   readonly podCidr: string;
   readonly serviceCidr: string;
+  readonly platform: PlatformNetwork;
+}
+
+/** The same for the platform's parts. A part that is not in use has no hosts. */
+interface PlatformNetwork {
+  readonly cephs: readonly string[];
+  readonly registries: readonly string[];
+  /** The hosts that share the VIP of the ingress. */
+  readonly ingresses: readonly string[];
+  readonly monitored: readonly string[];
+  readonly metricsServers: readonly string[];
+  readonly registryPort: string;
+  readonly registryPeerPort: string;
+  readonly ingressPorts: readonly string[];
+  /** Of Prometheus and Alertmanager. */
+  readonly metricsPorts: readonly string[];
+  readonly gossipPort: string;
+  readonly exporterPort: string;
 }
 
 /** Traffic that a host must accept. */
@@ -29,6 +47,16 @@ export interface Opening {
   /** The addresses that may send it; undefined: any. */
   readonly peers?: readonly number[];
 }
+
+/** Traffic between hosts, by their inventory names. */
+interface Flow extends Omit<Opening, 'peers'> {
+  readonly to: readonly string[];
+  /** Undefined: from anywhere. */
+  readonly from?: readonly string[];
+}
+
+/** The monitors' two protocols, and the range from which OSDs, managers and metadata servers choose. */
+const CEPH_PORTS = ['3300', '6789', '6800-7568'];
 
 /** Where MetalLB's speakers detect that a node is down. */
 const MEMBERLIST_PORT = '7946';
@@ -47,40 +75,56 @@ const addressOf = (host: string, { addresses }: ClusterNetwork): number => {
 
 const runsPods = (host: string, { masters, nodes }: ClusterNetwork): boolean => masters.includes(host) || nodes.includes(host);
 
-/** The ports of a host, by its groups. */
-export const openingsOf = (host: string, cluster: ClusterNetwork): readonly Opening[] => {
+const vrrpAmong = (hosts: readonly string[]): readonly Flow[] =>
+  hosts.length > 1 ? [{ to: hosts, protocol: 'vrrp', ports: '', from: hosts }] : [];
+
+const clusterFlows = (cluster: ClusterNetwork): readonly Flow[] => {
   const { etcds, masters, nodes, layers } = cluster;
-  const peers = (...hosts: readonly string[]): readonly number[] => [...new Set(hosts)].map(name => addressOf(name, cluster));
-  const openings: Opening[] = [];
-  if (etcds.includes(host))
-    openings.push(
-      { protocol: 'tcp', ports: '2379', peers: peers(...etcds, ...masters) },
-      { protocol: 'tcp', ports: '2380', peers: peers(...etcds) },
-    );
-  if (masters.includes(host)) {
-    openings.push({ protocol: 'tcp', ports: cluster.apiPort });
-    if (layers.includes('loadbalancer')) {
-      openings.push({ protocol: 'tcp', ports: cluster.vipPort });
-      if (masters.length > 1) openings.push({ protocol: 'vrrp', ports: '', peers: peers(...masters) });
-    }
-  }
-  if (runsPods(host, cluster)) {
+  const kubelets = [...masters, ...nodes];
+  const balancers = layers.includes('loadbalancer') ? masters : [];
+  const amongNodes = (isUsed: boolean, protocol: Flow['protocol'], ports: string): readonly Flow[] =>
+    isUsed ? [{ to: kubelets, protocol, ports, from: kubelets }] : [];
+  return [
+    { to: etcds, protocol: 'tcp', ports: '2379', from: [...etcds, ...masters] },
+    { to: etcds, protocol: 'tcp', ports: '2380', from: etcds },
+    { to: masters, protocol: 'tcp', ports: cluster.apiPort },
+    { to: balancers, protocol: 'tcp', ports: cluster.vipPort },
+    ...vrrpAmong(balancers),
     // A pod that calls the kubelet of another node, as metrics-server does, arrives with its own node's address.
-    const kubelets = peers(...masters, ...nodes);
-    openings.push(
-      { protocol: 'tcp', ports: cluster.kubeletPort, peers: kubelets },
-      { protocol: 'tcp', ports: cluster.nodePorts },
-      { protocol: 'udp', ports: cluster.nodePorts },
-    );
-    if (layers.includes('network')) openings.push({ protocol: 'udp', ports: cluster.vxlanPort, peers: kubelets });
-    if (cluster.hasCilium) openings.push({ protocol: 'tcp', ports: CILIUM_HEALTH_PORT, peers: kubelets });
-    if (cluster.hasMetallb)
-      openings.push(
-        { protocol: 'tcp', ports: MEMBERLIST_PORT, peers: kubelets },
-        { protocol: 'udp', ports: MEMBERLIST_PORT, peers: kubelets },
-      );
-  }
-  return openings;
+    { to: kubelets, protocol: 'tcp', ports: cluster.kubeletPort, from: kubelets },
+    { to: kubelets, protocol: 'tcp', ports: cluster.nodePorts },
+    { to: kubelets, protocol: 'udp', ports: cluster.nodePorts },
+    ...amongNodes(layers.includes('network'), 'udp', cluster.vxlanPort),
+    ...amongNodes(cluster.hasCilium, 'tcp', CILIUM_HEALTH_PORT),
+    ...amongNodes(cluster.hasMetallb, 'tcp', MEMBERLIST_PORT),
+    ...amongNodes(cluster.hasMetallb, 'udp', MEMBERLIST_PORT),
+  ];
+};
+
+const platformFlows = ({ masters, nodes, platform }: ClusterNetwork): readonly Flow[] => {
+  const { cephs, registries, ingresses, monitored, metricsServers } = platform;
+  return [
+    ...CEPH_PORTS.map((ports): Flow => ({ to: cephs, protocol: 'tcp', ports, from: [...cephs, ...masters, ...nodes] })),
+    { to: registries, protocol: 'tcp', ports: platform.registryPort },
+    { to: registries, protocol: 'tcp', ports: platform.registryPeerPort, from: registries },
+    ...vrrpAmong(registries),
+    ...platform.ingressPorts.map((ports): Flow => ({ to: ingresses, protocol: 'tcp', ports })),
+    ...vrrpAmong(ingresses),
+    ...platform.metricsPorts.map((ports): Flow => ({ to: metricsServers, protocol: 'tcp', ports, from: monitored })),
+    { to: metricsServers, protocol: 'tcp', ports: platform.gossipPort, from: metricsServers },
+    { to: metricsServers, protocol: 'udp', ports: platform.gossipPort, from: metricsServers },
+    { to: monitored, protocol: 'tcp', ports: platform.exporterPort, from: metricsServers },
+  ];
+};
+
+/** The ports of a host, by its groups. Each has one opening, also VRRP on a host with several VIPs. */
+export const openingsOf = (host: string, cluster: ClusterNetwork): readonly Opening[] => {
+  const flows = [...clusterFlows(cluster), ...platformFlows(cluster)].filter(({ to }) => to.includes(host));
+  return Array.from(Map.groupBy(flows, ({ protocol, ports }) => `${protocol} ${ports}`).values(), same => {
+    const { protocol, ports } = same[0]!;
+    if (same.some(({ from }) => from === undefined)) return { protocol, ports };
+    return { protocol, ports, peers: Array.from(new Set(same.flatMap(({ from = [] }) => from)), name => addressOf(name, cluster)) };
+  });
 };
 
 /** The networks whose traffic a host accepts and forwards. */

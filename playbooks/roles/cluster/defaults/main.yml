@@ -86,6 +86,20 @@ metallb_addresses: []
 # The configuration directory of application load balancers (role traffic), which may share a host with the API's load balancer.
 traffic_dir: /etc/kplay-traffic
 
+# Where the platform's parts listen. These are here and not in their roles, because the firewall rules include them.
+# The VIP of the ingress: an unused address in the hosts' network.
+ingress_address: ''
+# Extra TCP ports of the VIP, each with the NodePort that it forwards to: {5432: 30432}.
+ingress_tcp: {}
+# The monitored hosts, and the nodes that run Prometheus and Alertmanager. Avoid etcd hosts: they would share etcd's disk.
+metrics_hosts: >-
+  {{ ['etcds', 'masters', 'nodes', 'registries', 'cephs'] | select('in', groups) | map('extract', groups) | flatten | unique }}
+metrics_servers: "{{ metrics_nodes[:2] }}"
+metrics_prometheus_port: 9090
+metrics_alertmanager_port: 9093
+metrics_gossip_port: 9094
+metrics_exporter_port: 9100
+registry_peer_port: 10501
 # The platform's registry (role registry): its VIP and the prefix of its image names. `registry` may point at it.
 registry_address: ''
 registry_name: "{{ registry_address }}"

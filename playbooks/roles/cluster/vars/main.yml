@@ -53,6 +53,9 @@ kube_addons:
 kube_has_contour: "{{ 'ingress' in kube_parts and not ingress_controller }}"
 kube_needs_contour_crds: "{{ kube_upstream and kube_has_contour and not ingress_definitions }}"
 kube_ingress_hosts: "{{ groups['ingresses'] | default(groups['masters'], true) }}"
+# MetalLB announces an address of its pool, so the ingress needs no HAProxy and keepalived.
+ingress_uses_metallb: "{{ ingress_address | kplay.cluster.is_in_pool(metallb_addresses) }}"
+metrics_nodes: "{{ (groups['nodes'] | default([]) + groups['masters'] | default([])) | unique }}"
 kube_chart_images: "{{ platform_charts | default([], true) | map(attribute='images', default=[]) | flatten | unique | list }}"
 kube_layer_images:
   loadbalancer: "{{ loadbalancer_haproxy_image }}"

@@ -16,7 +16,7 @@
 - name: List the addresses of the cluster's hosts
   set_fact:
     host_cluster_members: >-
-      {% for group in ['etcds', 'masters', 'nodes'] %}{% for host in groups[group] | default([]) %}
+      {% for group, hosts in host_firewall_groups.items() %}{% for host in hosts %}
       {{ group }},{{ host }},{{ hostvars[host].node_address | default(hostvars[host].ansible_host | default(host)) }}{% endfor %}{% endfor %}
   run_once: true
 

@@ -58,7 +58,16 @@ host_find_package_manager: >-
   if [ -s /var/lib/dpkg/status ] && command -v apt-get >/dev/null; then echo apt; elif command -v dnf >/dev/null; then echo dnf; else echo none; fi
 host_package_manager: "{{ host_programs_probe.stdout_lines[0] }}"
 
-# The input of src/cluster/firewall/ports.ts.
+# The input of src/cluster/firewall/ports.ts. A part that leaves platform_parts keeps running, so those that serve workloads keep their ports.
+host_firewall_groups:
+  etcds: "{{ groups['etcds'] | default([]) }}"
+  masters: "{{ groups['masters'] | default([]) }}"
+  nodes: "{{ groups['nodes'] | default([]) }}"
+  cephs: "{{ groups['cephs'] | default([]) }}"
+  registries: "{{ groups['registries'] | default([]) }}"
+  ingresses: "{{ kube_ingress_hosts if ingress_address and not ingress_uses_metallb else [] }}"
+  monitored: "{{ metrics_hosts if 'metrics' in platform_parts | default([]) else [] }}"
+  metricsServers: "{{ metrics_servers if 'metrics' in platform_parts | default([]) else [] }}"
 host_cluster_network:
   members: "{{ host_cluster_members }}"
   layers: "{{ kube_layers }}"
@@ -71,3 +80,9 @@ host_cluster_network:
   nodePorts: "{{ (kube_flags['kube-apiserver'] | default({}))['service-node-port-range'] | default('30000-32767', true) }}"
   podCidr: "{{ kube_pod_cidr }}"
   serviceCidr: "{{ kube_service_cidr }}"
+  registryPort: "{{ registry_port }}"
+  registryPeerPort: "{{ registry_peer_port }}"
+  ingressPorts: "{{ [80, 443] + ingress_tcp | list }}"
+  metricsPorts: ["{{ metrics_prometheus_port }}", "{{ metrics_alertmanager_port }}"]
+  gossipPort: "{{ metrics_gossip_port }}"
+  exporterPort: "{{ metrics_exporter_port }}"

@@ -1,11 +1,8 @@
-# The VIP, an unused address in the hosts' network, and the domain whose wildcard DNS record (*.DOMAIN) points to it.
-ingress_address: ''
+# The domain whose wildcard DNS record (*.DOMAIN) points to ingress_address.
 ingress_domain: ''
 # The VRRP router ID: 1 to 255, and unique in the network (RFC 5798).
 ingress_router_id: 54
 ingress_status_port: 8416
-# Extra TCP ports of the VIP, each with the NodePort that it forwards to: {5432: 30432}.
-ingress_tcp: {}
 # The ingress controller's NodePorts behind ports 80 and 443, and whether it gets the client's address by the PROXY protocol.
 ingress_http_node_port: 30081
 ingress_https_node_port: 30082

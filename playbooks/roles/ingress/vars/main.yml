@@ -1,6 +1,4 @@
 ingress_hosts: "{{ kube_ingress_hosts }}"
-# MetalLB announces an address of its pool, so the ingress needs no HAProxy and keepalived.
-ingress_uses_metallb: "{{ ingress_address | kplay.cluster.is_in_pool(metallb_addresses) }}"
 ingress_has_proxy_protocol: "{{ ingress_proxy_protocol | bool and not ingress_uses_metallb }}"
 ingress_dir: "{{ kube_dir }}/ingress"
 ingress_pki: "{{ pki_dir }}/ingress"

@@ -11,10 +11,6 @@ metrics_without_alerts: []
 # Merged over kplay's configuration. Lists such as scrape_configs are appended.
 metrics_prometheus_config: {}
 
-# The monitored hosts, and the nodes that run Prometheus and Alertmanager. Avoid etcd hosts: they would share etcd's disk.
-metrics_hosts: >-
-  {{ ['etcds', 'masters', 'nodes', 'registries', 'cephs'] | select('in', groups) | map('extract', groups) | flatten | unique }}
-metrics_servers: "{{ metrics_nodes[:2] }}"
 # The password of the user `kplay` in Prometheus and Alertmanager.
 metrics_password: "{{ ('metrics:' ~ platform_secret) | hash('sha256') }}"
 
@@ -39,7 +35,3 @@ metrics_prometheus_memory: 2Gi
 metrics_state_memory: 512Mi
 # The sample limit per pod. A pod that exceeds it counts as down.
 metrics_pod_samples: 50000
-metrics_prometheus_port: 9090
-metrics_alertmanager_port: 9093
-metrics_gossip_port: 9094
-metrics_exporter_port: 9100

@@ -4,7 +4,6 @@ metrics_textfiles: "{{ metrics_data }}/textfile"
 metrics_unpacked: /opt/kplay-metrics
 metrics_user: kplay-metrics
 
-metrics_nodes: "{{ (groups['nodes'] | default([]) + groups['masters'] | default([])) | unique }}"
 metrics_is_node: "{{ 'masters' in group_names or 'nodes' in group_names }}"
 metrics_is_server: "{{ inventory_hostname in metrics_servers }}"
 metrics_server_addresses: "{{ metrics_server_address_text.split() }}"

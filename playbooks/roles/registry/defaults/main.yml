@@ -26,7 +26,6 @@ registry_drain_seconds: 60
 
 # The VRRP router ID: 1 to 255, and unique in the network (RFC 5798).
 registry_router_id: 55
-registry_peer_port: 10501
 # These two listen on the loopback interface only.
 registry_status_port: 10502
 registry_redis_port: 10503
