@@ -88,8 +88,9 @@ export class StoredLines {
       this.#newestMs = Math.max(this.#newestMs, one.indexed);
       if (!one.message.includes(this.#query.grep)) continue;
       const [line, isPython] = [lineOf(one), PYTHON_ID.test(one.id)];
-      if (origins.get(keyOf(line)) === !isPython) continue;
-      origins.set(keyOf(line), isPython);
+      const key = keyOf(line);
+      if (origins.get(key) === !isPython) continue;
+      origins.set(key, isPython);
       lines.push(line);
       if (lines.length >= most) break;
     }
