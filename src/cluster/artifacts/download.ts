@@ -34,8 +34,7 @@ const STALL_SECONDS = LIMITS.artifactStall.max;
 const MAX_DOCUMENT_BYTES = 4 << 20;
 const REDIRECTS: ReadonlySet<number> = new Set([301, 302, 303, 307, 308]);
 
-export const basicAuthorization = (login: Login | undefined): string | undefined =>
-  login && basicAuth(login.username, login.password);
+export const basicAuthorization = (login: Login | undefined): string | undefined => login && basicAuth(login.username, login.password);
 
 /** Without the query, where redirects carry signatures. */
 const shown = (url: URL): string => url.origin + url.pathname;

@@ -57,7 +57,7 @@ export const storeAt = (
   const port = Number(stated || (isSecure ? 443 : 80));
   const headers = {
     'content-type': 'application/json',
-    ...(user !== undefined && { authorization: basicAuth(user, password) }),
+    ...(user !== undefined && { authorization: basicAuth(user, password ?? '') }),
   };
   const http = new HttpClient({ host, port, headers, ...(isSecure && { tls: { ca, cert, key } }) }, () =>
     tunnel.connect(address ?? host, port),
