@@ -2,7 +2,7 @@ import { copyFileSync, renameSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { DEFAULT_VERSIONS, imageOf } from '../../src/cluster/artifacts/table.ts';
-import { changedBy, crowd, everywhere, HOSTS, LAB, lab, NEW, OLD, on, phases, type Run, typed } from '../cluster/_cluster.ts';
+import { changedBy, crowd, everywhere, LAB, lab, NEW, OLD, on, phases, type Run, typed } from '../cluster/_cluster.ts';
 import {
   addressOf,
   expectReady,
@@ -29,8 +29,11 @@ const VAULT = ['--vault-password-file', join(LAB, 'vault-password')];
 const INVENTORIES = dirname(INVENTORY);
 /** Namespaces of one cluster, each with an inventory. */
 const ENVIRONMENTS = ['sit', 'uat', 'prod'];
-const GROUPS = { cephs: 'h4 h5 h6', registries: 'h4 h6', ingresses: 'h2 h3', log_brokers: 'h4', log_stores: 'h5', builders: 'h5' };
-/** Six hosts on one machine keep each other waiting. */
+/** Each is a control plane node and a worker: more nodes overload two CPUs. h4 only runs Ceph. */
+const NODES = ['h1', 'h2', 'h3'] as const;
+const HOSTS = [...NODES, 'h4'] as const;
+const GROUPS = { cephs: 'h1 h3 h4', registries: 'h2 h3', ingresses: 'h2 h3', log_brokers: 'h1', log_stores: 'h1', builders: 'h3' };
+/** Hosts on one machine keep each other waiting. */
 const PATIENT = { 'leader-elect-lease-duration': '120s', 'leader-elect-renew-deadline': '100s', 'leader-elect-retry-period': '10s' };
 const VARS = {
   pki_dir: join(LAB, 'pki'),
@@ -73,7 +76,7 @@ const megabytes = async (): Promise<string> =>
   (await everywhere(HOSTS, `cat /proc/[0-9]*/smaps_rollup 2>/dev/null | awk '/^Pss:/ { sum += $2 } END { print int(sum / 1024) }'`)).join(
     ' + ',
   );
-const startHosts = (): Promise<string> => lab('up', '6', '--kind', 'debian13');
+const startHosts = (): Promise<string> => lab('up', '4', '--kind', 'debian13');
 
 const expectLogLine = (text: string): Promise<void> =>
   eventually(async () => {
@@ -82,22 +85,23 @@ const expectLogLine = (text: string): Promise<void> =>
   });
 /** The log search warns unless every node's collector is delivering. */
 const expectWorkingAndConverged = async (): Promise<void> => {
-  await expectReady(HOSTS, 10 * MINUTES);
+  await expectReady(NODES, 10 * MINUTES);
   await eventually(async () => {
     expect([(await visit('shop-prod')).page, (await visit('shop-prod', '/data/orders')).page]).toEqual(['spring', '42']);
     expect(await on('h1', `curl -fsSk https://${VARS.registry_address}:10500/v2/_catalog`)).toContain('apps/shop');
-    expect((await kubectl('top nodes --no-headers')).match(/^h\d +\d+m/gm)).toHaveLength(HOSTS.length);
+    expect((await kubectl('top nodes --no-headers')).match(/^h\d +\d+m/gm)).toHaveLength(NODES.length);
   });
   await expectLogLine('the shop opens with winter');
   expect(changedBy(await kplay('platform.yaml'))).toEqual([]);
 };
 
-describe.runIf(process.env['KPLAY_LAB'])('the case study: all of the platform on six hosts', { timeout: 40 * MINUTES }, () => {
+describe.runIf(process.env['KPLAY_LAB'])('the case study: all of the platform on four hosts', { timeout: 40 * MINUTES }, () => {
   beforeAll(async () => {
     await startHosts();
     writeFileSync(VAULT[1]!, 'vault\n', { mode: 0o600 });
     const options = ['--vip', VIP, '--kube-version', OLD, '--platform', PARTS.join(), ...VAULT];
-    await init([...HOSTS.map(host => `root@${addressOf(host)}`), ...options], await mirror(OLD, NEW, 'platform'));
+    await init([...NODES.map(host => `root@${addressOf(host)}`), ...options], await mirror(OLD, NEW, 'platform'));
+    set('[cephs]', `h4 ansible_host=${addressOf('h4')}`);
     set(...Object.entries(GROUPS).flatMap(([name, hosts]) => [`[${name}]`, ...hosts.split(' ')]), '[all:vars]');
     setJson(VARS);
     for (const name of ['sit', 'uat']) copyFileSync(INVENTORY, join(INVENTORIES, name));
@@ -131,7 +135,7 @@ describe.runIf(process.env['KPLAY_LAB'])('the case study: all of the platform on
     step('converge', async () => expect(await command('converge', 'site.yaml', 'platform.yaml')).toMatchObject({ rc: 0 })));
 
   test('a commit becomes an image, runs in sit, uat and prod, and is reached by its name', async () => {
-    await kubectl('label node h6 shop=open');
+    await kubectl('label node h3 shop=open');
     const version = await commit('winter');
     await step('push', async () => expect(await push()).toMatch(new RegExp(`shop ${version} runs in \\S*prod`)));
     for (const name of ENVIRONMENTS) expect((await visit(`shop-${name}`)).page).toBe('winter');
@@ -153,20 +157,20 @@ describe.runIf(process.env['KPLAY_LAB'])('the case study: all of the platform on
     const down = (): unknown[] =>
       webhook.firing().filter(({ labels }) => labels['alertname'] === 'ApplicationDown' && labels['namespace'] === 'prod');
     expect(down()).toEqual([]);
-    await pullPlug('h6');
+    await pullPlug('h3');
     await step('alert', () => eventually(async () => expect(down()).not.toEqual([])));
   });
 
   test('its volume survives the node', () =>
     step('fence.yaml, until it answers', async () => {
-      await kubectl('label node h5 shop=open');
-      await kplay('fence.yaml', '-e', 'lost=h6');
+      await kubectl('label node h1 shop=open');
+      await kplay('fence.yaml', '-e', 'lost=h3');
       expect((await eventually(() => visit('shop-prod', '/data/orders'))).page).toBe('42');
     }));
 
   test('the node returns', async () => {
     await startHosts();
-    await expectReady(HOSTS, 10 * MINUTES);
+    await expectReady(NODES, 10 * MINUTES);
     await kplay('platform.yaml', '--tags', 'storage');
   });
 

@@ -148,7 +148,10 @@ describe.runIf(process.env['KPLAY_LAB'])('a platform that 87b601c5 has installed
     await kubectl(
       `run brief --image ${OWN_REGISTRY}/apps/keeper:1 --restart Never --rm --attach --command -- sh -c 'echo spooled; sleep 15'`,
     );
-    expect(told(await kplayOn(FILE, 'platform.yaml', '--tags', 'logs', '-e', 'platform_timeout=5'))).toContain('Restore Kafka');
+    const refused = await kplayOn(FILE, 'platform.yaml', '--tags', 'logs', '-e', 'platform_timeout=5');
+    expect(refused.outcomes.filter(({ status }) => status === 'failed')).toMatchObject([
+      { result: { results: expect.arrayContaining([expect.objectContaining({ stderr: expect.stringContaining('Restore Kafka') })]) } },
+    ]);
     await kubectl('-n kplay-logs scale statefulset broker --replicas 1');
 
     await kplay('platform.yaml');
