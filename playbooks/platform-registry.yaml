@@ -22,7 +22,7 @@
       when: "'registry' in platform_parts | default([])"
 
 - name: Configure the registry clients
-  hosts: &clients "{{ ['registries', 'registry_clients', 'etcds', 'masters', 'nodes'] | select('in', groups) | join(':') or '!all' }}"
+  hosts: &clients "{{ ['registries', 'registry_clients', 'cephs', 'etcds', 'masters', 'nodes'] | select('in', groups) | join(':') or '!all' }}"
   gather_facts: false
   tasks:
     - name: Trust the registry's CA

@@ -132,7 +132,10 @@ describe.runIf(process.env['KPLAY_LAB'])('the case study: all of the platform on
   });
 
   test('converge finds no drift', () =>
-    step('converge', async () => expect(await command('converge', 'site.yaml', 'platform.yaml')).toMatchObject({ rc: 0 })));
+    step('converge', async () => {
+      const { rc, stdout, stderr } = await command('converge', 'site.yaml', 'platform.yaml');
+      expect(rc, stdout + stderr).toBe(0);
+    }));
 
   test('a commit becomes an image, runs in sit, uat and prod, and is reached by its name', async () => {
     await kubectl('label node h3 shop=open');
