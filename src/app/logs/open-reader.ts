@@ -41,12 +41,14 @@ export const withLogReader = async (
     const { signal } = io;
     const sources = (hosts: readonly string[]): readonly LogSource[] => hosts.map(host => sourceOf(host, project, links, cwd));
     const isHost = project.inventory.hosts.has(name) && flags.isApp !== true;
-    const hosts = sources(isHost ? [name] : chosenHosts(project));
+    const chosen = isHost ? [name] : chosenHosts(project);
     const masters = project.inventory.match('masters').hosts.map(host => host.name);
     using access = flags.fromHosts ? undefined : await firstAccess(sources(masters), io);
     const query = queryOf(isHost ? undefined : name, flags);
-    const only = isHost || settings.limit !== undefined ? hosts.map(host => host.name) : undefined;
+    const only = isHost || settings.limit !== undefined ? sources(chosen).map(host => host.name) : undefined;
     const store = access && new StoredLines(access, query, only);
+    // Other hosts have neither pods nor a collector, so every search would report them as silent.
+    const hosts = sources(store && query.namespace !== undefined ? nodesAmong(chosen, project) : chosen);
     return await read(new LogReader({ query, hosts, store, signal, warn: message => warn(io, message) }));
   } finally {
     project.close();
@@ -70,6 +72,12 @@ const chosenHosts = ({ inventory, limit }: Project): readonly string[] => {
       hint: 'list hosts and groups with: kplay inventory --graph',
     });
   return hosts.map(({ name }) => name);
+};
+
+const nodesAmong = (hosts: readonly string[], { inventory }: Project): readonly string[] => {
+  const groups = ['masters', 'nodes'].filter(group => inventory.groups.has(group));
+  const nodes = new Set(inventory.match(groups).hosts.map(({ name }) => name));
+  return hosts.filter(host => nodes.has(host));
 };
 
 const sourceOf = (host: string, project: Project, links: HostLinks, directory: string): LogSource => {
