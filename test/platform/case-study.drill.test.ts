@@ -2,7 +2,7 @@ import { copyFileSync, renameSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { DEFAULT_VERSIONS, imageOf } from '../../src/cluster/artifacts/table.ts';
-import { changedBy, crowd, everywhere, LAB, lab, NEW, OLD, on, phases, type Run, typed } from '../cluster/_cluster.ts';
+import { changedBy, crowd, everywhere, LAB, lab, NEW, OLD, on, phases, type Run, told, typed } from '../cluster/_cluster.ts';
 import {
   addressOf,
   expectReady,
@@ -167,7 +167,9 @@ describe.runIf(process.env['KPLAY_LAB'])('the case study: all of the platform on
   test('its volume survives the node', () =>
     step('fence.yaml, until it answers', async () => {
       await kubectl('label node h1 shop=open');
-      await kplay('fence.yaml', '-e', 'lost=h3');
+      // It reports the lost node's API server as unreachable.
+      const fenced = await run('fence.yaml', '-e', 'lost=h3', ...VAULT);
+      expect(fenced.rc, told(fenced)).toBe(0);
       expect((await eventually(() => visit('shop-prod', '/data/orders'))).page).toBe('42');
     }));
 
