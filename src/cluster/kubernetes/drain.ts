@@ -4,9 +4,9 @@ import { updateObject, getExisting } from './update.ts';
 import { DISRUPTION_BUDGETS, type Kubernetes, NODES, PODS, type ObjectRef } from './client.ts';
 import type { Manifest } from './manifest.ts';
 import { cordonChanges, cordonPatch, isCordonRecorded, restorePatch } from './cordon.ts';
-import { evictAll, type EvictOptions } from './evict.ts';
+import { BUDGET_RETRY_MS, evictAll, type EvictOptions } from './evict.ts';
 import { pollUntil } from './poll.ts';
-import { type Consent, type Evictable, selectEvictable, type Pod, podName, parsePod, requireBudget } from './pods.ts';
+import { type Consent, type Evictable, selectEvictable, type Pod, podName, parsePod, recoveringBudgets, requireBudget } from './pods.ts';
 
 export interface Drain {
   readonly node: string;
@@ -31,8 +31,23 @@ const RESTORE_MS = 60_000;
 const RESTORE_INTERRUPTED_MS = 10_000;
 export const nodeRef = (name: string): ObjectRef => ({ resource: NODES, name });
 
-/** Reads a Node, its pods and the disruption budgets. Fails if the API does not respond: a drain never starts without them. */
-export const observeNode = async (api: Kubernetes, { node: name, podSelectors }: Drain): Promise<DrainSeen> => {
+/**
+ * Reads a Node, its pods and the disruption budgets. Fails if the API does not respond: a drain never starts without them. Waits for
+ * budgets that lack only ready pods, such as the replacements of those that the previous node's drain evicted.
+ */
+export const observeNode = async (api: Kubernetes, task: Drain): Promise<DrainSeen> => {
+  const { tunnel } = api;
+  const end = tunnel.clock.tick() + task.eviction.timeoutMs;
+  for (;;) {
+    const seen = await readNode(api, task);
+    const recovering = recoveringBudgets(selectEvictable(seen.pods, task.consent).pods, seen.budgets);
+    const leftMs = end - tunnel.clock.tick();
+    if (recovering.length === 0 || leftMs <= 0) return seen;
+    tunnel.waiting(`the pods of PodDisruptionBudget ${recovering.join(', ')} are not all ready`);
+    await tunnel.clock.wait(Math.min(leftMs, BUDGET_RETRY_MS), tunnel.signal);
+  }
+};
+const readNode = async (api: Kubernetes, { node: name, podSelectors }: Drain): Promise<DrainSeen> => {
   const node = await getExisting(api, nodeRef(name));
   const [pods, budgets] = await Promise.all([podsOn(api, name, podSelectors), api.list(DISRUPTION_BUDGETS)]);
   return { node, pods, budgets };

@@ -15,7 +15,7 @@ export interface EvictOptions {
 }
 
 /** How long kubectl waits before it retries an eviction that a disruption budget has refused. */
-const BUDGET_RETRY_MS = 5_000;
+export const BUDGET_RETRY_MS = 5_000;
 /** The cause with which a terminating namespace rejects new objects, including evictions. */
 const NAMESPACE_ENDS = 'NamespaceTerminating';
 

@@ -27,7 +27,12 @@ const budget = z.object({
   metadata: z.object({ name: z.string(), namespace: z.string() }),
   spec: z.object({ selector: labelSelector.optional(), unhealthyPodEvictionPolicy: z.string().default('IfHealthyBudget') }),
   status: z
-    .object({ disruptionsAllowed: z.int().default(0), currentHealthy: z.int().default(0), desiredHealthy: z.int().default(0) })
+    .object({
+      disruptionsAllowed: z.int().default(0),
+      currentHealthy: z.int().default(0),
+      desiredHealthy: z.int().default(0),
+      expectedPods: z.int().default(0),
+    })
     .prefault({}),
 });
 type Budget = z.output<typeof budget>;
@@ -90,10 +95,21 @@ const unsafeEvictionMessage = (
   return { error: `cannot delete ${what} (use option ${option} set to yes): ${names(pods)}.` };
 };
 
+const blockedEvictions = (pods: readonly Pod[], budgets: readonly Manifest[]): readonly { readonly pod: Pod; readonly one: Budget }[] => {
+  const spent = budgets.map(each => budget.parse(each)).filter(({ status }) => status.disruptionsAllowed === 0);
+  return pods.flatMap(each => spent.filter(one => blocksEviction(one, each)).map(one => ({ pod: each, one })));
+};
+
+/** The budgets that block these pods until their other pods are ready. None if one of them would block even then. */
+export const recoveringBudgets = (pods: readonly Pod[], budgets: readonly Manifest[]): readonly string[] => {
+  const blocking = [...new Set(blockedEvictions(pods, budgets).map(({ one }) => one))];
+  const canRecover = blocking.every(({ status }) => status.expectedPods > status.desiredHealthy);
+  return canRecover ? blocking.map(({ metadata }) => `${metadata.namespace}/${metadata.name}`) : [];
+};
+
 /** E_STATE if a disruption budget does not allow the eviction of one of the pods. */
 export const requireBudget = (node: string, pods: readonly Pod[], budgets: readonly Manifest[]): void => {
-  const spent = budgets.map(each => budget.parse(each)).filter(({ status }) => status.disruptionsAllowed === 0);
-  const blocked = pods.flatMap(each => spent.filter(one => blocksEviction(one, each)).map(one => ({ pod: each, one })));
+  const blocked = blockedEvictions(pods, budgets);
   if (blocked.length === 0) return;
   const violations = blocked.map(({ pod: each, one: { metadata } }) => `${metadata.namespace}/${metadata.name} protects ${podName(each)}`);
   throw new KplayError('E_STATE', `Node ${node} cannot be drained: PodDisruptionBudget ${violations.join(', ')}`, {

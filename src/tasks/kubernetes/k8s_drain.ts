@@ -14,7 +14,7 @@ const options = z.strictObject({
   delete_emptydir_data: bool.default(false).describe('Also evict pods with emptyDir volumes, whose data is lost.'),
   ignore_daemonsets: bool.default(true).describe('Leave DaemonSet pods running. If false, they fail the drain.'),
   terminate_grace_period: optional(int).describe("The grace period in seconds. Default: each pod's own."),
-  wait_timeout: int.default(300).describe('Seconds to wait for all pods to terminate; 0 is no limit.'),
+  wait_timeout: int.default(300).describe('Seconds to wait for disruption budgets, and then for all pods to terminate; 0 is no limit.'),
   wait_sleep: int.default(1).describe('Seconds between checks. A pod is also checked whenever it changes.'),
 });
 const args = argsOf(() => ({

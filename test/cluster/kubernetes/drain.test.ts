@@ -9,6 +9,7 @@ import { clockOf, type Done, runTask, type TaskOptions } from './_task.ts';
 const dir = mkdtempSync(join(tmpdir(), 'kplay-drain-'));
 const NODE = 'GET /api/v1/nodes/n';
 const CORDON = 'PATCH /api/v1/nodes/n';
+const BUDGETS = 'GET /apis/policy/v1/poddisruptionbudgets';
 const POD = 'GET /api/v1/namespaces/a/pods/web';
 const EVICT = 'POST /api/v1/namespaces/a/pods/web/eviction';
 
@@ -46,7 +47,7 @@ const drain = async (
     [CORDON]: [node],
     'GET /api/v1/pods': [{ body: { items: [pod('1').body] } }],
     [POD]: [there, gone],
-    'GET /apis/policy/v1/poddisruptionbudgets': [{ body: { items: [] } }],
+    [BUDGETS]: [{ body: { items: [] } }],
     ...answers,
   });
   const waits: number[] = [];
@@ -78,6 +79,34 @@ describe('a drain survives', () => {
     expect(done).toMatchObject({ result: { pods: ['a/web'] } });
     expect(waits).toEqual(expected);
     for (const each of evictions) expect(each).toMatchObject({ deleteOptions: { preconditions: { uid: '1' } } });
+  });
+});
+
+describe('before it cordons, a drain', () => {
+  const running = { ...there.body, status: { phase: 'Running', conditions: [{ type: 'Ready', status: 'True' }] } };
+  const budgets = (...statuses: readonly object[]): Answer => ({
+    body: { items: statuses.map((status, at) => ({ metadata: { name: `b${at}`, namespace: 'a' }, spec: { selector: {} }, status })) },
+  });
+  const starting = { disruptionsAllowed: 0, currentHealthy: 1, desiredHealthy: 1, expectedPods: 2 };
+  const drainUnder = (...answers: readonly Answer[]) =>
+    drain(
+      { [NODE]: [node], 'GET /api/v1/pods': [{ body: { items: [running] } }], [BUDGETS]: answers, [EVICT]: [evicted], [POD]: [gone] },
+      { wait_timeout: 12 },
+    );
+
+  test('waits for the pods that a budget lacks', async () => {
+    const { done, waits, told } = await drainUnder(budgets(starting), budgets(starting), budgets({ disruptionsAllowed: 1 }));
+    expect(done).toMatchObject({ result: { pods: ['a/web'] } });
+    expect([waits, told[0]]).toEqual([[5_000, 5_000], 'the pods of PodDisruptionBudget a/b0 are not all ready']);
+  });
+
+  test.for([
+    ['after its timeout if they never get ready', [starting], [5_000, 5_000, 2_000]],
+    ['at once if another budget allows no eviction even with all pods ready', [starting, { ...starting, expectedPods: 1 }], []],
+  ] as const)('is refused %s', async ([, statuses, expected]) => {
+    const { done, waits, changes, evictions } = await drainUnder(budgets(...statuses));
+    expect(done).toMatchObject({ code: 'E_STATE', message: expect.stringContaining('PodDisruptionBudget a/b0 protects a/web') });
+    expect([waits, changes, evictions]).toEqual([expected, [], []]);
   });
 });
 
