@@ -169,7 +169,7 @@ describe.runIf(process.env['KPLAY_LAB'])('the case study: all of the platform on
       await kubectl('label node h1 shop=open');
       // It reports the lost node's API server as unreachable.
       const fenced = await run('fence.yaml', '-e', 'lost=h3', ...VAULT);
-      expect(fenced.rc, told(fenced)).toBe(0);
+      expect([told(fenced), fenced.rc]).toEqual([expect.stringMatching(/^h1: Probe the readiness of each API server: .*\n$/), 0]);
       expect((await eventually(() => visit('shop-prod', '/data/orders'))).page).toBe('42');
     }));
 
