@@ -31,8 +31,8 @@ test('Ceph is told what differs, and nothing is deleted', async () => {
     map: { pools: ['cephfs-data', 'cephfs-metadata', 'theirs'].map(name => ({ pool_name: name, size: 3 })), osds: [] },
     versions: {},
     filesystems: [{ name: 'cephfs' }],
-    auth: { auth_dump: ['same', 'other', 'theirs'].map(name => ({ entity: `client.${name}`, caps: { mon: 'allow r' } })) },
   };
+  const existing = ['same', 'other', 'theirs'].map(name => ({ entity: `client.${name}`, caps: { mon: 'allow r' } }));
   const users = { same: { mon: 'allow r' }, other: { mon: 'allow *' }, new: { osd: 'allow r; $(x)' } };
   const wanted = {
     ceph_pools: { photos: { application: 'rgw', copies: 2 } },
@@ -40,7 +40,7 @@ test('Ceph is told what differs, and nothing is deleted', async () => {
     ceph_storage_pools: {},
     ceph_storage_users: {},
   };
-  expect(await render('pending-commands.j2', { ceph_current: has, ...wanted })).toEqual([
+  expect(await render('pending-commands.j2', { ceph_current: has, ceph_current_users: existing, ...wanted })).toEqual([
     'ceph osd pool create photos',
     'ceph osd pool set photos size 2',
     'ceph osd pool application enable photos rgw',

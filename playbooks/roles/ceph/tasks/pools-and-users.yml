@@ -1,5 +1,5 @@
-# Creates the file system, the inventory's pools and users, and ceph_storage_pools and ceph_storage_users. Afterwards ceph_current
-# describes all of them, including the keys.
+# Creates the file system, the inventory's pools and users, and ceph_storage_pools and ceph_storage_users. Afterwards ceph_current_users
+# has the users' keys.
 - name: Reconcile Ceph's pools, file system and users
   delegate_to: "{{ ceph_admin_host }}"
   run_once: true

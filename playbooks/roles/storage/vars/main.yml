@@ -8,7 +8,7 @@ storage_user: "{{ 'node.' ~ node_name if storage_is_managed else storage_given_u
 storage_rbd_user: "{{ 'csi' if storage_is_managed else storage_given_users[0] }}"
 # By user. In check mode the keys of new users do not exist.
 storage_keys: >-
-  {{ ceph_current.auth.auth_dump | default([]) | items2dict(key_name='entity', value_name='key') if storage_is_managed
+  {{ ceph_current_users | default([]) | items2dict(key_name='entity', value_name='key') if storage_is_managed
   else {'client.' ~ storage_given_users[0]: storage_given_keys[0]} }}
 storage_key: "{{ storage_keys['client.' ~ storage_user] | default('') }}"
 # The flag p allows setting quotas.
