@@ -7,4 +7,5 @@
 - name: Queue ceph-{{ ceph_daemon }} for a restart
   set_fact:
     ceph_outdated_daemons: "{{ ceph_outdated_daemons + [ceph_daemon] }}"
-  when: component_run is changed
+  # Skipped if the daemon has no unit yet, because it runs in another deployment mode.
+  when: component_run is changed or component_run is skipped

@@ -16,6 +16,13 @@
     mode: "{{ component_file_mode }}"
   register: component_unit
 
+# Check mode does not write it, and ansible_check_mode ignores the check_mode of a block.
+- name: Check whether the new unit of {{ component_name }} has been written
+  stat:
+    path: /etc/systemd/system/{{ component_name }}.service
+  register: component_new_unit
+  when: not component_as_unit.stat.exists
+
 # Each start records a hash of its configuration, so the next run detects a restart that an interrupted run has missed.
 - name: Check which configuration {{ component_name }} was started with
   stat:
@@ -31,5 +38,4 @@
   vars:
     component_stale: "{{ component_unit is changed or component_started.stat.checksum | default('') != (component_config_hash ~ '\n') | hash('sha1') }}"
   register: component_run
-  # In check mode a new unit has not been written.
-  when: component_as_unit.stat.exists or not ansible_check_mode
+  when: component_as_unit.stat.exists or component_new_unit.stat.exists
