@@ -7,6 +7,7 @@ import { sh } from '../../src/hosts/shell/sh.ts';
 import { changedBy, everywhere, LAB, lab, NEW, on, type Run } from '../cluster/_cluster.ts';
 import { INVENTORY, kubectl, MINUTES, set, setJson, succeeds } from '../cluster/_servers.ts';
 import { create, HOSTS, LONG } from '../cluster/network/_helpers.ts';
+import { startExternalLogServices } from './_external-logs.ts';
 import { AWAY_SECONDS, FRUGAL_LOGS, kill, linesIn, logsOf, numbersIn } from './_logs.ts';
 import { eventually } from './_objects.ts';
 import { twice, withVars } from './_platform.ts';
@@ -17,6 +18,7 @@ const { logs, stored, counted, scale, statusFor, expectSameLinesAsHosts } = logs
   image: imageOf('busybox', DEFAULT_VERSIONS),
 });
 const platform = (...args: readonly string[]): Promise<Run> => succeeds('platform.yaml', '--tags', 'logs', ...args);
+const remove = (): Promise<Run> => platform(...withVars({ platform_parts: [], remove: 'logs' }));
 
 /** Stops the StatefulSets, and kills a collector and the indexer in the middle of the outage. */
 const outage = (...names: readonly string[]): Promise<void> =>
@@ -101,8 +103,28 @@ describe.runIf(process.env['KPLAY_LAB'])("logs on upstream's images", () => {
   });
 
   test('are removed', LONG, async () => {
-    await twice('removal', () => platform(...withVars({ platform_parts: [], remove: 'logs' })));
+    await twice('removal', remove);
     expect(await kubectl('get namespaces,pv,clusterroles -o name')).not.toMatch(/logs/);
     expect((await everywhere(HOSTS, 'ls /var/lib')).join()).not.toMatch(/kplay-logs/);
+  });
+
+  test('arrive while one of three brokers and one of three stores are lost', LONG, async () => {
+    await twice('three of each', () => platform(...withVars({ logs_brokers: HOSTS, logs_stores: HOSTS, logs_indexers: 2 })));
+    await counted('one of three lost', async app => {
+      await eventually(() => stored(app));
+      // Nothing restarts them there.
+      await on('h3', 'systemctl stop kubelet');
+      for (const container of ['kafka', 'opensearch']) await kill('h3', container);
+      await setTimeout(10_000);
+    });
+    await on('h3', 'systemctl start kubelet');
+    await remove();
+  });
+
+  test('go through an external Kafka to an external OpenSearch', LONG, async () => {
+    const external = withVars(await startExternalLogServices());
+    await twice('external', () => platform(...external));
+    expect(await kubectl('-n kplay-logs get statefulsets -o name')).toBe('');
+    await expectSameLinesAsHosts('h2');
   });
 });

@@ -37,8 +37,7 @@ const allWorks = async (): Promise<void> => {
   await eventually(async () => expect(await unwell()).toEqual([]));
 };
 
-/** The parts' own drills are in pattern `docker`. */
-describe.runIf(process.env['KPLAY_LAB']).each(['systemd', 'self-hosted', 'static-pods', 'systemd-docker'])(
+describe.runIf(process.env['KPLAY_LAB']).each(['docker', 'systemd', 'self-hosted', 'static-pods', 'systemd-docker'])(
   'all of the platform in pattern %s:',
   { timeout: 40 * MINUTES },
   pattern => {
