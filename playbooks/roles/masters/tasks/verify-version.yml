@@ -7,6 +7,11 @@
     ca_path: "{{ kube_pki }}/ca.crt"
     return_content: true
   register: masters_version
+  # A self-hosted API server shares its port with the previous version's checkpoint, until that has stopped.
+  until: >-
+    kube_pattern != 'self-hosted' or masters_version.json.gitVersion | default('') == 'v' ~ kube_version or masters_version.attempts > 45
+  retries: 45
+  delay: 1
 
 - name: Check that the API server runs the target version
   assert:
