@@ -19,12 +19,18 @@
     canary: "{{ node_plan.canary | default(1) }}"
     batch: "{{ node_plan.size | default(1) }}"
     partitions: "{{ node_plan.partitions | default([]) }}"
-    unavailable: "{{ hostvars.values() | selectattr('nodes_down', 'defined') | map(attribute='nodes_down') | flatten | unique }}"
+    # nodes_down is from before the first batch.
+    unavailable: >-
+      {{ hostvars.values() | selectattr('nodes_down', 'defined') | map(attribute='nodes_down') | flatten | unique
+      | difference(hostvars.values() | selectattr('node_passed_gate', 'defined') | map(attribute='inventory_hostname') | list) }}
     gate:
       - name: Check that the node is healthy
         include_role:
           name: node
           tasks_from: healthy
+      - name: Record that the node is available
+        set_fact:
+          node_passed_gate: true
     soak: "{{ node_plan.soak | default(10) }}"
     rollback:
       - name: Drain the node for the rollback
