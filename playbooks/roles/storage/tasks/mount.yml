@@ -57,8 +57,10 @@
   loop_control:
     loop_var: storage_remount_host
   when: >-
-    not ansible_check_mode and (storage_mounted.rc == 0 and component_run is changed or storage_cordon_owner == 'platform-storage.yaml')
+    not ansible_check_mode and (storage_mounted.rc == 0 and storage_is_outdated or storage_cordon_owner == 'platform-storage.yaml')
   vars:
+    # Skipped if the client has no unit.
+    storage_is_outdated: "{{ component_run is changed or component_run is skipped }}"
     cordon_owner: platform-storage.yaml
     storage_cordon_owner: "{{ storage_node.resources[0].metadata.annotations['kplay.dev/cordon-owner'] | default('') }}"
 
